@@ -15,7 +15,9 @@ def distinct(text: str, loader: Any) -> str:  # noqa: ANN401 — PyYAML's loader
     if len(set(names)) == len(names):
         return text
     text = text.lstrip("\ufeff")  # libyaml does not count a byte order mark
-    defined, parts, start = Counter[str](), [], 0
+    defined = Counter[str]()
+    parts = []
+    start = 0
     for token in yaml.scan(text, loader):
         if isinstance(token, yaml.DocumentStartToken):
             defined.clear()

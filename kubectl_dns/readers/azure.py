@@ -7,7 +7,16 @@ from typing import Any
 
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.clouds import CloudFormats, Entry, ZoneFacts
-from kubectl_dns.readers.found import ONE_ZONE, FieldError, Found, Read, ReadOptions, each, flag, listed
+from kubectl_dns.readers.found import (
+    ONE_ZONE,
+    FieldError,
+    ImportedRecordSet,
+    Read,
+    ReadOptions,
+    convert_entries,
+    flag,
+    listed,
+)
 from kubectl_dns.readers.structured import single, written
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
@@ -42,11 +51,13 @@ def _is_listed(entry: Entry) -> bool:
 
 
 def _listing(entries: Sequence[Entry], options: ReadOptions) -> Read:
-    zones = set(each(entries, _zone_of))
+    zones = set(convert_entries(entries, _zone_of))
     if len(zones) > 1:
         raise CommandError(f"the list has records of {len(zones)} zones", ONE_ZONE)
     zone = zones.pop() if zones else ZoneFacts("", options.domain)
-    found = list(each(entries, lambda entry: _LISTED_FIELDS.checked(_listed(entry, zone.domain), _fields(entry))))
+    found = list(
+        convert_entries(entries, lambda entry: _LISTED_FIELDS.checked(_listed(entry, zone.domain), _fields(entry)))
+    )
     return Read("Azure", found, zone.domain, private=zone.private, origin=AZURE_GROUP)
 
 
@@ -59,7 +70,8 @@ def _zone_of(entry: Entry) -> ZoneFacts:
     """Return the zone by the resource id, or by the full name if `--query` has left the id out."""
     if resource := dns_resource(str(entry.get("id"))):
         return _facts(resource)
-    name, full = single(entry["name"]).lower(), canonical(_fields(entry)["fqdn"])
+    name = single(entry["name"]).lower()
+    full = canonical(_fields(entry)["fqdn"])
     return ZoneFacts("", full.removeprefix(f"{name}."), "privatednszones" in entry["type"].lower())
 
 
@@ -67,8 +79,9 @@ def _facts(resource: DnsResource) -> ZoneFacts:
     return ZoneFacts(resource.scope.resource_id(resource.domain).lower(), resource.domain, resource.scope.private)
 
 
-def _listed(entry: Entry, domain: str) -> Found:
-    fields, type_ = _fields(entry), entry["type"].rpartition("/")[2].upper()
+def _listed(entry: Entry, domain: str) -> ImportedRecordSet:
+    fields = _fields(entry)
+    type_ = entry["type"].rpartition("/")[2].upper()
     name = _full(fields["name"], domain)
     if target := (fields.get("targetresource") or {}).get("id"):
         return alias(name, type_, target)
@@ -77,7 +90,7 @@ def _listed(entry: Entry, domain: str) -> Found:
     records = fields.get("cnamerecord" if type_ == "CNAME" else f"{type_.lower()}records") or []
     if type_ not in _TEMPLATES:
         return record_set(name, type_, (), ttl=None, left=f"{type_} records of Azure are not supported")
-    values = [_value(type_, _fields(one)) for one in _objects(records)]
+    values = [_value(type_, _fields(record)) for record in _objects(records)]
     is_automatic = flag(fields.get("isautoregistered"), "isAutoRegistered")
     left = "a virtual machine registers it" if is_automatic else ""
     return record_set(name, type_, values, ttl=fields.get("ttl"), left=left)
@@ -85,7 +98,7 @@ def _listed(entry: Entry, domain: str) -> Found:
 
 def _objects(records: object) -> list[Mapping[str, Any]]:
     found: list[Any] = records if isinstance(records, list) else [records]
-    if not all(isinstance(one, Mapping) for one in found):
+    if not all(isinstance(record, Mapping) for record in found):
         raise FieldError("records that are not objects with fields")
     return found
 
@@ -100,7 +113,7 @@ def _full(name: object, domain: str) -> str:
     return domain if single(name).strip() == "@" else f"{single(name).strip()}.{domain}"
 
 
-def alias(name: str, type_: str, target: object) -> Found:
+def alias(name: str, type_: str, target: object) -> ImportedRecordSet:
     """Return a record set that is an alias to a resource of Azure."""
     empty = record_set(name, type_, (), ttl=None)
     return replace(empty, left="", options={"alias": {"resourceID": single(target)}}, only_at=AZURE_GROUP)
@@ -110,20 +123,22 @@ def _zone(resource: Entry) -> ZoneFacts:
     values = resource["values"]
     if found := dns_resource(str(values.get("id"))):
         return _facts(found)
-    domain, private = canonical(values.get("zone_name") or values["name"]), "_private_" in resource["type"]
+    domain = canonical(values.get("zone_name") or values["name"])
+    private = "_private_" in resource["type"]
     kind = "privatednszones" if private else "dnszones"
     return ZoneFacts(f"{values.get('resource_group_name', '')}/{kind}/{domain}".lower(), domain, private)
 
 
-def _record(resource: Entry, domain: str) -> Found:
-    values, type_ = resource["values"], resource["type"].split("_")[-2].upper()
+def _record(resource: Entry, domain: str) -> ImportedRecordSet:
+    values = resource["values"]
+    type_ = resource["type"].split("_")[-2].upper()
     name = _full(values["name"], domain)
     if target := values.get("target_resource_id"):
         return alias(name, type_, target)
     if type_ == "CNAME":
         texts = [single(values["record"])] if values.get("record") else []
     elif values.get("record"):
-        texts = [_value(type_, one) for one in _objects(values["record"])]
+        texts = [_value(type_, record) for record in _objects(values["record"])]
     else:
         texts = listed(values.get("records"), "records")
     return record_set(name, type_, texts, ttl=values.get("ttl"))

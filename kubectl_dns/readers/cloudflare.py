@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from kubectl_dns.readers.found import ALIAS, Found
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 
 AUTO = 1
 """The TTL that stands for "automatic" in Cloudflare's API and export."""
@@ -34,27 +34,32 @@ def is_export(text: str) -> bool:
 
 
 def with_attributes(
-    one: Found, *, proxied: bool = False, auto: bool = False, comment: str = "", tags: Iterable[str] = ()
-) -> Found:
+    imported: ImportedRecordSet,
+    *,
+    proxied: bool = False,
+    auto: bool = False,
+    comment: str = "",
+    tags: Iterable[str] = (),
+) -> ImportedRecordSet:
     """Return a record set with Cloudflare's options. It keeps a TTL other than 1, which other providers need."""
-    automatic = auto or proxied or one.ttl == AUTO
+    automatic = auto or proxied or imported.ttl == AUTO
     given = {"ttl": "Auto" if automatic else "", "proxied": proxied, "comment": comment, "tags": list(tags)}
     options = {name: value for name, value in given.items() if value}
-    return replace(one, ttl=None if one.ttl == AUTO else one.ttl, options=options or None)
+    return replace(imported, ttl=None if imported.ttl == AUTO else imported.ttl, options=options or None)
 
 
-def with_remark(one: Found, remark: str) -> Found:
+def with_remark(imported: ImportedRecordSet, remark: str) -> ImportedRecordSet:
     """Return a record with the attributes in its zone file comment: `text cf_tags=a,b:"c,d"`."""
     rest = _COMMENT_WORD.sub("CF_COMMENT", remark)
     words = dict(_WORD.findall(rest))
     if words.keys() & _KNOWN_WORDS and not has_tags(rest):
         quoted = _COMMENT_WORD.search(remark)
-        return _with_words(one, words | ({"COMMENT": _unquoted(quoted[1])} if quoted else {}))
+        return _with_words(imported, words | ({"COMMENT": _unquoted(quoted[1])} if quoted else {}))
     comment, listed = _parts(remark)
     tags = [_tag(found[1].strip(), found[2]) for found in _TAG.finditer(listed)]
     reserved = {tag.lower().replace(" ", "") for tag in tags if tag.lower().startswith("cf-")}
     own = (tag for tag in tags if tag and not tag.lower().startswith("cf-"))
-    made = with_attributes(one, proxied="cf-proxied:true" in reserved, comment=comment.strip(), tags=own)
+    made = with_attributes(imported, proxied="cf-proxied:true" in reserved, comment=comment.strip(), tags=own)
     for tag in sorted(reserved - {"cf-proxied:true", "cf-proxied:false"}):
         if tag.startswith("cf-proxied"):
             return replace(made, left=f"its tag {tag} must be cf-proxied:true or cf-proxied:false")
@@ -67,27 +72,32 @@ def has_tags(remark: str) -> bool:
     return _TAGS in remark
 
 
-def _with_words(one: Found, words: Mapping[str, str]) -> Found:
+def _with_words(imported: ImportedRecordSet, words: Mapping[str, str]) -> ImportedRecordSet:
     tags = filter(None, map(str.strip, words.get("TAGS", "").split(",")))
-    made = with_attributes(one, proxied="PROXY_ON" in words, comment=words.get("COMMENT", ""), tags=tags)
+    made = with_attributes(imported, proxied="PROXY_ON" in words, comment=words.get("COMMENT", ""), tags=tags)
     for word in sorted(words.keys() - _KNOWN_WORDS):
         made = made.reduced(f"its attribute CF_{word} is dropped")
     return made.reduced(FLATTENED) if "CNAME_FLATTEN_ON" in words else made
 
 
-def with_shared_options(merged: Found, records: Sequence[Found]) -> Found:
+def with_shared_options(merged: ImportedRecordSet, records: Sequence[ImportedRecordSet]) -> ImportedRecordSet:
     """Return a record set with one set of options for all of its records. If one is proxied, all are."""
-    if all((one.options, one.ttl is None) == (merged.options, merged.ttl is None) for one in records):
+    if all(record.options == merged.options for record in records):
         return merged
-    options = {name: value for one in reversed(records) for name, value in (one.options or {}).items()}
-    differing = (
-        name for name in sorted(options) if any((one.options or {}).get(name) != options[name] for one in records)
-    )
+    given = [record.options or {} for record in records]
+    options: dict[str, object] = {}
+    for own in reversed(given):
+        options |= own
+
+    differing = []
+    for name in sorted(options):
+        if any(own.get(name) != options[name] for own in given):
+            differing.append(name)
     names = ", ".join(differing)
-    return (
-        merged.changed(f"its records differ in {names}; the first value that is set is used for all", options=options)
-        if names
-        else merged
+    if not names:
+        return merged
+    return merged.changed(
+        f"its records differ in {names}; the first value that is set is used for all", options=options
     )
 
 

@@ -6,7 +6,7 @@ from functools import cache
 from importlib import import_module
 from typing import Any
 
-from kubectl_dns.readers.found import Found, Read, ReadOptions
+from kubectl_dns.readers.found import ImportedRecordSet, Read, ReadOptions
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import BUILT_IN
 
@@ -39,14 +39,21 @@ class CloudFormats:
     """The types of Terraform's resources for zones."""
     zone: Callable[[Entry], ZoneFacts]
     """Reads the facts about a zone from the Terraform resource of a zone or a record set."""
-    record: Callable[[Entry, str], Found]
+    record: Callable[[Entry, str], ImportedRecordSet]
     """Reads a resource for a record set, given the zone's domain."""
 
     def entries(self, documents: Sequence[Entry]) -> list[Entry]:
         """Return the record sets in a cloud's listing. Each document is one record set, or has a list of them."""
-        if any(self._wraps(one) and (one.get("nextPageToken") or one.get("nextLink")) for one in documents):
-            raise CommandError("this is only one page of a zone's record sets", "List them with the cloud's program.")
-        return [entry for one in documents for entry in (one[self.wrapper] if self._wraps(one) else (one,))]
+        entries = []
+        for document in documents:
+            if not self._wraps(document):
+                entries.append(document)
+            elif document.get("nextPageToken") or document.get("nextLink"):
+                hint = "List them with the cloud's program."
+                raise CommandError("this is only one page of a zone's record sets", hint)
+            else:
+                entries += document[self.wrapper]
+        return entries
 
     def recognises(self, document: Entry) -> bool:
         """Return True if a file that begins with this document is the cloud's list of records."""
@@ -78,4 +85,4 @@ def clouds() -> tuple[Cloud, ...]:
 def of_resource(resource: Entry) -> Cloud | None:
     """Return the cloud that a resource of Terraform is a zone or a record set of."""
     type_ = resource["type"]
-    return next((one for one in clouds() if type_ in one.formats.records or type_ in one.formats.zones), None)
+    return next((cloud for cloud in clouds() if type_ in cloud.formats.records or type_ in cloud.formats.zones), None)

@@ -1,6 +1,7 @@
 """JSON and YAML as tools and editors save them."""
 
 from collections.abc import Mapping
+from itertools import chain
 from typing import Any
 
 import orjson
@@ -37,8 +38,8 @@ def documents(
 
         found = yaml_input.documents(text, name, expansion or Expansion(), includes, plain=plain)
     if lists:
-        found = [_framed(one, name) for one in found]
-    if not all(isinstance(one, dict) for one in found):
+        found = [_framed(document, name) for document in found]
+    if not all(isinstance(document, dict) for document in found):
         raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
     return found
 
@@ -47,12 +48,12 @@ def _framed(found: Any, name: str) -> Any:  # noqa: ANN401 — whatever a file h
     """Wrap a bare list of records in the object that it was extracted from."""
     if not isinstance(found, list):
         return found
-    if all(isinstance(one, dict) and {"Name", "Type"} <= {*one} for one in found):
+    if all(isinstance(entry, dict) and {"Name", "Type"} <= {*entry} for entry in found):
         return {"ResourceRecordSets": found}
     for formats in (cloud.formats for cloud in clouds()):
-        if all(isinstance(one, dict) and formats.is_listed(one) for one in found):
+        if all(isinstance(entry, dict) and formats.is_listed(entry) for entry in found):
             return {formats.wrapper: found}
-    if all(isinstance(one, dict) and "kind" in one for one in found):
+    if all(isinstance(entry, dict) and "kind" in entry for entry in found):
         return {"kind": "List", "items": found}
     raise CommandError(
         f"{name} is a list of incomplete records",
@@ -68,8 +69,8 @@ def _json(text: str, name: str) -> list[Any]:
         raise CommandError(f"{name}, line {error.lineno}: {problem}") from error
     level = [found]
     for _ in range(DEPTH):
-        inner = (one.values() if isinstance(one, dict) else one for one in level)
-        level = [value for values in inner for value in values if isinstance(value, dict | list)]
+        inner = chain.from_iterable(node.values() if isinstance(node, dict) else node for node in level)
+        level = [value for value in inner if isinstance(value, dict | list)]
     if level:
         raise CommandError(f"{name}: {TOO_DEEP}")
     return [found] if found else []

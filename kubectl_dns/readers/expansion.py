@@ -31,7 +31,8 @@ class Expansion:
 
     def begin_document(self) -> None:
         """Reset the anchors, but keep the counts."""
-        self._anchors, self._path = {}, [_Node()]
+        self._anchors = {}
+        self._path = [_Node()]
 
     def scalar(self, anchor: str | None, text: str) -> None:
         """Count a text or number."""

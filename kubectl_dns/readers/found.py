@@ -4,18 +4,33 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Any, Self, TypeVar
+from typing import Any, NamedTuple, Self, TypeVar
 
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.files import decoded
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._rdata import Body
 
 T = TypeVar("T")
 R = TypeVar("R")
-Provider = tuple[str, str]
-"""The name and the version of a Provider."""
 ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
 ONE_ZONE = "Import each zone from a file of its own, so that public and private records stay apart."
+
+
+class Provider(NamedTuple):
+    """The name and the version of a Provider, as a file or an option gives them. Nothing has checked them."""
+
+    name: str
+    version: str
+
+
+class ImportKey(NamedTuple):
+    """What identifies a record set within its zone. The name is the full one."""
+
+    name: str
+    type: str
+    set_identifier: str
 
 
 class FieldError(ValueError):
@@ -23,7 +38,7 @@ class FieldError(ValueError):
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class ImportedRecordSet:
     """One record set of a file; `left` says why it cannot be imported, "" if it can."""
 
     name: str
@@ -39,7 +54,7 @@ class Found:
     """How the import has changed the record set, compared with the file."""
     manifest: Mapping[str, Any] | None = None
     """The RecordSet manifest that the record set was read from."""
-    owner: tuple[str, str] | None = None
+    owner: ObjectKey | None = None
     """The namespace and name of its RecordSet, in a backup that has no manifests."""
     set_identifier: str = ""
     routing: Body | None = None
@@ -58,9 +73,9 @@ class Found:
     """True if `manifest` is a RecordSet of the cluster, of which only the content may change."""
 
     @property
-    def key(self) -> tuple[str, str, str]:
+    def key(self) -> ImportKey:
         """Name, type and set identifier, which identify the record set within its zone."""
-        return self.name, self.type, self.set_identifier
+        return ImportKey(self.name, self.type, self.set_identifier)
 
     def changed(self, how: str, **fields: Any) -> Self:  # noqa: ANN401 — any field
         """Return a copy with other fields, and with the change noted for the summary."""
@@ -76,13 +91,13 @@ class ReadOptions:
     """The command-line options for reading a file. A missing option is empty."""
 
     domain: str = ""
-    zone: tuple[str, str] | None = None
+    zone: ObjectKey | None = None
     zone_id: str = ""
     provider: Provider | None = None
     default_ttl: int | None = None
     octodns_target: str = ""
     include_root: Path | None = None
-    record_sets: Sequence[dict[str, Any]] = ()
+    record_sets: Sequence[RecordSet] = ()
     """The Zone's RecordSets in the cluster, which the rows of a table change."""
     strict: bool = False
     decode: Callable[[bytes], str] = decoded
@@ -94,7 +109,7 @@ class Read:
     """The result of reading a file. `domain` is the zone's name, or "" if the file does not contain it."""
 
     format: str
-    found: Sequence[Found]
+    found: Sequence[ImportedRecordSet]
     domain: str = ""
     provider: Provider | None = None
     """The provider of the file's Zone or RecordSets."""
@@ -115,7 +130,7 @@ class Read:
     """True for manifests of RecordSets and for their backups."""
 
 
-def each(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
+def convert_entries(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
     """Yield the result for each entry of a file. Raises ValueError with the first broken entry."""
     for number, entry in enumerate(entries, 1):
         try:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from kubectl_dns.readers.clouds import CloudFormats, Entry, ZoneFacts
-from kubectl_dns.readers.found import ONE_ZONE, Found, Read, ReadOptions, each, listed
+from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet, Read, ReadOptions, convert_entries, listed
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.terminal.errors import CommandError
@@ -26,8 +26,8 @@ def _is_listed(entry: Entry) -> bool:
 
 def _listing(entries: Sequence[Entry], options: ReadOptions) -> Read:
     """Read the record sets of one managed zone. Its domain is the name of its SOA."""
-    found = list(each(entries, lambda one: _found(one, is_routed=bool(one.get("routingPolicy")))))
-    starts = [(one.name, entry) for one, entry in zip(found, entries, strict=True) if one.type == "SOA"]
+    found = list(convert_entries(entries, lambda entry: _found(entry, is_routed=bool(entry.get("routingPolicy")))))
+    starts = [(imported.name, entry) for imported, entry in zip(found, entries, strict=True) if imported.type == "SOA"]
     if len(dict(starts)) < len(starts):
         raise CommandError("it has two SOA records of one name, so it lists two managed zones", ONE_ZONE)
     domain, start = next(((name, entry) for name, entry in starts if options.domain in {"", name}), ("", {}))
@@ -35,11 +35,16 @@ def _listing(entries: Sequence[Entry], options: ReadOptions) -> Read:
     return Read("Cloud DNS", found, options.domain or domain, origin=f"google.{GROUP}", private=private)
 
 
-def _found(one: Entry, *, is_routed: bool) -> Found:
-    type_, values = one["type"].strip().upper(), listed(one.get("rrdatas"), "rrdatas")
+def _found(entry: Entry, *, is_routed: bool) -> ImportedRecordSet:
+    type_ = entry["type"].strip().upper()
+    values = listed(entry.get("rrdatas"), "rrdatas")
     is_split = is_text(type_) and any(re.match(r'\s*[^"\s]\S*\s+\S', value) for value in values)
-    left = _ROUTED if is_routed else _SPLIT if is_split else ""
-    return _FIELDS.checked(record_set(one["name"], type_, values, ttl=one.get("ttl"), left=left), one)
+    left = ""
+    if is_routed:
+        left = _ROUTED
+    elif is_split:
+        left = _SPLIT
+    return _FIELDS.checked(record_set(entry["name"], type_, values, ttl=entry.get("ttl"), left=left), entry)
 
 
 def _zone(resource: Entry) -> ZoneFacts:
@@ -51,7 +56,7 @@ def _zone(resource: Entry) -> ZoneFacts:
     if not project and (own := re.match("projects/([^/]+)/", values.get("id") or "")):  # a data source may omit it
         project = own[1]
     id_ = f"{project}/{name}" if project else name
-    others = tuple(str(each) for each in (name, values.get("managed_zone_id")) if each)
+    others = tuple(str(other) for other in (name, values.get("managed_zone_id")) if other)
     return ZoneFacts(id_, values.get("dns_name") or "", values.get("visibility") == "private", others)
 
 

@@ -27,7 +27,7 @@ class Includes:
         """Take the imported file or folder, or None for standard input."""
         self._decode = options.decode
         folder = imported if imported is None or imported.is_dir() else imported.parent
-        self._roots = [one.resolve() for one in (folder, options.include_root) if one is not None]
+        self._roots = [root.resolve() for root in (folder, options.include_root) if root is not None]
         self._open = [top / (imported.name if imported else "-") for top in self._roots[:1]]
         self._seen: set[Path] = set()
         self._count = self._repeated = 0
@@ -58,7 +58,7 @@ class Includes:
             raise IncludeError(f"standard input cannot include {name}: give the file by its name, or --include-root")
         own = self._open[-1].parent
         folders = [self._roots[0], own, *self._roots[1:]] if from_top else [own]
-        path = self._allowed(next((one for one in folders if (one / name).exists()), own) / name, name)
+        path = self._allowed(next((folder for folder in folders if (folder / name).exists()), own) / name, name)
         if path in self._open:
             raise IncludeError(f"{name} includes itself")
         return path

@@ -4,23 +4,24 @@ import hashlib
 import re
 from collections.abc import Iterable, Iterator
 
-from kubectl_dns.readers.found import Found
+from kubectl_dns.readers.found import ImportedRecordSet
+from libdnsapi.api.meta import ObjectKey
 
 NAME_LENGTH = 253
 
 
-def object_names(found: Iterable[tuple[str, Found]]) -> Iterator[str]:
+def object_names(found: Iterable[tuple[str, ImportedRecordSet]]) -> Iterator[str]:
     """Yield a name for each record set in its namespace.
 
     It is the name in a backup, or else the full name, type and set identifier: several zones fit into one namespace.
     """
-    used: set[tuple[str, str]] = set()
-    for namespace, one in found:
-        name = one.owner[1] if one.owner else _generated(one)
-        scope = namespace if one.owner else ""  # a generated name must not depend on --owner
-        if len(name) > NAME_LENGTH or (scope, name) in used:
-            name = _shortened(name, " ".join(filter(None, one.key)), NAME_LENGTH)
-        used.add((scope, name))
+    used: set[ObjectKey] = set()
+    for namespace, imported in found:
+        name = imported.owner.name if imported.owner else _generated(imported)
+        scope = namespace if imported.owner else ""  # a generated name must not depend on --owner
+        if len(name) > NAME_LENGTH or ObjectKey(scope, name) in used:
+            name = _shortened(name, " ".join(filter(None, imported.key)), NAME_LENGTH)
+        used.add(ObjectKey(scope, name))
         yield name
 
 
@@ -42,11 +43,13 @@ def _shortened(name: str, identity: str, length: int) -> str:
     return f"{name[: length - 11].rstrip('-.')}-{_digest(identity)}"
 
 
-def _generated(one: Found) -> str:
+def _generated(imported: ImportedRecordSet) -> str:
     """Build a RecordSet's object name. A respelt set identifier gets a digest, so `Blue` and `blue` stay apart."""
-    plain = "-".join(re.findall("[a-z0-9]+", one.set_identifier.lower()))
-    digest = "" if plain == one.set_identifier else _digest(one.set_identifier)
-    return "-".join(filter(None, [".".join(map(_label, one.name.split("."))), one.type.lower(), plain, digest]))
+    plain = "-".join(re.findall("[a-z0-9]+", imported.set_identifier.lower()))
+    digest = "" if plain == imported.set_identifier else _digest(imported.set_identifier)
+    return "-".join(
+        filter(None, [".".join(map(_label, imported.name.split("."))), imported.type.lower(), plain, digest])
+    )
 
 
 def _digest(text: str) -> str:

@@ -11,6 +11,7 @@ from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, VERSION
 
 _BY_NAME = {name: row for row in BUILT_IN for name in (row.name, row.group)}
@@ -29,7 +30,7 @@ class ImportTarget:
     """Where the records go."""
 
     domain: str
-    zone: tuple[str, str]
+    zone: ObjectKey
     namespace: str
     """The value of --namespace, or ""."""
     owners: Sequence[ImportOwner]
@@ -42,13 +43,15 @@ class ImportTarget:
     @property
     def is_built_in(self) -> bool:
         """True if this program knows the provider's rules."""
-        return self.provider[0] in _BY_NAME
+        return self.provider.name in _BY_NAME
 
     @property
     def takes_members(self) -> bool:
         """False if the provider is known to have no set identifiers."""
-        declared: Any = PROVIDERS.get(self.provider[0])
-        return not declared or any(one["recordSet"].get("setIdentifiers") for one in declared["spec"]["versions"])
+        declared: Any = PROVIDERS.get(self.provider.name)
+        return not declared or any(
+            version["recordSet"].get("setIdentifiers") for version in declared["spec"]["versions"]
+        )
 
     def relative(self, name: str) -> str:
         """Return a full name relative to the zone."""
@@ -100,26 +103,29 @@ def given_provider(text: str) -> Provider:
     if row := _BY_NAME.get(name.lower()):
         if version not in {"", VERSION}:
             raise CommandError(f"--provider {text}: there is no such version; write {row.name}")
-        return row.group, VERSION
+        return Provider(row.group, VERSION)
     if not name or not version or "/" in version:
         raise CommandError(f"--provider {text}: write {', '.join(row.name for row in BUILT_IN)} or NAME/VERSION")
-    return name, version
+    return Provider(name, version)
 
 
 def chosen_provider(given: Provider | None, read: Read) -> tuple[Provider, list[str]]:
     """Return the provider of the RecordSets, and what the summary must say about that choice."""
     guess = CLOUDFLARE_PROVIDER if read.from_cloudflare else read.origin or BUILT_IN[0].group
-    provider, notes = given or read.provider or (guess, VERSION), []
+    provider = given or read.provider or Provider(guess, VERSION)
+    notes = []
     if given is None and read.provider is None and not read.origin:
         notes.append(f"the provider {short(provider)} is a guess; if the Zone has another, give --provider")
     if read.provider not in (None, provider):
         notes.append(f"the file names the provider {short(read.provider or provider)}; --provider replaces it")
-    if provider[0] not in _BY_NAME:
-        notes.append(f"the rules of {provider[0]} are not built in, and were not checked; `kubectl dns plan` does that")
+    if provider.name not in _BY_NAME:
+        notes.append(
+            f"the rules of {provider.name} are not built in, and were not checked; `kubectl dns plan` does that"
+        )
     return provider, notes
 
 
 def short(provider: Provider) -> str:
     """Return a provider as --provider takes it."""
-    row = _BY_NAME.get(provider[0])
-    return row.name if row and provider[1] == VERSION else "/".join(provider)
+    row = _BY_NAME.get(provider.name)
+    return row.name if row and provider.version == VERSION else "/".join(provider)

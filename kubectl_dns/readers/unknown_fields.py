@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from kubectl_dns.readers.found import Found
+from kubectl_dns.readers.found import ImportedRecordSet
 
 
 class KnownFields:
@@ -13,11 +13,11 @@ class KnownFields:
         self._paths = frozenset(paths.split())
         self._parents = {path[:place] for path in self._paths for place, sign in enumerate(path) if sign == "."}
 
-    def checked(self, one: Found, entry: Mapping[str, object] | list[object]) -> Found:
+    def checked(self, imported: ImportedRecordSet, entry: Mapping[str, object] | list[object]) -> ImportedRecordSet:
         """Return the record set with a note for each unknown field that the import drops."""
         for path in dict.fromkeys(self.unknown(entry)):
-            one = one.reduced(f"its field {path[:80]} is dropped: import does not know it")
-        return one
+            imported = imported.reduced(f"its field {path[:80]} is dropped: import does not know it")
+        return imported
 
     def unknown(self, value: object, prefix: str = "") -> Iterator[str]:
         """Yield the paths of the unknown fields that are set."""

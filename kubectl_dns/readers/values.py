@@ -3,13 +3,14 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from itertools import chain
 
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import ALIAS, Found, seconds
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet, ImportKey, seconds
 from libdnsapi.dns import _generic, _quoting, _rdata
 
-TtlRule = Callable[[Found, Sequence[int]], int | None]
+TtlRule = Callable[[ImportedRecordSet, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
 ALIAS_AND_VALUE = "it has an alias and another value"
 _STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*(")?', re.DOTALL)
@@ -35,29 +36,31 @@ ZONE_FILE = Spelling()
 
 def record_set(
     name: str, type_: str, values: Iterable[str], *, ttl: object, spelling: Spelling = ZONE_FILE, left: str = ""
-) -> Found:
+) -> ImportedRecordSet:
     """Return a record set with the body that its values give, or with the reason why it is left out."""
-    type_, given, full = type_.strip().upper(), list(values), name.strip().rstrip(".").lower()
+    type_ = type_.strip().upper()
+    given = list(values)
+    full = name.strip().rstrip(".").lower()
     try:
         full = canonical(name)
     except ValueError:
         left = left or "its name cannot be read"
-    empty = Found(full, type_, seconds(ttl))
+    empty = ImportedRecordSet(full, type_, seconds(ttl))
     if left := left or _unreadable(type_, given):
         return replace(empty, left=left)
     try:
         body = _body(type_, given, spelling)
     except ValueError as error:
         return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
-    one = Found(full, type_, empty.ttl, body)
+    imported = ImportedRecordSet(full, type_, empty.ttl, body)
     joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _quoting.has_own_strings(value)]
     if not joined:
-        return one
+        return imported
     means_the_same = "._domainkey." in full or all(map(_JOINED_BY_READERS.match, joined))
-    return one.changed(_JOINED) if means_the_same else one.reduced(_JOINED)
+    return imported.changed(_JOINED) if means_the_same else imported.reduced(_JOINED)
 
 
-def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: bool) -> Found:
+def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: bool) -> ImportedRecordSet:
     """Return a record set that is an alias of Route 53, or the reason why it is left out."""
     empty = record_set(name, type_, (), ttl=None, left="its target cannot be read")
     zone = hosted_zone.removeprefix("/hostedzone/")
@@ -68,44 +71,70 @@ def aliased(name: str, type_: str, target: str, hosted_zone: str, *, evaluate: b
     return replace(empty, options={"alias": alias}, left="")
 
 
-def merged(records: Iterable[Found], ttl_of: TtlRule = lambda _, ttls: min(ttls)) -> Iterator[Found]:
+def merged(
+    records: Iterable[ImportedRecordSet], ttl_of: TtlRule = lambda _, ttls: min(ttls)
+) -> Iterator[ImportedRecordSet]:
     """Yield one record set for each name, type and set identifier."""
-    sets: dict[tuple[str, str, str], list[Found]] = {}
-    for one in records:
-        sets.setdefault(one.key, []).append(one)
+    sets: dict[ImportKey, list[ImportedRecordSet]] = {}
+    for record in records:
+        sets.setdefault(record.key, []).append(record)
     for same in sets.values():
         yield same[0] if len(same) == 1 else _merge(same, ttl_of)
 
 
-def _merge(same: Sequence[Found], ttl_of: TtlRule) -> Found:
+def _merge(same: Sequence[ImportedRecordSet], ttl_of: TtlRule) -> ImportedRecordSet:
     """Merge records into one record set.
 
     If one record is left out, all are, because an incomplete set would replace the complete one.
     """
-    first = replace(
+    changes = chain.from_iterable(record.changes for record in same)
+    losses = chain.from_iterable(record.losses for record in same)
+    joined = replace(
         same[0],
-        addresses=tuple(address for one in same for address in one.addresses),
-        changes=tuple(dict.fromkeys(change for one in same for change in one.changes)),
-        losses=tuple(dict.fromkeys(loss for one in same for loss in one.losses)),
+        addresses=tuple(chain.from_iterable(record.addresses for record in same)),
+        changes=tuple(dict.fromkeys(changes)),
+        losses=tuple(dict.fromkeys(losses)),
     )
-    if left := next((one.left for one in same if one.left), ""):
-        return replace(first, body=None, left=left)
-    if any(one.routing != first.routing for one in same):
-        return replace(first, body=None, left="the file has this set identifier with different routing policies")
-    if any(one.body is None for one in same):
-        is_repeated = all(one.options == first.options for one in same)
-        return first if is_repeated else replace(first, body=None, left=ALIAS_AND_VALUE)
-    row = _row(first.type)
-    listed = (value for one in same if one.body for value in ([one.body[row.key]] if row.single else one.body[row.key]))
-    values = list({repr(value): value for value in listed}.values())
+    if obstacle := _find_obstacle(same):
+        return replace(joined, body=None, left=obstacle)
+    bodies = [record.body for record in same if record.body is not None]
+    if len(bodies) < len(same):
+        return joined  # the file only repeats a record set that has no values, such as an alias
+
+    row = _row(joined.type)
+    values = _list_distinct_values(bodies, row)
     if row.single and len(values) > 1:
-        return replace(first, body=None, left=f"it has {len(values)} targets, and may have only one")
-    first = replace(first, body=row.body(values))
-    ttls = list(dict.fromkeys(one.ttl for one in same if one.ttl is not None))
+        return replace(joined, body=None, left=f"it has {len(values)} targets, and may have only one")
+    joined = replace(joined, body=row.body(values))
+
+    ttls = list(dict.fromkeys(record.ttl for record in same if record.ttl is not None))
     if len(ttls) > 1:
-        shown, ttl = ", ".join(map(str, ttls[:5])), ttl_of(first, ttls)
-        first = first.changed(f"its records have different TTLs ({shown}); all get {ttl}", ttl=ttl)
-    return cloudflare.with_shared_options(first, same)
+        shown = ", ".join(map(str, ttls[:5]))
+        ttl = ttl_of(joined, ttls)
+        joined = joined.changed(f"its records have different TTLs ({shown}); all get {ttl}", ttl=ttl)
+    return cloudflare.with_shared_options(joined, same)
+
+
+def _find_obstacle(same: Sequence[ImportedRecordSet]) -> str:
+    """Return why records cannot form one record set, or ""."""
+    for record in same:
+        if record.left:
+            return record.left
+    first = same[0]
+    if any(record.routing != first.routing for record in same):
+        return "the file has this set identifier with different routing policies"
+    has_alias = any(record.body is None for record in same)
+    if has_alias and any(record.options != first.options for record in same):
+        return ALIAS_AND_VALUE
+    return ""
+
+
+def _list_distinct_values(bodies: Iterable[_rdata.Body], row: _rdata.Row) -> list[_rdata.Value]:
+    by_text = {}  # a value can be a dict, which has no hash
+    for body in filter(None, bodies):
+        for value in [body[row.key]] if row.single else body[row.key]:
+            by_text[repr(value)] = value
+    return list(by_text.values())
 
 
 def _row(type_: str) -> _rdata.Row:

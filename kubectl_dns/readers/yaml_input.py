@@ -23,7 +23,7 @@ def documents(text: str, name: str, expansion: Expansion, includes: Includes | N
     with _errors_of(text, name):
         text = distinct(text, kind)
         included = _Scan(expansion, includes, kind).file(text, name)
-        return [one for one in _load(kind(text), included) if one]
+        return [document for document in _load(kind(text), included) if document]
 
 
 @contextmanager
@@ -62,7 +62,8 @@ class _Scan:
     def file(self, text: str, name: str) -> Included:
         """Check a YAML file against the expansion limits, and return the content of the files that it includes."""
         included: dict[str, yaml.Node] = {}
-        scope, self.files = self.files, self.files + 1
+        scope = self.files
+        self.files = self.files + 1
         for event in yaml.parse(text, self.loader):
             try:
                 own = getattr(event, "anchor", None)

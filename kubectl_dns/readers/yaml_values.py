@@ -9,7 +9,8 @@ import yaml
 from yaml.constructor import ConstructorError, SafeConstructor
 
 _TAG = "tag:yaml.org,2002:"
-MERGE, INCLUDE = f"{_TAG}merge", "!include"
+MERGE = f"{_TAG}merge"
+INCLUDE = "!include"
 _LONGEST_NUMBER = 100
 """The maximum length of a number. Longer ones stay strings, because converting them is slow or fails."""
 _Safe: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)

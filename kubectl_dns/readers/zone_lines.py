@@ -54,9 +54,13 @@ class RecordFields:
 
 def entries(text: str, *, with_comments: bool = False) -> Iterator[Entry]:
     """Yield the entries that have words, and on request those that are only a comment. Raises LineError."""
-    line = first = 1
-    start = depth = 0
-    words, remark = list[str](), ""
+    line = 1
+    depth = 0
+    # These four describe the entry that is being read. Within parentheses, it goes on after a line break.
+    first_line = 1
+    start = 0
+    words: list[str] = []
+    remark = ""
     for token in _TOKEN.finditer(f"{text}\n"):
         if token.lastgroup == "word":
             words.append(token[0])
@@ -65,15 +69,28 @@ def entries(text: str, *, with_comments: bool = False) -> Iterator[Entry]:
             remark = "" if depth else token["remark"]
         elif token[0] == "\n":
             line += 1
-            if not depth:
-                is_wanted = words or (with_comments and remark)
-                touches = bool(words and remark.strip()) and text.endswith(f"{words[-1]};{remark}", 0, token.start())
-                yield from [Entry(first, text[start] in " \t", words, remark, touches)] if is_wanted else ()
-                first, start, words, remark = line, token.end(), [], ""
+            if depth:
+                continue
+            if words or (with_comments and remark):
+                touches = _touches_remark(text, token.start(), words, remark)
+                yield Entry(first_line, text[start] in " \t", words, remark, touches)
+            first_line = line
+            start = token.end()
+            words = []
+            remark = ""
         elif token.lastgroup == "sign":
             depth = _depth(token[0], depth, line)
-    if depth or words:
-        raise LineError(first, "unbalanced parentheses" if depth else "the file ends with a backslash")
+    if depth:
+        raise LineError(first_line, "unbalanced parentheses")
+    if words:
+        raise LineError(first_line, "the file ends with a backslash")
+
+
+def _touches_remark(text: str, end: int, words: list[str], remark: str) -> bool:
+    """Return True if the entry that ends at this position has no blank between its last word and its comment."""
+    if not words or not remark.strip():
+        return False
+    return text.endswith(f"{words[-1]};{remark}", 0, end)
 
 
 def _depth(sign: str, depth: int, line: int) -> int:
@@ -100,7 +117,8 @@ def ttl_of(word: str) -> int:
 
 def record_fields(words: list[str]) -> RecordFields:
     """Read TTL and class in any order, then the type. Raises ValueError."""
-    ttl, class_ = None, ""
+    ttl = None
+    class_ = ""
     for place, word in enumerate(words[:3]):
         if ttl is None and word[0].isdigit():
             ttl = ttl_of(word)

@@ -9,7 +9,7 @@ import dns.rdata
 from dns.rdataclass import IN
 
 from kubectl_dns.objects.names import LONGEST_NAME
-from kubectl_dns.readers.found import ALIAS, Found
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.readers.zone_lines import RecordFields, bare
 from libdnsapi.dns import _generic, _rdata
@@ -41,9 +41,12 @@ def refuse_number(type_: str, value: str) -> None:
         )
 
 
-def record(owner: dns.name.Name, fields: RecordFields, ttl: int | None, origin: dns.name.Name) -> Found:
+def record(owner: dns.name.Name, fields: RecordFields, ttl: int | None, origin: dns.name.Name) -> ImportedRecordSet:
     """Return a record as a set with one value. Raises ValueError for a value that no server would load."""
-    name, type_, values, left = owner.to_text(omit_final_dot=True), fields.type, [], ""
+    name = owner.to_text(omit_final_dot=True)
+    type_ = fields.type
+    values = []
+    left = ""
     if fields.class_ != "IN":
         left = f"its class is {fields.class_}, not IN"
     elif _rdata.is_text(type_) and fields.values[:1] != [r"\#"]:  # some tools write strings of any length
@@ -61,7 +64,10 @@ def record(owner: dns.name.Name, fields: RecordFields, ttl: int | None, origin: 
 
 def _strings(words: Iterable[str]) -> str:
     """Return the strings of a text, each in quotes."""
-    return " ".join(one if one.startswith('"') else f'"{one}"' for word in words for one in _STRING.findall(word))
+    strings = []
+    for word in words:
+        strings += _STRING.findall(word)
+    return " ".join(string if string.startswith('"') else f'"{string}"' for string in strings)
 
 
 def _value(type_: str, text: str, origin: dns.name.Name) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from kubectl_dns.readers.found import Found, Read
+from kubectl_dns.readers.found import ImportedRecordSet, Read
 from libdnsapi.api._deletion_delay import ACME_TOKEN, is_acme_challenge
 
 _ONLY_TOKENS = "ACME clients write it, and a RecordSet would remove the token of their next renewal"
@@ -16,29 +16,33 @@ def without_tokens(read: Read) -> Read:
     A token that is already a RecordSet only gets a note, because GitOps would delete it without its manifest.
     """
     names = _challenge_names(read.found)
-    tokens = {one.key for one in read.found if one.type == "TXT" and one.name in names}
+    tokens = {imported.key for imported in read.found if imported.type == "TXT" and imported.name in names}
     if read.from_record_sets:
         notes = (
-            f"{name} TXT stays a RecordSet; remove it if an ACME client writes there" for name, _, _ in sorted(tokens)
+            f"{key.name} TXT stays a RecordSet; remove it if an ACME client writes there" for key in sorted(tokens)
         )
         return replace(read, notes=[*read.notes, *notes])
-    return replace(read, found=[_left_out(one) if one.key in tokens else one for one in read.found])
+    return replace(read, found=[_left_out(imported) if imported.key in tokens else imported for imported in read.found])
 
 
-def _left_out(one: Found) -> Found:
-    if one.left:
-        return one
-    texts = one.body["values"] if isinstance(one.body, dict) else ()
+def _left_out(imported: ImportedRecordSet) -> ImportedRecordSet:
+    if imported.left:
+        return imported
+    texts = imported.body["values"] if isinstance(imported.body, dict) else ()
     is_disposable = bool(texts) and all(map(ACME_TOKEN.fullmatch, texts))
-    return replace(one, left=_ONLY_TOKENS if is_disposable or not texts else _OTHER_TEXTS, is_disposable=is_disposable)
+    return replace(
+        imported, left=_ONLY_TOKENS if is_disposable or not texts else _OTHER_TEXTS, is_disposable=is_disposable
+    )
 
 
-def _challenge_names(found: Sequence[Found]) -> set[str]:
+def _challenge_names(found: Sequence[ImportedRecordSet]) -> set[str]:
     """Return the names of challenges, and the names that CNAMEs delegate them to."""
     cnames = {
-        one.name: str(one.body.get("target")) for one in found if one.type == "CNAME" and isinstance(one.body, dict)
+        imported.name: str(imported.body.get("target"))
+        for imported in found
+        if imported.type == "CNAME" and isinstance(imported.body, dict)
     }
-    names = [one.name for one in found if _is_challenge(one.name)]
+    names = [imported.name for imported in found if _is_challenge(imported.name)]
     reached: set[str] = set()
     while names:
         reached.add(name := names.pop())

@@ -9,11 +9,12 @@ from typing import Any
 from kubectl_dns.commands.import_.recordsets import provider_of
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.objects.zone_facts import PRIVATE
-from kubectl_dns.readers.found import ONE_ZONE, Found, Read, each, own_identifier, seconds
+from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet, Read, convert_entries, own_identifier, seconds
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.shared.exports import manifests
-from kubectl_dns.shared.exports.files import INVALID, RECORD_MARK, ZONE_MARK
+from kubectl_dns.shared.exports.files import INVALID, RECORD_MARK, UNKNOWN_TYPE, ZONE_MARK
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._rdata import body_field
 
 KIND = "RecordList"
@@ -21,12 +22,20 @@ _MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)
 _OLD_ALIAS = re.compile(r"^[;#] (\S+) (\w+) \S+ \(an alias of the provider", re.MULTILINE)
 """Earlier releases wrote an alias like this, without its hosted zone."""
 _INVALID = re.compile(rf"^[;#] Left out: (\S+) (\w+).*, because {re.escape(INVALID)}", re.MULTILINE)
+_UNKNOWN_TYPE = re.compile(rf"^[;#] Left out: (\S+) ([\w-]+).*, because {re.escape(UNKNOWN_TYPE)}", re.MULTILINE)
+_WITHOUT_VALUES = (
+    (_OLD_ALIAS, "the backup has only the target of this alias"),
+    (_INVALID, INVALID),
+    (_UNKNOWN_TYPE, "the backup lacks its values, because `export` did not know its type"),
+)
+"""The comments that only name a record set, each with the reason why it cannot be imported."""
 
 
 def read(document: Mapping[str, Any], domain: str) -> Read:
     """Read the result of `export --output json`."""
-    found = list(each(document["items"], _found))
-    domain, private = domain or canonical(document["domain"]), document.get("visibility") == PRIVATE
+    found = list(convert_entries(document["items"], _found))
+    domain = domain or canonical(document["domain"])
+    private = document.get("visibility") == PRIVATE
     return Read(KIND, found, domain, provider=provider_of(document), private=private, from_record_sets=True)
 
 
@@ -37,8 +46,9 @@ def is_marked(text: str) -> bool:
 
 def with_comments(made: Read, text: str) -> Read:
     """Add the provider, the visibility, and the record sets that the file's format cannot have."""
-    found, visibilities = list(made.found), set[bool]()
-    for pattern, why in ((_OLD_ALIAS, "the backup has only the target of this alias"), (_INVALID, INVALID)):
+    found = list(made.found)
+    visibilities = set[bool]()
+    for pattern, why in _WITHOUT_VALUES:
         found += (record_set(name, type_, (), ttl=None, left=why) for name, type_ in pattern.findall(text))
     for marked in _MARKED.finditer(text):
         try:
@@ -60,9 +70,14 @@ def with_comments(made: Read, text: str) -> Read:
     return replace(made, found=found, private=made.private or True in visibilities)
 
 
-def _found(one: Mapping[str, Any]) -> Found:
-    content, type_ = one["content"], str(one["type"])
-    body, options = content.get(body_field(type_)), dict(content.get("options") or {})
-    owner = (str(one["owner"]["namespace"]), str(one["owner"]["name"])) if one.get("owner") else None
-    name, ttl = canonical(one["name"]), seconds(content.get("ttl"))
-    return Found(name, type_, ttl, body, options or None, owner=owner, set_identifier=own_identifier(content))
+def _found(item: Mapping[str, Any]) -> ImportedRecordSet:
+    content = item["content"]
+    type_ = str(item["type"])
+    body = content.get(body_field(type_))
+    options = dict(content.get("options") or {})
+    owner = ObjectKey(str(item["owner"]["namespace"]), str(item["owner"]["name"])) if item.get("owner") else None
+    name = canonical(item["name"])
+    ttl = seconds(content.get("ttl"))
+    return ImportedRecordSet(
+        name, type_, ttl, body, options or None, owner=owner, set_identifier=own_identifier(content)
+    )

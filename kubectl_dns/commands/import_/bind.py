@@ -1,16 +1,16 @@
 """Zone files as BIND reads them (RFC 1035, 5), also from `dig AXFR`, PowerDNS, Cloudflare, DNSControl and cli53."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from itertools import groupby
 
 import dns.name
 
-from kubectl_dns.commands.import_ import backups, doubts
+from kubectl_dns.commands.import_ import backups, suspicious_lines
 from kubectl_dns.commands.import_.zone_reader import ZoneReader
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import Found, Read, ReadOptions
+from kubectl_dns.readers.found import ImportedRecordSet, ImportKey, Read, ReadOptions
 from kubectl_dns.readers.includes import Includes
 from kubectl_dns.readers.values import merged
 from kubectl_dns.readers.zone_lines import Entry, LineError, entries, known_type, record_fields
@@ -30,29 +30,53 @@ def read(text: str, options: ReadOptions, includes: Includes) -> Read:
     """Read a zone file; names without a final dot are relative to $ORIGIN, or to the domain."""
     if failed := _FAILED.search(text):
         raise CommandError(f"the transfer is not complete; dig says: {failed[0].lstrip('; ')}")
-    is_export = cloudflare.is_export(text) and (not backups.is_marked(text) or CLOUDFLARE_PROVIDER in text)
-    to_cloudflare = options.provider is not None and options.provider[0] == CLOUDFLARE_PROVIDER
+    is_export = _is_from_cloudflare(text)
+    to_cloudflare = options.provider is not None and options.provider.name == CLOUDFLARE_PROVIDER
     try:
         reader = ZoneReader(
             _domain(text, options.domain),
             includes,
             options.default_ttl,
-            is_export or to_cloudflare,
+            with_remarks=is_export or to_cloudflare,
             with_empty_sets=_AZURE in text,
         )
         reader.read(text)
     except LineError as error:
         raise CommandError(str(error), *error.hints) from error
+
     is_export = is_export or reader.includes_export
-    domain, notes = reader.domain.to_text(omit_final_dot=True).lower(), list(_notes(reader, is_export=is_export))
-    if reader.doubts and _mark_doubts(reader) and not any(one.type == "SOA" for one in reader.records):
-        notes.append(doubts.REMEDY)
+    soa_count = sum(record.type == "SOA" for record in reader.records)
+    notes = list(_notes(reader, is_export=is_export))
+    is_suspicious = _mark_suspicions(reader)
+    if is_suspicious and soa_count == 0:
+        notes.append(suspicious_lines.REMEDY)
+    is_cut = soa_count == 1 and _TRANSFER.search(text) is not None
+
+    found = _merge_records(reader)
+    return Read(
+        "BIND",
+        found,
+        reader.domain.to_text(omit_final_dot=True).lower(),
+        notes=notes,
+        unread=[_CUT] if is_cut else [],
+        from_cloudflare=is_export,
+        origin=next((imported.only_at for imported in found if imported.only_at), ""),
+    )
+
+
+def _is_from_cloudflare(text: str) -> bool:
+    """Return True for a file with Cloudflare's attributes. A file of our own `export` must also name that provider."""
+    if not cloudflare.is_export(text):
+        return False
+    return not backups.is_marked(text) or CLOUDFLARE_PROVIDER in text
+
+
+def _merge_records(reader: ZoneReader) -> list[ImportedRecordSet]:
     ttls = _ttls(reader.records)
-    found = list(merged(reader.records, lambda one, _: ttls[one.key]))
-    found += merged(one for one in reader.commented if one.key not in ttls)  # otherwise it is an earlier value
-    is_cut = _TRANSFER.search(text) and sum(one.type == "SOA" for one in reader.records) == 1
-    unread, origin = [_CUT] if is_cut else [], next((one.only_at for one in found if one.only_at), "")
-    return Read("BIND", found, domain, notes=notes, unread=unread, from_cloudflare=is_export, origin=origin)
+    found = list(merged(reader.records, lambda imported, _: ttls[imported.key]))
+    # A comment for a record set that the file also has as a record is an earlier value.
+    found += merged(record for record in reader.commented if record.key not in ttls)
+    return found
 
 
 def owns_line(text: str, line: int) -> bool:
@@ -72,22 +96,30 @@ def _is_record(entry: Entry) -> bool:
     return entry.words[0].startswith("$")
 
 
-def _mark_doubts(reader: ZoneReader) -> bool:
-    """Note the doubts that the zone's other names do not remove. Return True if there are any."""
+def _mark_suspicions(reader: ZoneReader) -> bool:
+    """Note the suspicions that the zone's other names do not remove. Return True if there are any."""
+    if not reader.suspicions:
+        return False
     branches = set[str]()
     for record in reader.records:
         labels = record.name.split(".")
         branches.update(".".join(labels[start:]) for start in range(len(labels)))
-    remaining = [(index, doubt) for index, doubt, branch in reader.doubts if not branch or branch not in branches]
-    for index, doubt in remaining:
-        reader.records[index] = reader.records[index].reduced(doubt)
-    return bool(remaining)
+
+    has_any = False
+    for index, suspicion in reader.suspicions:
+        if not suspicion.branch or suspicion.branch not in branches:
+            reader.records[index] = reader.records[index].reduced(suspicion.text)
+            has_any = True
+    return has_any
 
 
-def _ttls(records: Sequence[Found]) -> dict[tuple[str, str, str], int | None]:
+def _ttls(records: Sequence[ImportedRecordSet]) -> dict[ImportKey, int | None]:
     """Return the TTL that BIND gives each record set: the first one in the last block of lines with its name."""
-    blocks = groupby(records, lambda one: one.name)
-    return {one.key: one.ttl for _, block in blocks for one in reversed(list(block))}
+    ttls = {}
+    for _, block in groupby(records, lambda record: record.name):
+        for record in reversed(list(block)):
+            ttls[record.key] = record.ttl
+    return ttls
 
 
 def _domain(text: str, given: str) -> dns.name.Name:
@@ -104,18 +136,32 @@ def _own_domain(text: str) -> dns.name.Name | None:
     """Return the zone's domain: the SOA's name if it comes first, else the $ORIGIN before the first record."""
     header = _HEADER.search(text)
     origin = name_of(header[1], dns.name.root) if header else None
-    all_entries = entries(text)
-    for entry in all_entries:
+    remaining = entries(text)
+    for entry in remaining:
         first, *rest = entry.words
-        if first.upper() == "$ORIGIN" and rest and (origin is not None or rest[0].endswith(".")):
-            origin = name_of(rest[0], origin or dns.name.root)
+        if first.upper() == "$ORIGIN" and rest:
+            # A relative $ORIGIN says nothing until an absolute one is known.
+            if origin is not None or rest[0].endswith("."):
+                origin = name_of(rest[0], origin or dns.name.root)
         elif not first.startswith("$") or first.upper() in {"$GENERATE", "$INCLUDE"}:
-            is_full = first.endswith(".") or origin == dns.name.root or (origin is None and "." in first)
-            if is_full and _is_soa(rest) and not entry.indented:
+            if _is_soa(rest) and not entry.indented and _is_full_name(first, origin):
                 return name_of(first, dns.name.root)
             break
-    later = (one.words[0] for one in all_entries if one.words[0].endswith(".") and _is_soa(one.words[1:]))
-    return origin or next((name_of(name, dns.name.root) for name in later), None)
+    return origin or _find_later_soa(remaining)
+
+
+def _is_full_name(word: str, origin: dns.name.Name | None) -> bool:
+    if word.endswith(".") or origin == dns.name.root:
+        return True
+    return origin is None and "." in word
+
+
+def _find_later_soa(remaining: Iterable[Entry]) -> dns.name.Name | None:
+    for entry in remaining:
+        name, *rest = entry.words
+        if name.endswith(".") and _is_soa(rest):
+            return name_of(name, dns.name.root)
+    return None
 
 
 def _is_soa(words: list[str]) -> bool:
@@ -123,7 +169,8 @@ def _is_soa(words: list[str]) -> bool:
 
 
 def _notes(reader: ZoneReader, *, is_export: bool) -> Iterator[str]:
-    if not is_export and (comments := sum("comment" in (one.options or {}) for one in reader.records)):
+    comments = sum("comment" in (record.options or {}) for record in reader.records)
+    if comments and not is_export:
         yield f"{count(comments, 'comment')} after records will be comments at Cloudflare"
     if reader.defaulted:
         yield f"{count(reader.defaulted, 'record')} without a TTL got {reader.default_ttl} from --default-ttl"

@@ -3,7 +3,7 @@
 import re
 
 from kubectl_dns.commands.import_ import routing
-from kubectl_dns.readers.found import Found
+from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.readers.zone_lines import bare
 
 _START = re.compile(r"\s*AWS\s+(?=\w+=)(?=(?:.*\s)?(?:routing|identifier)=)")
@@ -24,12 +24,13 @@ def is_policy(remark: str) -> bool:
     return _START.match(remark) is not None
 
 
-def with_policy(one: Found, remark: str) -> Found:
+def with_policy(imported: ImportedRecordSet, remark: str) -> ImportedRecordSet:
     """Return a record as a member of its group, or with the reason why it is left out."""
     pairs = {key: re.sub(r"\\(.)", r"\1", bare(value)) for key, value in _PAIR.findall(remark)}
-    policy, identifier = pairs.pop("routing", "").upper(), pairs.pop("identifier", None)
+    policy = pairs.pop("routing", "").upper()
+    identifier = pairs.pop("identifier", None)
     keys = {**_POLICIES.get(policy, {}), "healthCheckId": "healthCheckID"}
     given = {keys[key]: value for key, value in pairs.items() if key in keys}
     is_understood = policy in _POLICIES and len(given) == len(pairs) and _PAIR.sub("", remark).split() == ["AWS"]
     problem = "" if is_understood and identifier else f"cli53's routing policy cannot be read: {remark.strip()[:120]}"
-    return routing.routed(one, identifier, {**given, "multiValueAnswer": policy == "MULTIVALUE"}, problem)
+    return routing.routed(imported, identifier, {**given, "multiValueAnswer": policy == "MULTIVALUE"}, problem)

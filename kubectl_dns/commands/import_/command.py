@@ -13,14 +13,15 @@ from kubectl_dns.commands.import_.run import read_content, run
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants, inventory
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import claims, grants, inventory, reading
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.readers import files
 from kubectl_dns.readers.found import Read
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 
@@ -112,44 +113,52 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
     """
-    content = options["content"] = b"" if options["file"] is None else read_content(options["file"])
+    content = b"" if options["file"] is None else read_content(options["file"])
+    options["content"] = content
     table = formats.find_table(files.decoded(content), options["form"]) if isinstance(content, bytes) else None
-    namespace, is_offline = connection.namespace, "/" in zone and not options["protect"]
+    namespace = connection.namespace
+    needs_zone = "/" not in zone or options["protect"]
+
     if options["file"] is None:
-        found, options["file"] = _read_unmanaged(zone, connection)
-    elif table and (table.is_export or not is_offline or not options["domain"]):
+        stored_zone, options["file"] = _read_unmanaged(zone, connection)
+    elif table and (table.is_export or needs_zone or not options["domain"]):
         contents = _read_contents(zone, connection, protect=options["protect"])
-        found, options["record_sets"], namespace = contents.zone, contents.record_sets, namespace or contents.team
-        if table.is_export and click.get_current_context().get_parameter_source("adopt") is ParameterSource.DEFAULT:
-            options["adopt"] = False
-        elif not options["adopt"]:
-            options["record_sets"] = list(map(_drop_failed_adoption, contents.record_sets))
-    elif is_offline:
-        return run(zone=zone, provider=provider, namespace=namespace, **options)
+        stored_zone = contents.zone
+        namespace = namespace or contents.team
+        options |= _choose_table_options(contents.record_sets, is_export=table.is_export, adopt=options["adopt"])
+    elif needs_zone:
+        stored_zone = _look_up_zone(zone, connection, protect=options["protect"])
     else:
-        found = _looked_up(zone, connection, protect=options["protect"])
-    return run(
-        zone="/".join(claims.key_of(found)),
-        provider=provider or "{name}/{version}".format_map(found["spec"]["provider"]),
-        namespace=namespace,
-        stored_zone=found,
-        **options,
-    )
+        return run(zone=zone, provider=provider, namespace=namespace, **options)
+
+    provider = provider or str(stored_zone.spec.provider)
+    return run(zone=str(stored_zone.key), provider=provider, namespace=namespace, stored_zone=stored_zone, **options)
 
 
-def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Document, Read]:
+def _choose_table_options(record_sets: list[RecordSet], *, is_export: bool, adopt: bool) -> dict[str, object]:
+    """Return the arguments of `run` for a table. The new rows of an exported one adopt only on request."""
+    is_default = click.get_current_context().get_parameter_source("adopt") is ParameterSource.DEFAULT
+    if is_export and is_default:
+        return {"record_sets": record_sets, "adopt": False}
+    if not adopt:
+        return {"record_sets": list(map(_drop_failed_adoption, record_sets))}
+    return {"record_sets": record_sets}
+
+
+def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Zone, Read]:
     with connection.open() as cluster:
         key = typed_names.find_zone(cluster, text, namespace_of(connection))
-        zone = cluster.get("zones", key[1], key[0])
-        owned = claims.records(claims.widest(cluster, "recordsets", key[0])[0], {})
-        return zone, unmanaged.read(zone, inventory.read(cluster, zone).without(owned))
+        zone = reading.get_object(cluster, Zone, key)
+        owned = claims.describe_records(reading.list_visible(cluster, RecordSet, key.namespace), {})
+        return zone, unmanaged.read(zone, inventory.read_inventory(cluster, zone).without(owned))
 
 
-def _drop_failed_adoption(claim: Document) -> Document:
+def _drop_failed_adoption(claim: RecordSet) -> RecordSet:
     """Let --no-adopt mend the result of an earlier import that found nothing to adopt."""
-    if claims.record(claim, {}).summary.reason != Reason.EXTERNAL_RESOURCE_NOT_FOUND:
+    if claims.describe_record(claim, {}).summary.reason != Reason.EXTERNAL_RESOURCE_NOT_FOUND:
         return claim
-    return claim | {"spec": {name: value for name, value in claim["spec"].items() if name != "adoption"}}
+    spec = {name: value for name, value in claims.spec_document(claim).items() if name != "adoption"}
+    return RecordSet.read(claim.document | {"spec": spec})
 
 
 def _read_contents(text: str, connection: ConnectionOptions, *, protect: bool) -> ZoneContents:
@@ -165,29 +174,29 @@ def _read_contents(text: str, connection: ConnectionOptions, *, protect: bool) -
     return contents
 
 
-def _looked_up(text: str, connection: ConnectionOptions, *, protect: bool) -> Document:
+def _look_up_zone(text: str, connection: ConnectionOptions, *, protect: bool) -> Zone:
     """Return the Zone of a name or domain. --namespace is for the RecordSets, so it does not limit the search."""
     try:
         with connection.open() as cluster:
-            namespace, name = typed_names.find_zone(cluster, text, namespace_of(connection))
+            key = typed_names.find_zone(cluster, text, namespace_of(connection))
             tenant = "" if protect else namespace_of(connection)
-            return _stored(cluster, (namespace, name), tenant, has_namespace=bool(connection.namespace))
+            return _read_zone(cluster, key, tenant, has_namespace=bool(connection.namespace))
     except CommandError as error:
         hint = "With --zone NAMESPACE/NAME, no cluster is needed. Only --protect always reads the Zone."
         raise CommandError(f"--zone {text}: {error.message}", *error.hints, hint) from error
 
 
-def _stored(cluster: Cluster, key: tuple[str, str], tenant: str, *, has_namespace: bool) -> Document:
+def _read_zone(cluster: Cluster, key: ObjectKey, tenant: str, *, has_namespace: bool) -> Zone:
     """Return a Zone, or its domain and provider from a ZoneGrant in the namespace `tenant`."""
     try:
-        return cluster.get("zones", key[1], key[0])
+        return reading.get_object(cluster, Zone, key)
     except RequestError as error:
-        for grant in grants.granted(cluster, tenant) if tenant and error.status == FORBIDDEN else ():
-            if grants.zone_of(grant) == key:
-                if not has_namespace:
-                    output.say(f"You may not read the Zone. For RecordSets of your own, add --namespace {tenant}")
-                return {
-                    "metadata": grant["zoneRef"],
-                    "spec": {name: grant[name] for name in ("domainName", "provider")},
-                }
-        raise
+        if not tenant or error.status != FORBIDDEN:
+            raise
+        grant = next((grant for grant in grants.read_granted(cluster, tenant) if grant.zone_ref.key == key), None)
+        if grant is None:
+            raise
+    if not has_namespace:
+        output.say(f"You may not read the Zone. For RecordSets of your own, add --namespace {tenant}")
+    spec = {"domainName": grant.domain_name, "provider": grant.provider.to_json()}
+    return Zone.read({"metadata": grant.zone_ref.to_json(), "spec": spec})

@@ -10,7 +10,17 @@ from pydantic import ValidationError
 
 from kubectl_dns.commands.import_ import route53, routing
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import ALIAS, FieldError, Found, Read, ReadOptions, each, flag, listed, seconds
+from kubectl_dns.readers.found import (
+    ALIAS,
+    FieldError,
+    ImportedRecordSet,
+    Read,
+    ReadOptions,
+    convert_entries,
+    flag,
+    listed,
+    seconds,
+)
 from kubectl_dns.readers.structured import single
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import Spelling, merged, record_set
@@ -29,8 +39,11 @@ from libdnsapi.dns._hostnames import target_address
 
 DEFAULT_TTL = 300
 Document = Mapping[str, Any]
-_PROXIED, _COMMENT, _TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"
-_IDENTIFIER, _HEALTH = "set-identifier", "aws-evaluate-target-health"
+_PROXIED = "cloudflare-proxied"
+_COMMENT = "cloudflare-record-comment"
+_TAGS = "cloudflare-tags"
+_IDENTIFIER = "set-identifier"
+_HEALTH = "aws-evaluate-target-health"
 _ROUTING = {
     "weight": "aws-weight",
     "failover": "aws-failover",
@@ -49,17 +62,20 @@ _SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
 
 def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     """Read all endpoints of all objects. Those of one name, type and set identifier are joined, with the lowest TTL."""
-    reader, records = _Reader(options.default_ttl or DEFAULT_TTL), list[Found]()
-    for one in objects(documents):
-        given = (one.get("metadata") or {}).get("annotations") or {}
+    reader = _Reader(options.default_ttl or DEFAULT_TTL)
+    records: list[ImportedRecordSet] = []
+    for document in objects(documents):
+        given = (document.get("metadata") or {}).get("annotations") or {}
         annotations = Annotations(
             {name: single(value) for name, value in given.items() if name.startswith(ANNOTATION_PREFIXES)}
         )
         shared = {
             name: annotations.even_blank(name) for name in map(_bare, given) if annotations.written(name) is not None
         }
-        entries = list(each((one.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared)))
-        records += _with_differences(entries, one)
+        entries = list(
+            convert_entries((document.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
+        )
+        records += _with_differences(entries, document)
     found = list(merged(records))
     notes = list(_notes(found, reader, options))
     fields = dict.fromkeys(_OBJECT_FIELDS.unknown(list(objects(documents))))
@@ -67,11 +83,11 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
         *(f"skipped the unknown field {path[:80]}" for path in fields),
         *other_records(documents, objects(documents)),
     ]
-    from_cloudflare = any(one.options for one in found)
+    from_cloudflare = any(imported.options for imported in found)
     return Read("DNSEndpoint", found, options.domain, notes=notes, unread=unread, from_cloudflare=from_cloudflare)
 
 
-def _with_differences(entries: Sequence[Found], document: Document) -> Iterator[Found]:
+def _with_differences(entries: Sequence[ImportedRecordSet], document: Document) -> Iterator[ImportedRecordSet]:
     """Yield the record sets of an object, each with what the sources would do differently."""
     try:
         source = OpenDNSEndpoint.model_validate({"metadata": _metadata(document), "spec": document.get("spec") or {}})
@@ -90,31 +106,34 @@ def _with_differences(entries: Sequence[Found], document: Document) -> Iterator[
                 notes.append(f"they use their default TTL, because {finding.note}")
             elif finding.entry == index and finding.refuses:
                 notes.append(f"they refuse it: {finding.note}")
-        is_told = notes and not entry.left
-        yield entry.changed(f"it differs from what the sources publish: {'; '.join(notes)}") if is_told else entry
+        if notes and not entry.left:
+            yield entry.changed(f"it differs from what the sources publish: {'; '.join(notes)}")
+        else:
+            yield entry
 
 
 def _metadata(document: Document) -> Document:
     return {"annotations": (document.get("metadata") or {}).get("annotations") or {}}
 
 
-def _notes(found: Sequence[Found], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
+def _notes(found: Sequence[ImportedRecordSet], reader: "_Reader", options: ReadOptions) -> Iterator[str]:
     if reader.defaulted:
         source = "from --default-ttl" if options.default_ttl else "as by default; --default-ttl sets another"
         yield f"{count(reader.defaulted, 'endpoint')} without a TTL got {reader.default_ttl} {source}"
-    if services := sum(alias_zone(one.body["target"]) is not None for one in found if one.type == "CNAME" and one.body):
+    targets = [imported.body["target"] for imported in found if imported.type == "CNAME" and imported.body]
+    if services := sum(alias_zone(target) is not None for target in targets):
         yield f"{count(services, 'CNAME')} to AWS services: if Route 53 has aliases there, import its listing instead"
 
 
 def objects(documents: Sequence[Document]) -> Iterator[Document]:
     """Yield the DNSEndpoint objects."""
-    return (one for one in _items(documents) if one.get("kind") == "DNSEndpoint")
+    return (item for item in _items(documents) if item.get("kind") == "DNSEndpoint")
 
 
 def other_records(documents: Sequence[Document], taken: Iterable[Document]) -> Iterator[str]:
     """Yield a note for each skipped kind of object that seems to describe DNS records, such as those of ACK."""
     read_ = set(map(id, taken))
-    kinds = Counter(str(one.get("kind"))[:80] for one in _items(documents) if id(one) not in read_)
+    kinds = Counter(str(item.get("kind"))[:80] for item in _items(documents) if id(item) not in read_)
     for kind, number in kinds.items():
         if kind == "DNSEndpoint":
             yield f"skipped {count(number, kind)}; --format dnsendpoint reads them"
@@ -141,28 +160,42 @@ class _Reader:
     default_ttl: int
     defaulted: int = 0
 
-    def record(self, annotations: Mapping[str, Any], entry: Document) -> Found:
+    def record(self, annotations: Mapping[str, Any], entry: Document) -> ImportedRecordSet:
         """Convert one endpoint to a record set. Its `providerSpecific` overrides the DNSEndpoint's annotations."""
-        own = {_bare(one["name"]): one["value"] for one in entry.get("providerSpecific") or ()}
-        settings, type_ = {**annotations, **own}, single(entry.get("recordType") or "").upper()
+        own = {_bare(setting["name"]): setting["value"] for setting in entry.get("providerSpecific") or ()}
+        settings = {**annotations, **own}
+        type_ = single(entry.get("recordType") or "").upper()
         left = _unsupported(sorted(own.keys() - _KNOWN))
         targets = [target.strip() for target in listed(entry.get("targets"), "targets")]
-        is_host = type_ == "CNAME" or (type_ == "A" and not any(map(target_address, targets)))
-        if is_host and str(settings.get("alias")).lower() == "true":
+        if _is_alias(type_, targets, settings):
             type_ = ALIAS
-        ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
-        one = record_set(entry["dnsName"], type_, targets, ttl=ttl or self.default_ttl, spelling=_SPELLING, left=left)
-        one = _routed(_FIELDS.checked(one, entry), entry, settings)
+        given_ttl = seconds(entry.get("recordTTL") or None) or _annotated_ttl(settings)
+        ttl = given_ttl or self.default_ttl
+
+        imported = record_set(entry["dnsName"], type_, targets, ttl=ttl, spelling=_SPELLING, left=left)
+        imported = _routed(_FIELDS.checked(imported, entry), entry, settings)
         for name in _dropped(settings):
-            one = one.reduced(f"its setting {name[:80]} is dropped")
+            imported = imported.reduced(f"its setting {name[:80]} is dropped")
+
         proxied = flag(settings.get(_PROXIED), _PROXIED) and type_ in cloudflare.PROXIABLE
-        tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
-        comment = single(settings.get(_COMMENT) or "").strip()
-        self.defaulted += not (ttl or proxied or one.left)
-        options = cloudflare.with_attributes(
-            replace(one, ttl=None), proxied=proxied, comment=comment, tags=tags
-        ).options
-        return replace(one, options=options)
+        if not given_ttl and not proxied and not imported.left:
+            self.defaulted += 1
+        return _add_cloudflare_options(imported, settings, proxied=proxied)
+
+
+def _is_alias(type_: str, targets: Sequence[str], settings: Mapping[str, Any]) -> bool:
+    has_host_names = type_ == "CNAME" or (type_ == "A" and not any(map(target_address, targets)))
+    return has_host_names and str(settings.get("alias")).lower() == "true"
+
+
+def _add_cloudflare_options(
+    imported: ImportedRecordSet, settings: Mapping[str, Any], *, proxied: bool
+) -> ImportedRecordSet:
+    tags = filter(None, map(str.strip, single(settings.get(_TAGS) or "").split(",")))
+    comment = single(settings.get(_COMMENT) or "").strip()
+    # The TTL is kept away from `with_attributes`, which would take 1 for "automatic".
+    at_cloudflare = cloudflare.with_attributes(replace(imported, ttl=None), proxied=proxied, comment=comment, tags=tags)
+    return replace(imported, options=at_cloudflare.options)
 
 
 def _dropped(settings: Mapping[str, Any]) -> Iterator[str]:
@@ -179,17 +212,14 @@ def _unsupported(properties: Sequence[str]) -> str:
     return f"it has options of a provider: {', '.join(properties)}" if properties else ""
 
 
-def _routed(one: Found, entry: Document, settings: Mapping[str, Any]) -> Found:
+def _routed(imported: ImportedRecordSet, entry: Document, settings: Mapping[str, Any]) -> ImportedRecordSet:
     given = {option: settings.get(name) for option, name in _ROUTING.items()}
     identifier = settings.get(_IDENTIFIER) if entry.get("setIdentifier") in (None, "") else entry["setIdentifier"]
     # ExternalDNS's documentation writes it without a value, but charts also write blanks for all that is not set.
-    if (
-        identifier
-        and given["multiValueAnswer"] == ""
-        and not any(given[one] for one in given if one != "healthCheckID")
-    ):
+    has_policy = any(value for option, value in given.items() if option != "healthCheckID")
+    if identifier and given["multiValueAnswer"] == "" and not has_policy:
         given["multiValueAnswer"] = True
-    return routing.routed(replace(one, evaluates_health=flag(settings.get(_HEALTH), _HEALTH)), identifier, given)
+    return routing.routed(replace(imported, evaluates_health=flag(settings.get(_HEALTH), _HEALTH)), identifier, given)
 
 
 def _annotated_ttl(settings: Mapping[str, Any]) -> int | None:

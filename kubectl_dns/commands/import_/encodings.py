@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.files import decoded, is_unicode
-from kubectl_dns.readers.found import Found, Read
+from kubectl_dns.readers.found import ImportedRecordSet, Read
 from kubectl_dns.terminal.errors import CommandError
 
 GUESS = "the file is not UTF-8, so it is read as Windows-1252"
@@ -49,16 +49,8 @@ class Texts:
         """Warn of each record set with a guessed name or target. With `refuses`, leave it out."""
         if not self._guessed:
             return read
-        guessed = {}
-        trusted = set(given_domain.split("."))
-        for text in self._guessed:
-            for written, label in _find_labels(text):
-                if not written.isascii():
-                    guessed[label] = written
-                elif label.startswith(_PUNYCODE):
-                    trusted.add(label)
-        for text in self._certain:
-            trusted.update(label for _, label in _find_labels(text) if label.startswith(_PUNYCODE))
+        guessed, trusted = self._collect_labels()
+        trusted.update(given_domain.split("."))
 
         checked = []
         for found in read.found:
@@ -76,6 +68,20 @@ class Texts:
         notes = [f"{GUESS}; check the texts that have other characters than ASCII"] if has_texts else []
         return replace(read, found=checked, notes=[*read.notes, *notes])
 
+    def _collect_labels(self) -> tuple[dict[str, str], set[str]]:
+        """Return how each label that depends on the guess is written, and the labels in Punycode that do not."""
+        guessed = {}
+        trusted = set()
+        for text in self._guessed:
+            for written, label in _find_labels(text):
+                if not written.isascii():
+                    guessed[label] = written
+                elif label.startswith(_PUNYCODE):
+                    trusted.add(label)
+        for text in self._certain:
+            trusted.update(label for _, label in _find_labels(text) if label.startswith(_PUNYCODE))
+        return guessed, trusted
+
 
 def _find_labels(text: str) -> Iterator[tuple[str, str]]:
     """Yield each word that can be the label of a name, as it is written and as a RecordSet would spell it."""
@@ -84,7 +90,7 @@ def _find_labels(text: str) -> Iterator[tuple[str, str]]:
             yield written, canonical(written)
 
 
-def _list_labels(found: Found) -> list[str]:
+def _list_labels(found: ImportedRecordSet) -> list[str]:
     """Return the labels of a record set's name and of its targets. A text has no targets."""
     values = [] if found.type == "TXT" else [found.body, (found.options or {}).get("alias")]
     return _LABEL.findall(f"{found.name} {json.dumps(values, default=str)}".lower())

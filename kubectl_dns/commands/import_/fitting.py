@@ -6,7 +6,7 @@ from dataclasses import replace
 from kubectl_dns.commands.import_ import aliases
 from kubectl_dns.commands.import_.recordsets import provider_of
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import Found
+from kubectl_dns.readers.found import ImportedRecordSet, Provider
 from kubectl_dns.readers.target import ImportTarget, short
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
@@ -18,55 +18,72 @@ _NOT_HERE = "it is an alias or has other options that {} does not have; write a 
 _NO_MEMBERS = "it has a set identifier, and {} has no routing policies; write one simple RecordSet for this name"
 
 
-def fitted(found: Sequence[Found], target: ImportTarget) -> Iterator[Found]:
+def fit_to_provider(found: Sequence[ImportedRecordSet], target: ImportTarget) -> Iterator[ImportedRecordSet]:
     """Yield the record sets in the form that the provider accepts. An unsupported one has the reason in `left`."""
-    addresses = {(one.name, one.type) for one in found if one.type in aliases.ADDRESS_TYPES and not one.left}
-    for one in found:
-        if one.set_identifier and not one.left and not target.takes_members:
-            yield replace(one, left=_NO_MEMBERS.format(short(target.provider)))
-        elif (
-            one.left or one.is_stored or (one.manifest and provider_of(one.manifest["spec"]) in (None, target.provider))
-        ):
-            yield one
-        elif one.only_at or aliases.is_to_resource(one):
-            yield (
-                one
-                if one.only_at == target.provider[0]
-                else replace(one, left=_NOT_HERE.format(short(target.provider)))
-            )
-        elif target.provider[0] == CLOUDFLARE_PROVIDER:
-            yield _at_cloudflare(aliases.as_cname(one))
+    addresses = {
+        (imported.name, imported.type)
+        for imported in found
+        if imported.type in aliases.ADDRESS_TYPES and not imported.left
+    }
+    for imported in found:
+        if imported.left:
+            yield imported
+        elif imported.set_identifier and not target.takes_members:
+            yield replace(imported, left=_NO_MEMBERS.format(short(target.provider)))
+        elif _is_written_for(imported, target.provider):
+            yield imported
+        elif imported.only_at or aliases.is_to_resource(imported):
+            yield replace(imported, left=_NOT_HERE.format(short(target.provider)))
+        elif target.provider.name == CLOUDFLARE_PROVIDER:
+            yield _at_cloudflare(aliases.as_cname(imported))
         else:
-            yield from map(_without_ttl_zero, aliases.without_cname(_without_cloudflare(one), target, addresses))
+            yield from map(_without_ttl_zero, aliases.without_cname(_without_cloudflare(imported), target, addresses))
 
 
-def _without_ttl_zero(one: Found) -> Found:
-    return one.changed("its TTL 0 becomes 1, the lowest that a RecordSet can have", ttl=1) if one.ttl == 0 else one
+def _is_written_for(imported: ImportedRecordSet, provider: Provider) -> bool:
+    """Return True if a record set is in this provider's form already, so that nothing of it is rewritten."""
+    if imported.is_stored:
+        return True
+    if imported.manifest and provider_of(imported.manifest["spec"]) in (None, provider):
+        return True
+    return bool(imported.only_at) and imported.only_at == provider.name
 
 
-def _at_cloudflare(one: Found) -> Found:
-    options = dict(one.options or {})
+def _without_ttl_zero(imported: ImportedRecordSet) -> ImportedRecordSet:
+    return (
+        imported.changed("its TTL 0 becomes 1, the lowest that a RecordSet can have", ttl=1)
+        if imported.ttl == 0
+        else imported
+    )
+
+
+def _at_cloudflare(imported: ImportedRecordSet) -> ImportedRecordSet:
+    options = dict(imported.options or {})
     if len(str(options.get("comment", ""))) > CLOUDFLARE_COMMENT:
         del options["comment"]
-        one = one.changed(f"its comment is dropped: it has more than {CLOUDFLARE_COMMENT} characters")
-    if "ttl" in options or one.ttl == cloudflare.AUTO:
-        one = one if "ttl" in options else one.changed("its TTL 1 means Auto at Cloudflare")
-        return replace(one, ttl=None, options={"ttl": "Auto", **options})
+        imported = imported.changed(f"its comment is dropped: it has more than {CLOUDFLARE_COMMENT} characters")
+    if "ttl" in options or imported.ttl == cloudflare.AUTO:
+        imported = imported if "ttl" in options else imported.changed("its TTL 1 means Auto at Cloudflare")
+        return replace(imported, ttl=None, options={"ttl": "Auto", **options})
     lowest, highest = CLOUDFLARE_TTLS
-    if one.ttl is not None and not lowest <= one.ttl <= highest:
-        ttl = max(lowest, min(one.ttl, highest))
-        one = one.changed(f"its TTL {one.ttl} becomes {ttl}: Cloudflare takes {lowest} to {highest}", ttl=ttl)
-    return replace(one, options=options or None)
+    if imported.ttl is not None and not lowest <= imported.ttl <= highest:
+        ttl = max(lowest, min(imported.ttl, highest))
+        imported = imported.changed(
+            f"its TTL {imported.ttl} becomes {ttl}: Cloudflare takes {lowest} to {highest}", ttl=ttl
+        )
+    return replace(imported, options=options or None)
 
 
-def _without_cloudflare(one: Found) -> Found:
-    options = one.options or {}
+def _without_cloudflare(imported: ImportedRecordSet) -> ImportedRecordSet:
+    options = imported.options or {}
     if options.get("proxied"):
-        return replace(one, left=_PROXIED)
-    if "ttl" in options and one.ttl is None:
-        one = one.changed(f"Cloudflare's automatic TTL becomes {cloudflare.AUTO_SECONDS}", ttl=cloudflare.AUTO_SECONDS)
+        return replace(imported, left=_PROXIED)
+    if "ttl" in options and imported.ttl is None:
+        imported = imported.changed(
+            f"Cloudflare's automatic TTL becomes {cloudflare.AUTO_SECONDS}", ttl=cloudflare.AUTO_SECONDS
+        )
     if dropped := [name for name in ("comment", "tags") if options.get(name)]:
-        one = one.changed(f"Cloudflare's {' and '.join(dropped)} cannot be kept")
+        imported = imported.changed(f"Cloudflare's {' and '.join(dropped)} cannot be kept")
     return replace(
-        one, options={name: value for name, value in options.items() if name not in cloudflare.OPTIONS} or None
+        imported, options={name: value for name, value in options.items() if name not in cloudflare.OPTIONS} or None
     )

@@ -123,27 +123,35 @@ def _read(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     if form == "bind" or (form is None and _is_zone_file(text)):
         with named(name):
             return bind.read(text, options, _includes(name, options))
+
+    # octoDNS's values must stay as they are written. The format is known only after a first parse, so that one guesses.
     plain = form == "octodns" or (form is None and not _NOT_OCTODNS.search(text))
     found = documents(text, name, plain=plain, lists=True, includes=_includes(name, options))
-    if not found and backups.is_marked(text):
-        return octodns.read({}, options, name)
     if not found:
+        if backups.is_marked(text):
+            return octodns.read({}, options, name)
         raise CommandError(f"{name} is neither a zone file nor JSON or YAML with records")
-    reader = form or (backups.KIND if found[0].get("kind") == backups.KIND else _recognised(found, name))
-    if plain != (reader == "octodns"):
+    form = form or _detect_format(found, name)
+    if plain != (form == "octodns"):
         found = documents(text, name, plain=not plain, lists=True, includes=_includes(name, options))
-    own = next((cloud.formats for cloud in clouds() if cloud.format == reader), None)
-    if len(found) > 1 and own is None and reader not in {"dnsendpoint", "manifests"}:
-        raise CommandError(
-            f"{name} has {len(found)} documents, but a {reader} file has one", "Import each one separately."
-        )
+    return _read_documents(found, name, options, form)
+
+
+def _read_documents(found: Documents, name: str, options: ReadOptions, form: str) -> Read:
+    of_cloud = next((cloud.formats for cloud in clouds() if cloud.format == form), None)
+    takes_several = of_cloud is not None or form in {"dnsendpoint", "manifests"}
+    if len(found) > 1 and not takes_several:
+        message = f"{name} has {len(found)} documents, but a {form} file has one"
+        raise CommandError(message, "Import each one separately.")
     try:
         with named(name):
-            return own.listing(own.entries(found), options) if own else _READERS[reader](found, options, name)
+            if of_cloud is not None:
+                return of_cloud.listing(of_cloud.entries(found), options)
+            return _READERS[form](found, options, name)
     except ValueError as error:
         raise CommandError(f"{name}: {error}") from error
     except (AttributeError, LookupError, TypeError) as error:
-        raise CommandError(f"{name} does not have the structure of a {reader} file") from error
+        raise CommandError(f"{name} does not have the structure of a {form} file") from error
 
 
 def _is_zone_file(text: str) -> bool:
@@ -154,28 +162,36 @@ def _includes(name: str, options: ReadOptions) -> Includes:
     return Includes(None if name == STANDARD_INPUT else Path(name), options)
 
 
-def _recognised(documents: Documents, name: str) -> str:
+def _detect_format(documents: Documents, name: str) -> str:
     """Return the format of a file, detected from its content."""
     document = documents[0]
-    listings = {"route53": "ResourceRecordSets" in document} | {
-        cloud.format: cloud.formats.recognises(document) for cloud in clouds()
-    }
-    if any(listings.values()):
-        return next(form for form, is_recognised in listings.items() if is_recognised)
-    if "terraform_version" in document and "values" in document:
-        return "terraform"
+    if document.get("kind") == backups.KIND:
+        return backups.KIND
+    of_clouds = [cloud.format for cloud in clouds() if cloud.formats.recognises(document)]
+    if "ResourceRecordSets" in document:
+        return "route53"
+    if of_clouds:
+        return of_clouds[0]
     if "terraform_version" in document:
+        if "values" in document:
+            return "terraform"
         what = "a Terraform plan" if "planned_values" in document else "a raw Terraform state"
         raise CommandError(f"{name} is {what}: use the output of `terraform show -json`")
     if recordsets.among(documents):
         return "manifests"
-    if any(str(one.get("kind")) in {"DNSEndpoint", "DNSEndpointList", "List"} for one in documents):
+    if any(str(other.get("kind")) in {"DNSEndpoint", "DNSEndpointList", "List"} for other in documents):
         return "dnsendpoint"
+    _check_octodns(document, name)
+    return "octodns"
+
+
+def _check_octodns(document: Mapping[str, Any], name: str) -> None:
+    """Raise CommandError unless a document maps names to records. That format has no field by which to know it."""
     if "providers" in document and "zones" in document:
         raise CommandError(f"{name} is octoDNS's configuration: import the file of a zone, such as example.com.yaml")
-    if all(isinstance(value, dict | list | None) for value in document.values()) and "apiVersion" not in document:
-        return "octodns"
-    raise CommandError(f"{name} has no records in a known format", _known(document))
+    has_only_records = all(isinstance(value, dict | list | None) for value in document.values())
+    if not has_only_records or "apiVersion" in document:
+        raise CommandError(f"{name} has no records in a known format", _known(document))
 
 
 def _known(document: Mapping[str, Any]) -> str:

@@ -25,12 +25,14 @@ class Generated:
 
     def add(self, entry: Entry) -> None:
         """Add the output size of a $GENERATE line to the totals. Raises LineError if a limit is exceeded."""
-        span, words = _span(entry), entry.words[2:]
+        span = _span(entry)
+        words = entry.words[2:]
         try:
             widths = [int(width) for word in words for width in _WIDTH.findall(word)]
         except ValueError as error:
             raise LineError(entry.line, "a number in $GENERATE cannot be read", _EXAMPLE) from error
-        number, digits = (span.stop - 1 - span.start) // span.step + 1, len(str(span.stop - 1))
+        number = (span.stop - 1 - span.start) // span.step + 1
+        digits = len(str(span.stop - 1))
         self._records += number
         self._characters += number * (sum(widths) + sum(len(word) + word.count("$") * digits for word in words))
         for amount, most, unit in (
@@ -63,7 +65,9 @@ def _span(entry: Entry) -> range:
 def _written(found: re.Match[str], counter: int) -> str:
     if found[0] == "$$" or found[0].startswith("\\"):
         return found[0].replace("$$", "\\$")
-    number, width, base = counter + int(found["offset"] or 0), int(found["width"] or 0), found["base"] or "d"
+    number = counter + int(found["offset"] or 0)
+    width = int(found["width"] or 0)
+    base = found["base"] or "d"
     if base not in "nN":
         return format(number, base).zfill(width)
     nibbles = ".".join(reversed(format(number, "x" if base == "n" else "X")))

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import PurePath
-from typing import Any, cast
+from typing import Any
 
 from kubectl_dns.commands.import_.octodns_values import VALUE_FIELDS, value_text
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import ALIAS, Found, Read, ReadOptions, each, flag
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet, Read, ReadOptions, convert_entries, flag
 from kubectl_dns.readers.structured import single
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import aliased, record_set
@@ -45,7 +45,8 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
 
 def read_parts(parts: Iterable[tuple[str, Mapping[str, Any]]], options: ReadOptions, domain: str) -> Read:
     """Read one zone from the names and contents of several files."""
-    reader, found = _Reader(replace(options, domain=domain)), list[Found]()
+    reader = _Reader(replace(options, domain=domain))
+    found: list[ImportedRecordSet] = []
     for name, document in parts:
         try:
             found += reader.file(document)
@@ -54,7 +55,7 @@ def read_parts(parts: Iterable[tuple[str, Mapping[str, Any]]], options: ReadOpti
     return _result(reader, found, options, "folder")
 
 
-def _result(reader: "_Reader", found: list[Found], options: ReadOptions, what: str) -> Read:
+def _result(reader: "_Reader", found: list[ImportedRecordSet], options: ReadOptions, what: str) -> Read:
     domain = reader.options.domain
     notes = [] if options.domain else [f"the domain {domain} is taken from the {what}'s name; --domain sets another"]
     if reader.defaulted:
@@ -62,21 +63,31 @@ def _result(reader: "_Reader", found: list[Found], options: ReadOptions, what: s
         source = "from --default-ttl" if given else "as by octoDNS's default; give your default_ttl as --default-ttl"
         notes.append(f"{count(reader.defaulted, 'record set')} without a TTL got {reader.default_ttl} {source}")
     notes += _backslash_notes(found)
-    to_cloudflare = options.provider[0] == CLOUDFLARE_PROVIDER if options.provider else reader.from_cloudflare
-    short = sum(0 < (one.ttl or 0) < _CLOUDFLARE_MIN_TTL and "ttl" not in (one.options or {}) for one in found)
+    to_cloudflare = options.provider.name == CLOUDFLARE_PROVIDER if options.provider else reader.from_cloudflare
+    short = sum(map(_is_raised_at_cloudflare, found))
     if to_cloudflare and short:
         raised = f"octoDNS raises TTLs to {_CLOUDFLARE_MIN_TTL} at Cloudflare by default"
         notes.append(f"{raised}; {count(short, 'record set')} with a lower TTL may differ from the zone")
     return Read("octoDNS", found, domain, notes=notes, from_cloudflare=reader.from_cloudflare)
 
 
-def _backslash_notes(found: list[Found]) -> Iterator[str]:
+def _is_raised_at_cloudflare(imported: ImportedRecordSet) -> bool:
+    is_automatic = "ttl" in (imported.options or {})
+    return not is_automatic and 0 < (imported.ttl or 0) < _CLOUDFLARE_MIN_TTL
+
+
+def _backslash_notes(found: list[ImportedRecordSet]) -> Iterator[str]:
     """Name the texts with a backslash. Depending on its provider, octoDNS sends one as a character or as an escape."""
-    texts = (one for one in found if one.type == "TXT" and isinstance(one.body, dict) and not one.left)
-    if names := [one.name for one in texts if any("\\" in text for text in cast("Record", one.body)["values"])]:
-        yield (
-            f"backslashes are kept literally in {count(len(names), 'text')}, first at {names[0]}; compare with the zone"
-        )
+    names = [imported.name for imported in found if _has_backslash(imported)]
+    if names:
+        texts = count(len(names), "text")
+        yield f"backslashes are kept literally in {texts}, first at {names[0]}; compare with the zone"
+
+
+def _has_backslash(imported: ImportedRecordSet) -> bool:
+    if imported.left or imported.type != "TXT" or not isinstance(imported.body, dict):
+        return False
+    return any("\\" in text for text in imported.body["values"])
 
 
 def _domain_of(file: PurePath) -> str:
@@ -99,7 +110,9 @@ def as_domain(text: str) -> str:
 
 
 def _list(value: Any) -> list[Any]:  # noqa: ANN401 — whatever a file has
-    return value if isinstance(value, list) else [] if value is None else [value]
+    if value is None:
+        return []
+    return value if isinstance(value, list) else [value]
 
 
 @dataclass(slots=True)
@@ -112,27 +125,33 @@ class _Reader:
     def default_ttl(self) -> int:
         return self.options.default_ttl or DEFAULT_TTL
 
-    def file(self, document: Mapping[str, Any]) -> Iterator[Found]:
+    def file(self, document: Mapping[str, Any]) -> Iterator[ImportedRecordSet]:
         """Yield the record sets of a file. Raises ValueError."""
         for name, records in document.items():
             full = f"{name}.{self.options.domain}" if name not in ("", "@") else self.options.domain
-            yield from (one for sets in each(_list(records), partial(self.sets, full), f"{full}, ") for one in sets)
+            for sets in convert_entries(_list(records), partial(self.sets, full), f"{full}, "):
+                yield from sets
 
-    def sets(self, name: str, record: Record) -> list[Found]:
+    def sets(self, name: str, record: Record) -> list[ImportedRecordSet]:
         """Return the record sets of one record: an alias of Route 53 has one for each type."""
-        type_, settings = str(record.get("type") or "").strip().upper(), record.get("octodns") or {}
+        type_ = str(record.get("type") or "").strip().upper()
+        settings = record.get("octodns") or {}
         values = _list(record.get("values", record.get("value")))
         left = next(self._reasons(record, settings), "")
         if type_ == ROUTE53_ALIAS and values and not left:
             return [_checked(_ALIAS_FIELDS.checked(self._alias(name, value), value), record) for value in values]
-        texts = [value_text(type_, value) for value in values] if type_ in {*TYPES, ALIAS} and not left else []
-        one = record_set(name, type_, texts, ttl=record.get("ttl", self.default_ttl), left=left)
+
+        has_readable_values = type_ in {*TYPES, ALIAS} and not left
+        texts = [value_text(type_, value) for value in values] if has_readable_values else []
+        imported = record_set(name, type_, texts, ttl=record.get("ttl", self.default_ttl), left=left)
         if type_ in VALUE_FIELDS:
-            one = VALUE_FIELDS[type_].checked(one, values)
+            imported = VALUE_FIELDS[type_].checked(imported, values)
         if attributes := settings.get("cloudflare"):
-            self.from_cloudflare, one = True, _with_attributes(one, attributes)
-        self.defaulted += "ttl" not in record and not one.left and "ttl" not in (one.options or {})
-        return [_checked(one, record)]
+            self.from_cloudflare = True
+            imported = _with_attributes(imported, attributes)
+        if _has_default_ttl(imported, record):
+            self.defaulted += 1
+        return [_checked(imported, record)]
 
     def _reasons(self, record: Record, settings: Record) -> Iterator[str]:
         """Yield why a record is left out."""
@@ -140,30 +159,38 @@ class _Reader:
             yield "octoDNS ignores it"
         target = self.options.octodns_target
         for field, words in (("included", "only"), ("excluded", "not")):
-            targets = [single(one) for one in _list(settings.get(field))]
+            targets = [single(target_name) for target_name in _list(settings.get(field))]
             if targets and (not target or (target in targets) != (field == "included")):
                 hint = "" if target else "; say which target is yours with --octodns-target"
                 yield f"it is {words} for the target {', '.join(targets)}{hint}"
         yield from (f"it has {kind}" for kind in ("dynamic", "geo") if kind in record)
 
-    def _alias(self, name: str, value: Record) -> Found:
+    def _alias(self, name: str, value: Record) -> ImportedRecordSet:
         """Return an alias. Without a hosted zone, its target is a name in this zone."""
-        target, zone = single(value.get("name") or ""), single(value.get("hosted-zone-id") or "")
+        target = single(value.get("name") or "")
+        zone = single(value.get("hosted-zone-id") or "")
         if not zone and not target.endswith("."):
             target = f"{target}.{self.options.domain}".removeprefix(".")
         evaluate = flag(value.get("evaluate-target-health"), "evaluate-target-health")
         return aliased(name, value["type"], target, zone, evaluate=evaluate)
 
 
-def _checked(one: Found, record: Record) -> Found:
+def _has_default_ttl(imported: ImportedRecordSet, record: Record) -> bool:
+    is_automatic = "ttl" in (imported.options or {})
+    return "ttl" not in record and not is_automatic and not imported.left
+
+
+def _checked(imported: ImportedRecordSet, record: Record) -> ImportedRecordSet:
     has_both = "values" in record and record.get("value")
-    return _FIELDS.checked(one.reduced("its `value` is dropped: it also has `values`") if has_both else one, record)
+    return _FIELDS.checked(
+        imported.reduced("its `value` is dropped: it also has `values`") if has_both else imported, record
+    )
 
 
-def _with_attributes(one: Found, attributes: Record) -> Found:
+def _with_attributes(imported: ImportedRecordSet, attributes: Record) -> ImportedRecordSet:
     return cloudflare.with_attributes(
-        one,
-        proxied=flag(attributes.get("proxied"), "proxied") and one.type in cloudflare.PROXIABLE,
+        imported,
+        proxied=flag(attributes.get("proxied"), "proxied") and imported.type in cloudflare.PROXIABLE,
         auto=flag(attributes.get("auto-ttl"), "auto-ttl") or flag(attributes.get("proxied"), "proxied"),
         comment=single(attributes.get("comment") or ""),
         tags=map(single, _list(attributes.get("tags"))),

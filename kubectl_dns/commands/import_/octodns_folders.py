@@ -28,15 +28,16 @@ class ZoneFiles:
 
 def zone_files(folder: Path, domain: str) -> ZoneFiles:
     """Return the files of a split folder, or those of one zone in a folder of many. Raises CommandError or OSError."""
-    if not any(one.is_dir() or one.name.endswith(_YAML) for one in folder.iterdir()):
+    if not any(path.is_dir() or path.name.endswith(_YAML) for path in folder.iterdir()):
         raise CommandError(f"the folder has no {_YAML} files, and only octoDNS's folders can be read: name a file")
-    own, real = _split_domain(folder), folder.resolve()
+    own = _split_domain(folder)
+    real = folder.resolve()
     if not (domain := domain or own):
         raise CommandError("the folder's name does not say which zone to read: give its domain with --domain")
     is_named = domain in _possible_domains(real)
     if own != domain and (parts := _parts(folder, domain)):
         return _among_zones(folder, domain, parts, may_be_split=is_named)
-    if not (own or is_named) and any(_file_domain(one) or one.is_dir() for one in folder.iterdir()):
+    if not (own or is_named) and any(_file_domain(path) or path.is_dir() for path in folder.iterdir()):
         raise CommandError(
             f"the folder has neither {domain}.yaml nor a folder {domain}.",
             "Check --domain, or name the zone's own folder.",
@@ -49,26 +50,34 @@ def zone_files(folder: Path, domain: str) -> ZoneFiles:
 
 
 def _among_zones(folder: Path, domain: str, parts: Sequence[Path], *, may_be_split: bool) -> ZoneFiles:
-    splits = [one for one in parts if one.is_dir()]
+    splits = [path for path in parts if path.is_dir()]
     if len(splits) > 1:
-        raise CommandError(f"several folders are for {domain}: {', '.join(one.name for one in splits)}", ONE_ZONE)
+        raise CommandError(f"several folders are for {domain}: {', '.join(path.name for path in splits)}", ONE_ZONE)
     others = sorted(set(folder.iterdir()) - set(parts))
-    doubtful = (one for one in others if domain in _possible_domains(one) or (may_be_split and one.suffix == _YAML))
-    unread = [f"skipped {one.name}; if it is a part of this zone, import it, too" for one in doubtful]
-    files = [file for one in parts for file in (_files(one) if one in splits else [one])]
-    return ZoneFiles(domain, files, [*unread, *(line for one in splits for line in _other_endings(one))])
+    doubtful = (path for path in others if domain in _possible_domains(path) or (may_be_split and path.suffix == _YAML))
+    unread = [f"skipped {path.name}; if it is a part of this zone, import it, too" for path in doubtful]
+    files = []
+    for part in parts:
+        if part in splits:
+            files += _files(part)
+            unread += _other_endings(part)
+        else:
+            files.append(part)
+    return ZoneFiles(domain, files, unread)
 
 
 def _parts(folder: Path, domain: str) -> list[Path]:
-    return [one for one in sorted(folder.iterdir()) if (_split_domain if one.is_dir() else _file_domain)(one) == domain]
+    return [
+        path for path in sorted(folder.iterdir()) if (_split_domain if path.is_dir() else _file_domain)(path) == domain
+    ]
 
 
 def _files(folder: Path) -> list[Path]:
-    return sorted(one for one in folder.iterdir() if one.name.endswith(_YAML))
+    return sorted(path for path in folder.iterdir() if path.name.endswith(_YAML))
 
 
 def _other_endings(folder: Path) -> Iterator[str]:
-    return (f"skipped {one.name}: octoDNS reads only {_YAML} files" for one in sorted(folder.glob("*.yml")))
+    return (f"skipped {path.name}: octoDNS reads only {_YAML} files" for path in sorted(folder.glob("*.yml")))
 
 
 def _file_domain(file: Path) -> str:
@@ -79,13 +88,13 @@ def _file_domain(file: Path) -> str:
 def _split_domain(folder: Path) -> str:
     """Return the domain of a split folder, or "". A link to another zone's folder has its own name."""
     name = folder.resolve().name if folder.name in {"", ".."} else folder.name
-    named = next((as_domain(name.removesuffix(one)) for one in _EXTENSIONS if name.endswith(one)), "")
+    named = next((as_domain(name.removesuffix(extension)) for extension in _EXTENSIONS if name.endswith(extension)), "")
     return named if name.endswith(".") else _catch_all(folder) or named
 
 
 def _catch_all(folder: Path) -> str:
     """Return the domain of $example.com.yaml, which has the apex and the wildcard."""
-    return next((as_domain(one.stem[1:]) for one in sorted(folder.glob(f"$*{_YAML}"))), "")
+    return next((as_domain(path.stem[1:]) for path in sorted(folder.glob(f"$*{_YAML}"))), "")
 
 
 def _possible_domains(path: Path) -> set[str]:

@@ -42,7 +42,7 @@ def value_text(type_: str, value: object) -> str:
     if type_ not in _TEMPLATES or not isinstance(value, Mapping):
         return single(value)
     text = written(_TEMPLATES[type_], _members(type_, value), _caa_string if type_ == "CAA" else _string)
-    return " ".join([text, *(_parameter(*one) for one in (value.get("svcparams") or {}).items())])
+    return " ".join([text, *(_parameter(key, given) for key, given in (value.get("svcparams") or {}).items())])
 
 
 def _members(type_: str, value: Mapping[str, Any]) -> Mapping[str, Any]:

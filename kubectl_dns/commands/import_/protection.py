@@ -2,27 +2,30 @@
 
 from collections.abc import Iterator, Sequence
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import sharing, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.exports.manifests import written_metadata
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, API_VERSION
 
 
-def protected(zone: Document) -> Document | None:
+def protected(zone: Zone) -> Document | None:
     """Return the manifest that protects a stored Zone, or None if it is protected already."""
     if zone_facts.is_protected(zone):
         return None
     if zone_facts.is_managed(zone):
         raise CommandError(f"--protect: a pipeline manages {zone_facts.title(zone)}", "Set spec.protection there.")
-    spec = zone["spec"] | {"protection": {}}
+    spec = zone.document["spec"] | {"protection": {}}
     return {"apiVersion": API_VERSION, "kind": "Zone", "metadata": written_metadata(zone), "spec": spec}
 
 
-def notes(zone: Document, record_sets: Sequence[Document], *, is_printed: bool) -> Iterator[str]:
-    """Yield the lines for the summary. `zone` is the Zone as it is after the import. The RecordSets adopt."""
-    if is_printed:
+def list_notes(stored: Zone, printed: Document | None, adopting: Sequence[Document]) -> Iterator[str]:
+    """Yield the lines for the summary. `printed` is the result of `protected`, and `adopting` are RecordSets."""
+    zone = stored
+    if printed is not None:
+        zone = Zone.read(printed)  # the Zone as it is after the import
         yield f"the result has {zone_facts.title(zone)} with spec.protection; it replaces your manifest of that Zone"
-    adopting = {one["metadata"].get("namespace", "other namespaces") for one in record_sets}
-    if needy := sorted(one for one in adopting if sharing.needs_permission(zone, one)):
+    namespaces = {manifest["metadata"].get("namespace", "other namespaces") for manifest in adopting}
+    if needy := sorted(namespace for namespace in namespaces if sharing.needs_permission(zone, namespace)):
         yield f"to let {', '.join(needy)} adopt, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true"

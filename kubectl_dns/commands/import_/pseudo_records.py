@@ -10,7 +10,7 @@ import dns.name
 
 from kubectl_dns.commands.import_ import route53
 from kubectl_dns.readers import azure
-from kubectl_dns.readers.found import ALIAS, Found
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.values import aliased, record_set
 from kubectl_dns.readers.zone_lines import RecordFields, known_type
 from kubectl_dns.readers.zone_records import name_of
@@ -24,7 +24,8 @@ _OF_DNSCONTROL = re.compile(
 )
 _OF_MANY_TOOLS = re.compile(r"(?:(?:\w+_)?ALIAS|ANAME|URL|URL301|FRAME|NETLIFY(?:v6)?) (?:\S+|\S+ ;.*)|LUA [A-Z]+ \".*")
 _ROUTE53 = re.compile(r"atype=(\w+)(?: zone_id=(\S*))?(?: evaluate_target_health=(true|false|))?")
-_TTL_COLUMN, _CLASS_COLUMN = 11, 17
+_TTL_COLUMN = 11
+_CLASS_COLUMN = 17
 _BROKEN_ALIAS = "its alias cannot be read: write AWS ALIAS TYPE TARGET ZONE_ID true|false, with normal spaces"
 _COMMENTED_ALIAS = "it is an alias in a comment; to import it, remove the semicolon in front"
 
@@ -38,9 +39,10 @@ class CommentedRecord:
     from_dnscontrol: bool | None
     """Whether DNSControl wrote the comment. None if either DNSControl or a person may have written it."""
 
-    def found(self, origin: dns.name.Name) -> Found:
+    def found(self, origin: dns.name.Name) -> ImportedRecordSet:
         """Return the comment as a record set. A plain ALIAS is left out: it may be commented out on purpose."""
-        owner, type_ = name_of(self.name, origin), self.fields.type
+        owner = name_of(self.name, origin)
+        type_ = self.fields.type
         left = _COMMENTED_ALIAS if type_ in {ALIAS, "ANAME"} else f"{type_} records are not supported"
         return cloud_alias(owner, self.fields, origin) or record_set(owner.to_text(), type_, (), ttl=None, left=left)
 
@@ -63,7 +65,7 @@ def _has_dnscontrols_columns(found: re.Match[str]) -> bool:
     return found.string.startswith(f"{start.ljust(_CLASS_COLUMN)}IN {found['type']}")
 
 
-def cloud_alias(owner: dns.name.Name, fields: RecordFields, origin: dns.name.Name) -> Found | None:
+def cloud_alias(owner: dns.name.Name, fields: RecordFields, origin: dns.name.Name) -> ImportedRecordSet | None:
     """Return the alias of Route 53 or Azure that a line stands for, or None. Raises ValueError for a wrong name."""
     match fields.type, fields.values:
         case "AWS", ["ALIAS", type_, target, zone, "true" | "false" as health]:

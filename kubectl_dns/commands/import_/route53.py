@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.commands.import_ import routing
 from kubectl_dns.objects.names import canonical
-from kubectl_dns.readers.found import ONE_ZONE, Found, Read, each, flag, listed
+from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet, Read, convert_entries, flag, listed
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import ALIAS_AND_VALUE, Spelling, aliased, record_set
 from kubectl_dns.terminal.errors import CommandError
@@ -40,8 +40,8 @@ def read(document: Mapping[str, Any], domain: str) -> Read:
     if flag(document.get("IsTruncated"), "IsTruncated") or document.get("NextToken") or document.get("NextRecordName"):
         hint = "List them again without --max-items and --no-paginate."
         raise CommandError("this is only one page of the hosted zone's record sets", hint)
-    found = list(each(document["ResourceRecordSets"], _found))
-    apexes = [one.name for one in found if one.type == "SOA"]
+    found = list(convert_entries(document["ResourceRecordSets"], _found))
+    apexes = [imported.name for imported in found if imported.type == "SOA"]
     if len(set(apexes)) < len(apexes):
         raise CommandError("it has two SOA records of one name, so it lists two hosted zones", ONE_ZONE)
     return Read("Route 53", found, domain or next(iter(apexes), ""))
@@ -60,20 +60,22 @@ def _decimal(text: str) -> str:
 SPELLING = Spelling(lambda text: _quoting.from_zone(_decimal(text)), lambda name: canonical(octal(name)), _decimal)
 
 
-def _found(one: Mapping[str, Any]) -> Found:
-    location = one.get("GeoLocation") or {}
-    given = {option: one.get(field) for option, field in _ROUTING.items()}
+def _found(entry: Mapping[str, Any]) -> ImportedRecordSet:
+    location = entry.get("GeoLocation") or {}
+    given = {option: entry.get(field) for option, field in _ROUTING.items()}
     given |= {part: location.get(f"{part.title()}Code") for part in routing.LOCATION}
-    unsupported = next((reason for field, reason in _UNSUPPORTED if one.get(field)), "")
-    return routing.routed(_FIELDS.checked(_content(one), one), one.get("SetIdentifier"), given, unsupported)
+    unsupported = next((reason for field, reason in _UNSUPPORTED if entry.get(field)), "")
+    return routing.routed(_FIELDS.checked(_content(entry), entry), entry.get("SetIdentifier"), given, unsupported)
 
 
-def _content(one: Mapping[str, Any]) -> Found:
-    name, type_, target = octal(one["Name"]), one["Type"], one.get("AliasTarget")
+def _content(entry: Mapping[str, Any]) -> ImportedRecordSet:
+    name = octal(entry["Name"])
+    type_ = entry["Type"]
+    target = entry.get("AliasTarget")
     if target is None:
-        values = listed([record["Value"] for record in one.get("ResourceRecords") or ()], "ResourceRecords")
-        return record_set(name, type_, values, ttl=one.get("TTL"), spelling=SPELLING)
-    if one.get("ResourceRecords"):
+        values = listed([record["Value"] for record in entry.get("ResourceRecords") or ()], "ResourceRecords")
+        return record_set(name, type_, values, ttl=entry.get("TTL"), spelling=SPELLING)
+    if entry.get("ResourceRecords"):
         return record_set(name, type_, (), ttl=None, left=ALIAS_AND_VALUE)
     evaluate = flag(target["EvaluateTargetHealth"], "EvaluateTargetHealth")
     return aliased(name, type_, octal(target["DNSName"]), target["HostedZoneId"], evaluate=evaluate)

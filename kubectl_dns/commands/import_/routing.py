@@ -5,15 +5,18 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from kubectl_dns.objects.members import HEALTH_CHECK, POLICIES
-from kubectl_dns.readers.found import FieldError, Found, flag
+from kubectl_dns.readers.found import FieldError, ImportedRecordSet, flag
 from libdnsapi.dns._rdata import Body
 
-GEOPROXIMITY, CIDR = "geoproximity routing is not supported", "IP-based (CIDR) routing is not supported"
+GEOPROXIMITY = "geoproximity routing is not supported"
+CIDR = "IP-based (CIDR) routing is not supported"
 TRAFFIC_POLICY = "it belongs to a traffic policy"
 LOCATION = ("continent", "country", "subdivision")
 
 
-def routed(one: Found, identifier: object, given: Mapping[str, object], unsupported: str = "") -> Found:
+def routed(
+    imported: ImportedRecordSet, identifier: object, given: Mapping[str, object], unsupported: str = ""
+) -> ImportedRecordSet:
     """Return a record set with its set identifier and policy, or with the reason why it is left out.
 
     `given` has the file's values under the names of our options, and those of `geolocation` beside them.
@@ -22,8 +25,8 @@ def routed(one: Found, identifier: object, given: Mapping[str, object], unsuppor
         raise FieldError("a set identifier that is not a text: write numbers and words such as `no` in quotes")
     texts = {name: str(value).strip() for name, value in given.items() if value is not None}
     options = dict(_options({name: text for name, text in texts.items() if text}))
-    left = unsupported or one.left or _problem(identifier or "", options)
-    return replace(one, set_identifier=identifier or "", routing=options or None, left=left)
+    left = unsupported or imported.left or _problem(identifier or "", options)
+    return replace(imported, set_identifier=identifier or "", routing=options or None, left=left)
 
 
 def _options(texts: Mapping[str, str]) -> Iterator[tuple[str, object]]:

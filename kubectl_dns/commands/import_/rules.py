@@ -6,8 +6,9 @@ from typing import Any
 from kubectl_dns.inputs.validation import checked, misread, modelled, new_value_problem
 from kubectl_dns.objects import members
 from kubectl_dns.readers.target import ImportTarget
+from kubectl_dns.shared.plans.changes import KeyedSpec
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.pairs import PairRules
-from kubectl_dns.shared.plans.pairs import RecordSet as Admitted
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.meta import ObjectMeta
@@ -30,22 +31,24 @@ class ImportRules:
         self._target = target
         self._providers = ProviderContracts()
         self._pairs = PairRules(self._providers)
-        self._names: dict[str, dict[str, dict[str, Admitted]]] = {}
+        self._names: dict[str, dict[str, dict[str, KeyedSpec]]] = {}
         """The admitted specs by name, type and set identifier."""
 
     def admit(self, spec: Spec, namespace: str) -> Spec:
         """Return a spec as the API server stores it. Raises ValueError with the reason why it would be refused."""
         content = modelled(RecordSetSpec, spec)
-        if problem := record_name_problem(content.name, content.type) or fqdn_problem(
-            content.name, self._target.domain
-        ):
+        problem = record_name_problem(content.name, content.type) or fqdn_problem(content.name, self._target.domain)
+        if problem:
             raise ValueError(f"its name {problem}")
         written = content.to_json()
         unknown = next(misread(spec, written, only_unknown=True), "")
-        if problem := unknown or self._problem(content, written, namespace) or new_value_problem(written):
+        problem = unknown or self._problem(content, written, namespace) or new_value_problem(written)
+        if problem:
             raise ValueError(problem)
-        groups, identifier = self._names.setdefault(content.name, {}), members.identifier(written)
-        admitted = (("RecordSet", namespace, content.type), written)
+
+        groups = self._names.setdefault(content.name, {})
+        identifier = content.set_identifier or ""
+        admitted = KeyedSpec(ManifestKey("RecordSet", namespace, content.type), written)
         for group in groups.values():  # one member stands for its group, so the time does not grow with the group
             self._check_pair(admitted, group.get(identifier) or next(iter(group.values())))
         if len(groups.get(content.type, ())) >= MAX_MEMBERS:
@@ -66,21 +69,22 @@ class ImportRules:
             return f"this provider has no {content.type} records"
         return str(next(_problems(claim, written, version), ""))
 
-    def _check_pair(self, one: Admitted, other: Admitted) -> None:
-        if not self._pairs.exclude(self._target.zone, one, other):
+    def _check_pair(self, new: KeyedSpec, other: KeyedSpec) -> None:
+        if not self._pairs.exclude(self._target.zone, new, other):
             return
-        if one[1]["type"] == other[1]["type"]:
-            raise ValueError(_in_one_group(one, other))
-        raise ValueError(f"this provider does not allow it beside the {other[1]['type']} record set of its name")
+        if new.spec["type"] == other.spec["type"]:
+            raise ValueError(_in_one_group(new, other))
+        raise ValueError(f"this provider does not allow it beside the {other.spec['type']} record set of its name")
 
 
-def _in_one_group(one: Admitted, other: Admitted) -> str:
+def _in_one_group(new: KeyedSpec, other: KeyedSpec) -> str:
     """Return why two record sets of one name and type cannot both exist."""
-    own, earlier = members.identifier(one[1]), members.identifier(other[1])
+    own = members.identifier(new.spec)
+    earlier = members.identifier(other.spec)
     if own == earlier:
         return f"the file has this {'name, type and set identifier' if own else 'name and type'} twice"
     if own and earlier:
-        return f"all members of a group must be in one namespace, and the first is in {other[0][1]}"
+        return f"all members of a group must be in one namespace, and the first is in {other.key.namespace}"
     return "the file has this name and type both with and without a set identifier"
 
 

@@ -2,16 +2,17 @@
 
 import re
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.import_ import dnssec_records, formats, protection, summary, terraform
 from kubectl_dns.commands.import_.manifests import ImportResult, make
 from kubectl_dns.objects import active_passive, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.readers import files
-from kubectl_dns.readers.found import Found, Read, ReadOptions
+from kubectl_dns.readers.found import ImportedRecordSet, Read, ReadOptions
 from kubectl_dns.readers.target import (
     ImportTarget,
     chosen_provider,
@@ -21,6 +22,7 @@ from kubectl_dns.readers.target import (
 )
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.names import domain_name_problem
 
 
@@ -44,15 +46,13 @@ def run(  # noqa: PLR0913 — one argument an option
     include_root: Path | None = None,
     name_suffix: str = "",
     protect: bool = False,
-    stored_zone: Document | None = None,
+    stored_zone: Zone | None = None,
     content: bytes | Path | None = None,
-    record_sets: Sequence[Document] = (),
+    record_sets: Sequence[RecordSet] = (),
 ) -> int:
     """Write the RecordSets of a file and return the exit code. `stored_zone` is the Zone, if it was looked up."""
-    name, key = (
-        f"Zone {zone}" if isinstance(file, Read) else formats.STANDARD_INPUT if file == "-" else file,
-        _zone(zone),
-    )
+    name = _name_input(file, zone)
+    key = _parse_zone(zone)
     given = given_provider(provider) if provider else None
     options = ReadOptions(
         domain=domain,
@@ -65,44 +65,72 @@ def run(  # noqa: PLR0913 — one argument an option
         record_sets=record_sets,
         strict=strict,
     )
-    zone_domain = stored_zone["spec"]["domainName"] if stored_zone else ""
-    read = file if isinstance(file, Read) else _read(content or read_content(file), name, options, form, zone_domain)
-    if not read.domain:
-        raise CommandError(f"{name} does not name its domain: give it with --domain")
-    if problem := domain_name_problem(read.domain):
-        raise CommandError(f"{name}: no Zone can have the domain {read.domain}: it {problem}", "Is --domain right?")
+    if isinstance(file, Read):
+        read = file
+    else:
+        zone_domain = stored_zone.spec.domain_name if stored_zone else ""
+        read = _read(content or read_content(file), name, options, form, zone_domain)
+    _check_domain(read.domain, name)
+
     chosen, notes = chosen_provider(given, read)
-    default = given_name(namespace, "--namespace") if namespace else ""
     target = ImportTarget(
-        read.domain,
-        key,
-        default,
-        [given_owner(text, read.domain) for text in owners],
-        chosen,
-        adopt,
-        read.zone_id,
-        _suffix(name_suffix),
+        domain=read.domain,
+        zone=key,
+        namespace=given_name(namespace, "--namespace") if namespace else "",
+        owners=[given_owner(text, read.domain) for text in owners],
+        provider=chosen,
+        adopt=adopt,
+        zone_id=read.zone_id,
+        name_suffix=_suffix(name_suffix),
     )
     with files.named(name):
         result = make(dnssec_records.left_out(read), target)
-    if read.private:
-        notes.append(f"this is a private zone: its records become public unless Zone {zone} is private, too")
-    is_private = read.private or zone_facts.is_private(stored_zone or {})
-    if is_private and not name_suffix and not read.from_record_sets:
-        notes.append("if a public Zone has this domain too, --name-suffix private keeps the objects' names apart")
-    notes += [*read.notes, *sorted(result.notes), *read.unread, *dnssec_records.notes(read, adopts=adopt)]
-    notes += filter(None, [active_passive.explain_passive(stored_zone)])
-    protected = protection.protected(stored_zone) if protect and stored_zone else None
-    if stored_zone:
-        notes += protection.notes(protected or stored_zone, result.adopting, is_printed=bool(protected))
+
+    notes += _list_notes(read, result, target, stored_zone)
+    protected = None
+    if stored_zone is not None:
+        protected = protection.protected(stored_zone) if protect else None
+        notes += protection.list_notes(stored_zone, protected, result.adopting)
     if removed is not None:
         notes += _write_removed(removed, read, result)
+
     if shape == "json":
         _write_json(read, result, notes, protected)
     else:
         yaml_output.write([*filter(None, [protected]), *result.manifests])
     summary.tell(read, result, notes, everything=everything)
-    return ExitCode.NO if strict and summary.tell_missing(read, result, everything=everything) else ExitCode.DONE
+    if strict and summary.tell_missing(read, result, everything=everything):
+        return ExitCode.NO
+    return ExitCode.DONE
+
+
+def _name_input(file: str | Read, zone: str) -> str:
+    """Return what messages call the input."""
+    if isinstance(file, Read):
+        return f"Zone {zone}"
+    return formats.STANDARD_INPUT if file == "-" else file
+
+
+def _check_domain(domain: str, name: str) -> None:
+    if not domain:
+        raise CommandError(f"{name} does not name its domain: give it with --domain")
+    if problem := domain_name_problem(domain):
+        raise CommandError(f"{name}: no Zone can have the domain {domain}: it {problem}", "Is --domain right?")
+
+
+def _list_notes(read: Read, result: ImportResult, target: ImportTarget, stored_zone: Zone | None) -> Iterator[str]:
+    """Yield the summary's notes on the file and on the Zone."""
+    if read.private:
+        yield f"this is a private zone: its records become public unless Zone {target.zone} is private, too"
+    is_private = read.private or zone_facts.is_private(stored_zone)
+    if is_private and not target.name_suffix and not read.from_record_sets:
+        yield "if a public Zone has this domain too, --name-suffix private keeps the objects' names apart"
+    yield from read.notes
+    yield from sorted(result.notes)
+    yield from read.unread
+    yield from dnssec_records.notes(read, adopts=target.adopt)
+    if passive := active_passive.explain_passive(stored_zone):
+        yield passive
 
 
 def _read(content: bytes | Path, name: str, options: ReadOptions, form: str | None, zone_domain: str) -> Read:
@@ -116,22 +144,22 @@ def _read(content: bytes | Path, name: str, options: ReadOptions, form: str | No
     if read is None or (zone_domain and not read.domain):
         read = formats.read(content, name, replace(options, domain=zone_domain), form)
     if zone_domain not in {"", read.domain}:
-        message = f"{name} is for {read.domain}, but Zone {'/'.join(options.zone or ())} has the domain {zone_domain}"
+        message = f"{name} is for {read.domain}, but Zone {options.zone} has the domain {zone_domain}"
         raise CommandError(message, f"To read the file for this Zone, add --domain {zone_domain}.")
     return read
 
 
 def _write_json(read: Read, result: ImportResult, notes: list[str], zone: Document | None) -> None:
-    left = [_remark(one, one.left) for one in result.left]
-    changed = [_remark(one, how) for one, how in summary.changes(result)]
+    left = [_remark(imported, imported.left) for imported in result.left]
+    changed = [_remark(imported, how) for imported, how in summary.changes(result)]
     fields: Document = {"format": read.format, "domain": read.domain, "recordSets": result.manifests}
     fields |= {"zone": zone} if zone else {}
     output.document("Import", {**fields, "left": left, "changed": changed, "notes": notes})
 
 
-def _remark(one: Found, reason: str) -> dict[str, str]:
-    member = {"setIdentifier": one.set_identifier} if one.set_identifier else {}
-    return {"name": one.name, "type": one.type, **member, "reason": reason}
+def _remark(imported: ImportedRecordSet, reason: str) -> dict[str, str]:
+    member = {"setIdentifier": imported.set_identifier} if imported.set_identifier else {}
+    return {"name": imported.name, "type": imported.type, **member, "reason": reason}
 
 
 def _write_removed(path: str, read: Read, result: ImportResult) -> list[str]:
@@ -154,11 +182,11 @@ def read_content(file: str) -> bytes | Path:
         raise CommandError(f"{file}: {error.strerror}") from error
 
 
-def _zone(text: str) -> tuple[str, str]:
+def _parse_zone(text: str) -> ObjectKey:
     namespace, _, name = text.partition("/")
     if not namespace or not name or "/" in name:
         raise CommandError(f"--zone {text}: write NAMESPACE/NAME")
-    return given_name(namespace, "--zone"), given_name(name, "--zone")
+    return ObjectKey(given_name(namespace, "--zone"), given_name(name, "--zone"))
 
 
 def _suffix(text: str) -> str:

@@ -74,7 +74,9 @@ def _find_role(title: str) -> str:
 
 def split_table(text: str, header: TableHeader) -> Table:
     """Return the rows below a header. Raises LineError."""
-    table, lines, used = Table(), text.split("\n"), set[str]()
+    table = Table()
+    lines = text.split("\n")
+    used = set[str]()
     _check_header(header)
     for number, line in enumerate(lines[: header.line - 1], 1):
         if any(map(known_type, _split_line(line, header.delimiter))):

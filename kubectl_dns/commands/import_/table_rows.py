@@ -8,12 +8,12 @@ from typing import TypeVar
 
 import dns.name
 
-from kubectl_dns.commands.import_.doubts import TARGET_PLACES
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.import_.suspicious_lines import TARGET_PLACES
 from kubectl_dns.commands.import_.table_cells import TableHeader
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import values, zone_lines, zone_records
-from kubectl_dns.readers.found import ALIAS, Found
+from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns.references import is_object_name
@@ -36,9 +36,9 @@ class TableRow:
     cells: Mapping[str, str]
     domain: str
 
-    def read_record(self, names: Container[str]) -> Found:
+    def read_record(self, names: Container[str]) -> ImportedRecordSet:
         """Return the record. `names` are all full names of the table. Raises CommandError."""
-        found = Found(self.read_name(), self._read_cell("type", _read_type))
+        found = ImportedRecordSet(self.read_name(), self._read_cell("type", _read_type))
         options = self._read_cell("options", _read_options)
         if self.cells["value"] or not options:
             found = self._read_cell("value", lambda cell: self._read_values(cell, found, names))
@@ -47,7 +47,8 @@ class TableRow:
         for role in ("priority", "weight", "port", "flags", "tag"):
             if role not in _FIELDS.get(found.type, ()) and self.cells[role].lower() not in {*_NOTHING, "0"}:
                 found = found.reduced(f"its {role} is dropped: {found.type} records have none")
-        is_auto, settings = self.cells["ttl"].lower() in {"auto", "automatic"}, Document()
+        is_auto = self.cells["ttl"].lower() in {"auto", "automatic"}
+        settings: Document = {}
         if self.cells["proxied"].lower() not in _NOTHING:
             settings["proxied"] = self._read_cell("proxied", _read_proxied)
         if is_auto or settings.get("proxied"):
@@ -89,13 +90,13 @@ class TableRow:
         name = canonical(zone_records.name_of(cell, dns.name.root).to_text())
         return name if cell.endswith(".") or is_subdomain(name, origin) else f"{name}.{origin}"
 
-    def _read_values(self, cell: str, empty: Found, names: Container[str]) -> Found:
+    def _read_values(self, cell: str, empty: ImportedRecordSet, names: Container[str]) -> ImportedRecordSet:
         if empty.type == "TXT":
             return _read_text(cell, empty)
         parts = re.split(r"[\s,;]+" if empty.type in {"A", "AAAA", "NS"} else r"\n+", cell)
         return next(values.merged(self._read_value(part, empty, names) for part in parts))
 
-    def _read_value(self, text: str, empty: Found, names: Container[str]) -> Found:
+    def _read_value(self, text: str, empty: ImportedRecordSet, names: Container[str]) -> ImportedRecordSet:
         if empty.type in {"A", "AAAA"}:
             text = re.sub(r'^"([^"]*)"$', r"\1", text)  # the quotes keep a spreadsheet from making it a number
         if empty.type == "CAA" and self.cells["tag"] and not re.match(r'"|\d+ ', text):
@@ -103,7 +104,8 @@ class TableRow:
         entry = next(zone_lines.entries(text), None)
         if entry is None or entry.remark:
             raise ValueError("it has a semicolon outside of quotes" if text else "a value is missing")
-        words, is_doubtful = self._add_fields(entry.words, empty.type), False
+        words = self._add_fields(entry.words, empty.type)
+        is_doubtful = False
         place = TARGET_PLACES.get(empty.type, len(words))
         if place < len(words) and not (target := zone_lines.bare(words[place]).lower()).endswith("."):
             words[place] = f"{target if '.' in target else self._complete_name(target)}."
@@ -130,7 +132,7 @@ class TableRow:
         return words
 
 
-def _read_text(cell: str, empty: Found) -> Found:
+def _read_text(cell: str, empty: ImportedRecordSet) -> ImportedRecordSet:
     if not cell or "\n" in cell:
         raise ValueError("it is empty or has a line break; write one text in each row")
     if re.fullmatch(r"""['\u2018-\u201e].*['\u2018-\u201e]|[^"].*(\\;|" ").*""", cell):

@@ -6,12 +6,12 @@ from dataclasses import replace
 
 from kubectl_dns.commands.import_.table_cells import TableHeader, split_table
 from kubectl_dns.commands.import_.table_rows import TableRow
-from kubectl_dns.objects import claims, members
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.readers.found import Found, Read, ReadOptions
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.readers.found import ImportedRecordSet, ImportKey, Read, ReadOptions
 from kubectl_dns.readers.values import merged
 from kubectl_dns.readers.zone_lines import LineError
-from kubectl_dns.shared.edits import harms, writers
+from kubectl_dns.shared.edits import side_effects, writers
 from kubectl_dns.shared.exports import selection
 from kubectl_dns.shared.exports.manifests import as_written
 from kubectl_dns.shared.plans import differences
@@ -21,7 +21,6 @@ from libdnsapi.dns._rdata import body_field
 
 DEFAULT_TTL = 300
 _SHOWN = 10
-Key = tuple[str, str, str]
 
 
 def read(text: str, header: TableHeader, options: ReadOptions) -> Read:
@@ -33,14 +32,17 @@ def read(text: str, header: TableHeader, options: ReadOptions) -> Read:
     except LineError as error:
         raise CommandError(str(error), *error.hints) from error
     rows = [TableRow(header, line, cells, options.domain) for line, cells in table.rows.items()]
-    names, sets = {row.read_name() for row in rows}, dict[Key, list[Found]]()
-    versions = defaultdict[Key, set[str]](set)
+    names = {row.read_name() for row in rows}
+    sets: dict[ImportKey, list[ImportedRecordSet]] = {}
+    versions = defaultdict[ImportKey, set[str]](set)
     for row in rows:
         record = row.read_record(names)
         sets.setdefault(record.key, []).append(record)
         versions[record.key].update(filter(None, [row.cells["recordset"]]))
-    stored, found = _index_record_sets(options), list[Found]()
-    existing = {claim["metadata"]["name"] for claim in options.record_sets}
+
+    stored = _index_record_sets(options)
+    existing = {claim.metadata.name for claim in options.record_sets}
+    found = []
     for key, records in sets.items():
         claim = stored.pop(key, None)
         joined = _join_rows(records, claim, options)
@@ -60,55 +62,80 @@ def read(text: str, header: TableHeader, options: ReadOptions) -> Read:
     )
 
 
-def _index_record_sets(options: ReadOptions) -> dict[Key, Document]:
+def _index_record_sets(options: ReadOptions) -> dict[ImportKey, RecordSet]:
     """Return the RecordSets by name, type and set identifier. Of several, the one with the record counts."""
-    stored: dict[Key, Document] = {}
+    stored: dict[ImportKey, RecordSet] = {}
     for claim in options.record_sets:
-        spec = claim["spec"]
-        key = f"{spec['name']}.{options.domain}".removeprefix("@."), spec["type"], members.identifier(spec)
+        spec = claim.spec
+        name = f"{spec.name}.{options.domain}".removeprefix("@.")
+        key = ImportKey(name, str(spec.type), spec.set_identifier or "")
         if not selection.unpublished(claim) or (key not in stored and not selection.unwanted(claim)):
             stored[key] = claim
     return stored
 
 
-def _join_rows(records: Sequence[Found], claim: Document | None, given: ReadOptions) -> Found:
+def _join_rows(records: Sequence[ImportedRecordSet], claim: RecordSet | None, given: ReadOptions) -> ImportedRecordSet:
     """Return the record set of some rows. For an empty cell, the other rows count, and then the RecordSet."""
-    old = claim["spec"] if claim else {}
     ttl = next((record.ttl for record in records if record.ttl is not None), None)
-    shared = next((record.options for record in records if record.options), None)
-    (found,) = merged(
-        replace(record, ttl=ttl if record.ttl is None else record.ttl, options=record.options or shared)
-        for record in records
-    )
+    options = next((record.options for record in records if record.options), None)
+    filled = []
+    for record in records:
+        own_ttl = ttl if record.ttl is None else record.ttl
+        filled.append(replace(record, ttl=own_ttl, options=record.options or options))
+    (found,) = merged(filled)
+
     namespaces = {record.namespace for record in records if record.namespace}
-    namespaces |= {claim["metadata"]["namespace"]} if claim else set()
+    if claim is not None:
+        namespaces.add(claim.metadata.namespace)
     if len(namespaces) > 1:
         return replace(found, left=f"it is in {' and '.join(sorted(namespaces))}, but can have only one namespace")
-    kept = {name: value for name, value in (old.get("options") or {}).items() if name != "ttl" or ttl is None}
-    options = {name: value for name, value in (kept | (found.options or {})).items() if value is not None}
-    if unnamed := sorted(kept.keys() - {"ttl", *(found.options or ())}):
+    found = replace(found, namespace=min(namespaces, default=""))
+
+    found = _keep_options(found, claim, has_ttl=ttl is not None)
+    return _complete_ttl(found, claim, given.default_ttl, has_ttl=ttl is not None)
+
+
+def _keep_options(found: ImportedRecordSet, claim: RecordSet | None, *, has_ttl: bool) -> ImportedRecordSet:
+    """Add the options of the RecordSet that the rows do not name. The value null in a row removes one."""
+    own = found.options or {}
+    kept = dict(claim.spec.options or {}) if claim else {}
+    if has_ttl:
+        kept.pop("ttl", None)  # the seconds in a row replace the automatic TTL
+    if unnamed := sorted(kept.keys() - {"ttl", *own}):
         found = found.changed(f"it keeps the options {', '.join(unnamed)}; to remove one, give it the value null")
+
+    options = {name: value for name, value in (kept | own).items() if value is not None}
     if options.get("proxied") is False and "proxied" not in kept:
         del options["proxied"]
-    found = replace(found, options=options or None, namespace=min(namespaces, default=""))
-    if claim and "ttl" in options:
-        found = replace(found, ttl=None)
-    elif ttl is None and found.body and "ttl" not in options:
-        ttl = old.get("ttl") or given.default_ttl
-        found = replace(found, ttl=ttl) if ttl else found.changed(f"it gets the TTL {DEFAULT_TTL}", ttl=DEFAULT_TTL)
-    return found
+    return replace(found, options=options or None)
 
 
-def _note_deletion(found: Found, versions: Collection[str], existing: Container[str]) -> Found:
+def _complete_ttl(
+    found: ImportedRecordSet, claim: RecordSet | None, default_ttl: int | None, *, has_ttl: bool
+) -> ImportedRecordSet:
+    """Give rows without a TTL that of their RecordSet, or a default. With an automatic TTL they need none."""
+    if "ttl" in (found.options or {}):
+        # A new record set keeps its seconds, which a provider without automatic TTLs needs.
+        return found if claim is None else replace(found, ttl=None)
+    if has_ttl or not found.body:
+        return found
+    stored_ttl = claim.spec.ttl if claim else None
+    if ttl := stored_ttl or default_ttl:
+        return replace(found, ttl=ttl)
+    return found.changed(f"it gets the TTL {DEFAULT_TTL}", ttl=DEFAULT_TTL)
+
+
+def _note_deletion(found: ImportedRecordSet, versions: Collection[str], existing: Container[str]) -> ImportedRecordSet:
     """Warn of rows whose RecordSet is gone. A row that was copied for a new name still names an existing one."""
     if any(version.split()[0] not in existing for version in versions):
         return found.reduced("its RecordSet no longer exists; remove its rows, or empty their cell `recordset`")
     return found
 
 
-def _edit_record_set(found: Found, claim: Document, versions: Collection[str]) -> Found:
+def _edit_record_set(found: ImportedRecordSet, claim: RecordSet, versions: Collection[str]) -> ImportedRecordSet:
     """Return an edit of a stored RecordSet. `versions` are the rows' cells `recordset`, if an export wrote them."""
-    old, field = claim["spec"], body_field(found.type)
+    old = claims.spec_document(claim)
+    field = body_field(found.type)
     new = old | {"ttl": found.ttl, field: found.body, "options": found.options}
     if differences.action(old, new) == "none":
         found = replace(found, body=old.get(field), options=old.get("options"))
@@ -116,17 +143,18 @@ def _edit_record_set(found: Found, claim: Document, versions: Collection[str]) -
         return replace(found, left="it has changed since the export; export again, or empty its cells `recordset`")
     elif warning := writers.warning(claim):
         found = found.changed(warning)
-    for loss in harms.find_lost_texts(old, new, are_named=bool(versions)):
+    for loss in side_effects.find_lost_texts(old, new, are_named=bool(versions)):
         found = found.reduced(loss)
-    if not (versions or found.losses) and (replaced := differences.values(old, new).removed):
+    replaced = () if versions or found.losses else differences.values(old, new).removed
+    if replaced:
         found = found.changed(f"it replaces {', '.join(replaced)}")
     if removed := [path for path, _, value in differences.fields(old, new) if value is None]:
         found = found.changed(f"it loses {', '.join(removed)}; an apply removes only what an earlier apply has set")
     return replace(found, manifest=as_written(claim), is_stored=True, left=selection.explain_uneditable(claim))
 
 
-def _describe_removed(rest: Sequence[Document]) -> Iterator[str]:
+def _describe_removed(rest: Sequence[RecordSet]) -> Iterator[str]:
     exported = (claim for claim in rest if not selection.explain_missing_row(claim))
-    if names := ["/".join(claims.key_of(claim)) for claim in exported]:
+    if names := [str(claim.key) for claim in exported]:
         shown = ", ".join(names[:_SHOWN]) + (", ..." if names[_SHOWN:] else "")
         yield f"{count(len(names), 'RecordSet')} without a row will not be deleted: {shown}"

@@ -4,13 +4,14 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import chain
 from typing import Any
 
 from kubectl_dns.commands.import_ import routing, terraform_cloudflare
 from kubectl_dns.commands.import_.route53 import SPELLING, octal
-from kubectl_dns.commands.import_.terraform_zones import Resource, StateZone, chosen, zones_of
+from kubectl_dns.commands.import_.terraform_zones import Resource, StateZone, choose_zone, zones_of
 from kubectl_dns.readers.clouds import clouds, of_resource
-from kubectl_dns.readers.found import FieldError, Found, Read, ReadOptions, each, flag, listed
+from kubectl_dns.readers.found import FieldError, ImportedRecordSet, Read, ReadOptions, convert_entries, flag, listed
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import aliased, merged, record_set
 from kubectl_dns.terminal.errors import CommandError
@@ -46,30 +47,44 @@ RECORDS = (
 def read(document: Mapping[str, Any], options: ReadOptions) -> Read:
     """Read the records of one zone; its domain is that of the zone's resource or data source."""
     resources = list(_resources((document.get("values") or {}).get("root_module") or {}))
-    managed = [one for one in resources if one.get("mode") != "data"]
-    zones = zones_of(resources, [one for one in managed if one["type"] in RECORDS])
+    managed = [resource for resource in resources if resource.get("mode") != "data"]
+    zones = zones_of(resources, [resource for resource in managed if resource["type"] in RECORDS])
     if not zones:
         raise CommandError(f"the state has no resources of the types {', '.join(RECORDS)}")
-    zone = chosen(zones, options)
-    domain, others = options.domain or zone.domain, [one for one in zones if one is not zone]
-    found: Iterable[Found] = each(zone.records, lambda one: _found(one, domain))
-    from_cloudflare = all(one["type"] in terraform_cloudflare.RESOURCES for one in zone.records)
+    zone = choose_zone(zones, options)
+    domain = options.domain or zone.domain
+    others = [other for other in zones if other is not zone]
+
+    found = list(convert_entries(zone.records, lambda resource: _found(resource, domain)))
+    from_cloudflare = all(resource["type"] in terraform_cloudflare.RESOURCES for resource in zone.records)
+    if from_cloudflare:
+        found = list(merged(found))  # its resources have one record each
+    cloud = of_resource(zone.records[0])
     return Read(
         "Terraform",
-        list(merged(found) if from_cloudflare else found),
+        found,
         domain,
         zone_id=zone.id,
         notes=list(_notes(zone, domain, others)),
         unread=list(_unread(managed, zone)),
-        other_addresses=[str(record.get("address")) for one in others for record in one.records],
+        other_addresses=list(_list_addresses(others)),
         from_cloudflare=from_cloudflare,
         private=zone.private,
-        origin=cloud.provider if (cloud := of_resource(zone.records[0])) else "",
+        origin=cloud.provider if cloud else "",
     )
 
 
+def _list_addresses(zones: Iterable[StateZone]) -> Iterator[str]:
+    for zone in zones:
+        yield from (str(resource.get("address")) for resource in zone.records)
+
+
 def _resources(module: Mapping[str, Any]) -> Iterator[Resource]:
-    yield from (one for one in module.get("resources") or () if one.get("values") and not one.get("deposed_key"))
+    yield from (
+        resource
+        for resource in module.get("resources") or ()
+        if resource.get("values") and not resource.get("deposed_key")
+    )
     for child in module.get("child_modules") or ():
         yield from _resources(child)
 
@@ -78,32 +93,33 @@ def _notes(zone: StateZone, domain: str, others: Sequence[StateZone]) -> Iterato
     if not zone.may_be(domain):
         yield f"no name of zone {zone.id} ends with {domain}; check that --domain is right"
     if others:
-        records = count(sum(len(one.records) for one in others), "resource")
+        records = count(sum(len(other.records) for other in others), "resource")
         yield f"read zone {zone.id}; skipped {records} of {count(len(others), 'other zone')}"
 
 
 def _unread(managed: Sequence[Resource], zone: StateZone) -> Iterator[str]:
     """Yield notes on skipped Terraform resources that create records, except those known to be in another zone."""
-    types = (one["type"] for one in managed if zone.may_have(one))
+    types = (resource["type"] for resource in managed if zone.may_have(resource))
     unread = Counter(type_ for type_ in types if type_ not in RECORDS and _RECORD.search(type_))
     for type_, number in unread.items():
         yield f"skipped {count(number, 'resource')} of the type {type_}"
 
 
-def _found(resource: Resource, domain: str) -> Found:
-    values, address = resource["values"], resource.get("address") or ""
+def _found(resource: Resource, domain: str) -> ImportedRecordSet:
+    values = resource["values"]
+    address = resource.get("address") or ""
     if address and not _ADDRESS.fullmatch(address):
         raise FieldError("an address that is not a Terraform resource address")
     if cloud := of_resource(resource):
-        one = cloud.formats.record(resource, domain)
+        imported = cloud.formats.record(resource, domain)
     elif resource["type"] in terraform_cloudflare.RESOURCES:
-        one = terraform_cloudflare.record(values, domain)
+        imported = terraform_cloudflare.record(values, domain)
     else:
-        one = _at_route53(values)
-    return replace(one, addresses=(address,) if address else ())
+        imported = _at_route53(values)
+    return replace(imported, addresses=(address,) if address else ())
 
 
-def _at_route53(values: Mapping[str, Any]) -> Found:
+def _at_route53(values: Mapping[str, Any]) -> ImportedRecordSet:
     given = {option: (values.get(block) or [{}])[0].get(argument) for option, (block, argument) in _ROUTING.items()}
     given["multiValueAnswer"] = values.get("multivalue_answer_routing_policy")
     given["healthCheckID"] = values.get("health_check_id")
@@ -111,8 +127,9 @@ def _at_route53(values: Mapping[str, Any]) -> Found:
     return routing.routed(_FIELDS.checked(_content(values), values), values.get("set_identifier"), given, unsupported)
 
 
-def _content(values: Mapping[str, Any]) -> Found:
-    name, type_ = octal(values.get("fqdn") or values["name"]), values["type"].upper()
+def _content(values: Mapping[str, Any]) -> ImportedRecordSet:
+    name = octal(values.get("fqdn") or values["name"])
+    type_ = values["type"].upper()
     if targets := values.get("alias"):
         (target,) = targets
         evaluate = flag(target["evaluate_target_health"], "evaluate_target_health")
@@ -122,14 +139,16 @@ def _content(values: Mapping[str, Any]) -> Found:
     return record_set(name, type_, texts, ttl=values.get("ttl"), spelling=SPELLING)
 
 
-def removed(taken: Iterable[Found], left: Iterable[Found], others: Iterable[str] = ()) -> tuple[str, list[str]]:
+def removed(
+    taken: Iterable[ImportedRecordSet], left: Iterable[ImportedRecordSet], others: Iterable[str] = ()
+) -> tuple[str, list[str]]:
     """Return the blocks that make Terraform forget resources without deleting them (Terraform 1.7 and newer).
 
     A block is for all instances of a resource. So a resource gets none if an instance is left out or is among `others`.
     The addresses of such resources are returned, too.
     """
-    kept = {_resource(address) for address in (*others, *(address for one in left for address in one.addresses))}
-    addresses = dict.fromkeys(_resource(address) for one in taken for address in one.addresses)
+    kept = set(map(_resource, chain(others, *(imported.addresses for imported in left))))
+    addresses = dict.fromkeys(map(_resource, chain.from_iterable(imported.addresses for imported in taken)))
     blocks = (_REMOVED.format(address) for address in addresses if address not in kept)
     return "\n".join(blocks), [address for address in addresses if address in kept]
 

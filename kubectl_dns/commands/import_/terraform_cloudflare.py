@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import Found, flag, listed
+from kubectl_dns.readers.found import ImportedRecordSet, flag, listed
 from kubectl_dns.readers.structured import LOCATION, single, written
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
@@ -38,17 +38,22 @@ _FIELDS = KnownFields(
 _WORDS_WITHOUT_PRIORITY = {"MX": 1, "SRV": 3, "URI": 2}
 
 
-def record(values: Mapping[str, Any], domain: str) -> Found:
+def record(values: Mapping[str, Any], domain: str) -> ImportedRecordSet:
     """Return the record of a resource as a set with one value."""
     type_ = values["type"].upper()
     texts = [_value(type_, values, domain)] if type_ in TYPES else []
-    one = record_set(_name(values, domain), type_, texts, ttl=values.get("ttl") or cloudflare.AUTO)
-    proxied, tags = flag(values.get("proxied"), "proxied"), listed(values.get("tags"), "tags")
-    one = cloudflare.with_attributes(one, proxied=proxied, comment=single(values.get("comment") or ""), tags=tags)
+    imported = record_set(_name(values, domain), type_, texts, ttl=values.get("ttl") or cloudflare.AUTO)
+    proxied = flag(values.get("proxied"), "proxied")
+    tags = listed(values.get("tags"), "tags")
+    imported = cloudflare.with_attributes(
+        imported, proxied=proxied, comment=single(values.get("comment") or ""), tags=tags
+    )
     for name, value in (values.get("settings") or {}).items():
         if value:
-            one = one.reduced(cloudflare.FLATTENED if name == "flatten_cname" else f"its setting {name} is dropped")
-    return _FIELDS.checked(one, values)
+            imported = imported.reduced(
+                cloudflare.FLATTENED if name == "flatten_cname" else f"its setting {name} is dropped"
+            )
+    return _FIELDS.checked(imported, values)
 
 
 def _name(values: Mapping[str, Any], domain: str) -> str:
@@ -58,7 +63,9 @@ def _name(values: Mapping[str, Any], domain: str) -> str:
     name = single(values["name"])
     with suppress(ValueError):  # such a record is left out
         name = canonical(name)
-    return domain if name == "@" else name if is_subdomain(name, domain) else f"{name}.{domain}"
+    if name == "@":
+        return domain
+    return name if is_subdomain(name, domain) else f"{name}.{domain}"
 
 
 def _value(type_: str, values: Mapping[str, Any], domain: str) -> str:

@@ -40,23 +40,25 @@ class StateZone:
         """Return True unless the state shows that this is a zone of another domain."""
         if self.domain:
             return self.domain == domain
-        full = [_name(one) for one in self.records if one["values"].get("fqdn") or one["values"].get("hostname")]
+        full = [
+            _name(record) for record in self.records if record["values"].get("fqdn") or record["values"].get("hostname")
+        ]
         dotted = full or [name for name in map(_name, self.records) if "." in name and "._" not in name]
         return not dotted or any(is_subdomain(name, domain) for name in dotted)
 
 
 def zones_of(resources: Sequence[Resource], records: Sequence[Resource]) -> list[StateZone]:
     """Return the zones of these records."""
-    said = [facts for one in resources if (facts := _facts(one))]
-    domains = {facts.id: facts.domain for facts in said if facts.domain}
-    private = {facts.id for facts in said if facts.private}
+    known = [facts for resource in resources if (facts := _facts(resource))]
+    domains = {facts.id: facts.domain for facts in known if facts.domain}
+    private = {facts.id for facts in known if facts.private}
     zones: dict[str, StateZone] = {}
     for record in records:
         id_ = facts.id if (facts := _facts(record)) else _id(record["values"])
         if id_ not in zones:
             zones[id_] = StateZone(id_, canonical(domains.get(id_, "")), id_ in private)
         zones[id_].records.append(record)
-    for facts in said:
+    for facts in known:
         if facts.id in zones:
             zones[facts.id].other_ids.update(facts.other_ids)
     return list(zones.values())
@@ -73,23 +75,27 @@ def _facts(resource: Resource) -> ZoneFacts | None:
     return ZoneFacts(_id(values, "id"), domain, any(values.get(name) for name in ("vpc", "vpc_id", "private_zone")))
 
 
-def chosen(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
+def choose_zone(zones: Sequence[StateZone], options: ReadOptions) -> StateZone:
     """Return the zone that the options mean. Raises CommandError if that is not certain."""
-    if options.zone_id:
-        fitting = [zone for zone in zones if options.zone_id in {zone.id, *zone.other_ids}]
-    else:
-        fitting = [zone for zone in zones if not options.domain or zone.may_be(options.domain)]
+    fitting = [zone for zone in zones if _is_meant(zone, options)]
     listed = [f"  {zone}" for zone in (fitting or zones)[:_SHOWN]]
     if not fitting:
         raise CommandError(f"the state has no records of {options.zone_id or options.domain}. It has:", *listed)
     if len(fitting) > 1:
         raise CommandError(f"the state has records of {len(fitting)} zones: choose one with --zone-id", *listed)
+
     (zone,) = fitting
     if zone.private and not options.zone_id:
         raise CommandError(f"{zone} is a private zone. To import it, give --zone-id {zone.id} and a private --zone")
     if options.domain and zone.domain not in {"", options.domain}:
         raise CommandError(f"{zone} is not a zone of {options.domain}", "Are --zone-id and --domain right?")
     return zone
+
+
+def _is_meant(zone: StateZone, options: ReadOptions) -> bool:
+    if options.zone_id:
+        return options.zone_id in {zone.id, *zone.other_ids}
+    return not options.domain or zone.may_be(options.domain)
 
 
 def _id(values: Mapping[str, Any], other: str = "zone_id") -> str:

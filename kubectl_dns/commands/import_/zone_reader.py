@@ -5,10 +5,10 @@ from dataclasses import dataclass, field, replace
 import dns.name
 
 from kubectl_dns.commands.import_ import cli53, generated, pseudo_records
-from kubectl_dns.commands.import_.doubts import find_doubts
+from kubectl_dns.commands.import_.suspicious_lines import Suspicion, find_suspicions
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
-from kubectl_dns.readers.found import ONE_ZONE, Found
+from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet
 from kubectl_dns.readers.includes import IncludeError, Includes
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.readers.zone_lines import Entry, LineError, RecordFields, bare, entries, record_fields, ttl_of
@@ -29,15 +29,15 @@ class ZoneReader:
     """True if the comments of records are Cloudflare's attributes."""
     with_empty_sets: bool = False
     """True if a line without a value is an empty record set, as Azure has them."""
-    records: list[Found] = field(default_factory=list)
-    commented: list[Found] = field(default_factory=list)
+    records: list[ImportedRecordSet] = field(default_factory=list)
+    commented: list[ImportedRecordSet] = field(default_factory=list)
     """The pseudo-records in comments that are left out."""
     includes_export: bool = False
     """True if an included file comes from Cloudflare."""
     defaulted: int = 0
     """The number of records that got `default_ttl`."""
-    doubts: list[tuple[int, str, str]] = field(default_factory=list)
-    """The results of `find_doubts`, each after the index of its record."""
+    suspicions: list[tuple[int, Suspicion]] = field(default_factory=list)
+    """The results of `find_suspicions`, each after the index of its record."""
     _domain_text: str = ""
     _origin: dns.name.Name = dns.name.root
     _owner: dns.name.Name = dns.name.root
@@ -80,7 +80,7 @@ class ZoneReader:
         if pseudo.from_dnscontrol is not False:
             self._pseudo_owner = None if owner == self._owner else (owner, bool(pseudo.from_dnscontrol))
 
-    def _after_comment(self, found: Found) -> Found:
+    def _after_comment(self, found: ImportedRecordSet) -> ImportedRecordSet:
         """Give a record without a name the name of the commented pseudo-record above it, as DNSControl means it.
 
         BIND would ignore the comment. If a person may have written it, the record is left out.
@@ -129,8 +129,8 @@ class ZoneReader:
             except LineError as error:
                 message = "$GENERATE makes a record with unbalanced quotes or parentheses"
                 raise ValueError(message) from error
-            for one in made:
-                self._record(replace(one, remark=entry.remark))
+            for made_entry in made:
+                self._record(replace(made_entry, remark=entry.remark))
         self._owner = owner
 
     def _record(self, entry: Entry) -> None:
@@ -138,24 +138,33 @@ class ZoneReader:
         if fields.type == "TSIG":  # the signature of a transfer, which dig prints
             return
         if not entry.indented:
-            name, self._pseudo_owner = entry.words[0], None
+            name = entry.words[0]
+            self._pseudo_owner = None
             # Cloudflare's export has the domain without its final dot here.
             is_apex = fields.type == "SOA" and name_of(name, dns.name.root) == self.domain
             self._owner = self.domain if is_apex else name_of(name, self._origin)
         if fields.type == "SOA" and self._owner == self.domain:
             self._check_soa([word.lower() for word in fields.values])
-        ttl, alias = self._ttl_of(fields), pseudo_records.cloud_alias(self._owner, fields, self._origin)
+
+        imported = self._read_content(fields, entry.remark)
+        for suspicion in find_suspicions(entry, fields, self._origin, self._domain_text):
+            self.suspicions.append((len(self.records), suspicion))
+        self.records.append(self._after_comment(imported))
+
+    def _read_content(self, fields: RecordFields, remark: str) -> ImportedRecordSet:
+        """Return the record of the current owner, with the attributes that other tools write in its comment."""
+        ttl = self._ttl_of(fields)
+        alias = pseudo_records.cloud_alias(self._owner, fields, self._origin)
         if self.with_empty_sets and not fields.values:
-            found = record_set(self._owner.to_text(), fields.type, (), ttl=ttl)
+            imported = record_set(self._owner.to_text(), fields.type, (), ttl=ttl)
         else:
-            found = alias or record(self._owner, fields, ttl, self._origin)
-        if cli53.is_policy(entry.remark) and not cloudflare.has_tags(entry.remark):
-            found = cli53.with_policy(found, entry.remark)
-        elif self.with_remarks and not alias:
-            found = cloudflare.with_remark(found, entry.remark)
-        for doubt, branch in find_doubts(entry, fields, self._origin, self._domain_text):
-            self.doubts.append((len(self.records), doubt, branch))
-        self.records.append(self._after_comment(found))
+            imported = alias or record(self._owner, fields, ttl, self._origin)
+
+        if cli53.is_policy(remark) and not cloudflare.has_tags(remark):
+            return cli53.with_policy(imported, remark)
+        if self.with_remarks and not alias:
+            return cloudflare.with_remark(imported, remark)
+        return imported
 
     def _check_soa(self, values: list[str]) -> None:
         """Refuse two views of a zone in one file, as BIND does. A transfer ends with the same SOA as it begins."""

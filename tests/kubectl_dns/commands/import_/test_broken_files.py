@@ -12,7 +12,9 @@ from hypothesis import strategies as st
 
 from kubectl_dns.commands.move import permission
 from kubectl_dns.commands.move.selection import Move
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.import_.test_import import (
@@ -168,9 +170,10 @@ def test_the_strings_of_terraform_are_joined_however_the_type_is_written() -> No
 
 def test_a_move_stops_before_its_first_step_if_the_new_record_set_would_be_refused() -> None:
     leaving = changed(CAA, metadata__deletionTimestamp="2026-01-01T00:00:00Z")
+    move = Move(ObjectKey("team-a", "www"), ObjectKey("team-b", "www"), RecordSet.read(leaving), None)
 
     with pytest.raises(CommandError, match=r"a new RecordSet cannot have this value: spec\.caa\.records"):
-        permission.check(None, [Move(("team-a", "www"), ("team-b", "www"), leaving, None)])
+        permission.check(None, [move])
 
 
 def test_old_manifests_from_a_pipe_are_read(tmp_path: Path) -> None:

@@ -15,7 +15,7 @@ from kubectl_dns.readers.found import ReadOptions
 from kubectl_dns.readers.target import ImportOwner, ImportTarget, given_provider
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from route53_controller.aws import shapes
 from route53_controller.aws.wire.record_sets import desired_record_set, matches
 from tests.docs.test_taking_over import DOMAIN, KEPT, LEFT, item, plain
@@ -90,7 +90,12 @@ spec:
 
 
 def target(domain: str = DOMAIN, **changes: Any) -> ImportTarget:  # noqa: ANN401 — any field of a target
-    fields = {"zone": ("dns", "zone"), "namespace": "team-a", "owners": (), "provider": given_provider("route53")}
+    fields = {
+        "zone": ObjectKey("dns", "zone"),
+        "namespace": "team-a",
+        "owners": (),
+        "provider": given_provider("route53"),
+    }
     return ImportTarget(domain=domain, **{**fields, **changes})
 
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.dns.references import is_object_name
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
