@@ -4,17 +4,18 @@ from collections.abc import Sequence
 
 import click
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.history import timeline
-from kubectl_dns.commands.history.timeline import Timeline
+from kubectl_dns.commands.history.timeline import Timeline, WaitingDeletion
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.shared.history import events, reading
 from kubectl_dns.shared.history.writes import Subject, Write, shown_content, shown_time, start_of
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.meta import ObjectKey
 
 HEAD = ("TIME", "NAME", "TYPE", "CAUSE", "OLD", "NEW", "RECORDSET", "GENERATION", "ZONE")
 
@@ -38,21 +39,33 @@ def command(
     Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
     """
     namespace = namespace_of(connection)
-    subject = (
-        reading.subject_of(name, namespace) if name else Subject(namespace="" if zone or all_namespaces else namespace)
-    )
+    if name:
+        subject = reading.subject_of(name, namespace)
+    elif zone or all_namespaces:
+        subject = Subject()
+    else:
+        subject = Subject(namespace=namespace)
     with connection.open() as cluster:
-        found = timeline.read(cluster, subject, zone, namespace, start_of(start, cluster.now()) if start else None)
+        since = start_of(start, cluster.now()) if start else None
+        found = timeline.read_timeline(cluster, subject, zone, namespace, since)
+
     if shape == "json":
         output.document("History", _as_json(found))
     else:
         _print(found)
         _print_deletions(found.deletions, name)
+    return _conclude(found, name)
+
+
+def _conclude(found: Timeline, name: str) -> ExitCode:
+    """Say how much was found and what is hidden, and return the exit code."""
     if found.zones:
         output.say(f"{output.count(len(found.writes), 'write')}, {output.count(len(found.gaps), 'gap')}.")
     for note in found.hidden:
         output.say(note)
-    if found.hidden and found.events is None and not (found.writes or found.deletions or found.edits):
+
+    has_changes = bool(found.writes or found.deletions or found.edits)
+    if found.hidden and found.events is None and not has_changes:
         return ExitCode.UNKNOWN
     if name and not found.is_known:
         hint = "Write a full name such as www.example.com, or NAMESPACE/OBJECT."
@@ -65,47 +78,47 @@ def command(
 
 def _as_json(found: Timeline) -> Document:
     return {
-        "entries": [{"zone": as_reference(key), **write.entry} for key, write in found.writes],
-        "gaps": [{"zone": as_reference(gap.zone), **gap.stored} for gap in found.gaps],
-        "events": found.events and [one.as_json() for one in found.events],
-        "deletions": [{"deletedAt": time, **one.as_json()} for time, one in found.deletions],
+        "entries": [{"zone": as_reference(zone), **write.document} for zone, write in found.writes],
+        "gaps": [{"zone": as_reference(missing.zone), **missing.gap.document} for missing in found.gaps],
+        "events": None if found.events is None else [event.as_json() for event in found.events],
+        "deletions": [{"deletedAt": time, **record.as_json()} for time, record in found.deletions],
         "lastEdits": [edit.as_json() for edit in found.edits],
     }
 
 
-def _print_deletions(deleted: Sequence[tuple[str, ClaimedRecord]], name: str) -> None:
-    for time, one in deleted:
-        what = f"{one.name} {one.title} ({one.shown}) is {one.why_unclaimed or 'waiting'}"
-        output.line(f"RecordSet {one.owner[1]} was deleted at {time}. Its record {what}.")
+def _print_deletions(deleted: Sequence[WaitingDeletion], name: str) -> None:
+    for time, record in deleted:
+        what = f"{record.name} {record.title} ({record.shown}) is {record.why_unclaimed or 'waiting'}"
+        output.line(f"RecordSet {record.owner.name} was deleted at {time}. Its record {what}.")
     if deleted:
-        undo = spell_dns("undo", name) if name else spell_dns("undo", since=deleted[0][0])
+        undo = spell_dns("undo", name) if name else spell_dns("undo", since=deleted[0].time)
         output.say(f"To print the manifests: {undo}")
 
 
 def _print(found: Timeline) -> None:
     columns = len(HEAD) if found.zones > 1 else -1
     if found.writes:
-        output.table(HEAD[:columns], (_row(key, write)[:columns] for key, write in found.writes))
+        output.table(HEAD[:columns], (_make_row(zone, write)[:columns] for zone, write in found.writes))
     for gap in found.gaps:
         output.line(output.Sign("! "), str(gap))
     if shown := list(events.drop_progress(found.events or ())):
-        rows = ((shown_time(one.time), one.record_set[1], one.reason, one.message) for one in shown)
+        rows = ((shown_time(event.time), event.record_set.name, event.reason, event.message) for event in shown)
         output.table(("TIME", "RECORDSET", "REASON", "MESSAGE"), rows)
     for edit in found.edits:
         for line in edit.describe():
             output.line(line)
 
 
-def _row(zone: ZoneKey, write: Write) -> tuple[str, ...]:
-    name, type_, _ = write.key
+def _make_row(zone: ObjectKey, write: Write) -> tuple[str, ...]:
+    generation = write.record_set.generation
     return (
         shown_time(write.time),
-        name,
+        write.entry.name,
         write.title,
         write.cause,
-        shown_content(type_, write.old),
-        shown_content(type_, write.new),
-        "/".join(write.owner) if write.owner else "-",
-        str(write.record_set.get("generation", "-")),
-        "/".join(zone),
+        shown_content(write.entry.type, write.old),
+        shown_content(write.entry.type, write.new),
+        str(write.owner or "-"),
+        "-" if generation is None else str(generation),
+        str(zone),
     )

@@ -3,27 +3,44 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, waiting
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.reading import list_readable
 from kubectl_dns.shared.history import events, reading
-from kubectl_dns.shared.history.events import Event
+from kubectl_dns.shared.history.events import RecordSetEvent
 from kubectl_dns.shared.history.last_edits import Edit, list_edits
-from kubectl_dns.shared.history.writes import Subject, Write, shown_gap, shown_time
+from kubectl_dns.shared.history.writes import Gap, History, Subject, Write, shown_time
+from libdnsapi.api.meta import ObjectKey
+
+
+class ZoneWrite(NamedTuple):
+    """A write, and the Zone whose history has it."""
+
+    zone: ObjectKey
+    write: Write
+
+
+class WaitingDeletion(NamedTuple):
+    """A deletion that has not reached the provider."""
+
+    time: str
+    record: ClaimedRecord
 
 
 @dataclass(frozen=True, slots=True)
-class Gap:
-    """A time in which writes may be missing. `stored` is the gap as the history has it."""
+class ZoneGap:
+    """A gap, and the Zone whose history has it."""
 
-    zone: ZoneKey
-    stored: Document
+    zone: ObjectKey
+    gap: Gap
 
     def __str__(self) -> str:
         """Return the gap as sentences."""
-        return f"Gap in Zone {'/'.join(self.zone)}. {shown_gap(self.stored)}"
+        return f"Gap in Zone {self.zone}. {self.gap}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,12 +49,12 @@ class Timeline:
 
     zones: int
     """The number of histories that were read."""
-    writes: Sequence[tuple[ZoneKey, Write]]
-    gaps: Sequence[Gap]
-    events: Sequence[Event] | None
+    writes: Sequence[ZoneWrite]
+    gaps: Sequence[ZoneGap]
+    events: Sequence[RecordSetEvent] | None
     """None if Events were not needed, or may not be listed."""
-    deletions: Sequence[tuple[str, ClaimedRecord]]
-    """The waiting deletions in Zones whose history may not be read, each with its time."""
+    deletions: Sequence[WaitingDeletion]
+    """The waiting deletions in Zones whose history may not be read."""
     edits: Sequence[Edit]
     """The last edit of each RecordSet in those Zones."""
     hidden: Sequence[str]
@@ -46,47 +63,69 @@ class Timeline:
     """False if nothing was found at any time."""
 
 
-def read(cluster: Cluster, subject: Subject, zone: str, namespace: str, since: datetime | None = None) -> Timeline:
+def read_timeline(
+    cluster: Cluster, subject: Subject, zone: str, namespace: str, since: datetime | None = None
+) -> Timeline:
     """Read what the user may see of a subject. `zone` is a Zone as the user typed it, or ""."""
-    found, told = reading.read(cluster, subject, zone, namespace, exact=False), None
-    writes = [
-        (history.key, write)
-        for history in found.readable
-        for write in history.writes()
-        if history.key[0] == subject.namespace or subject.covers(write)
-    ]
-    if not zone:
-        histories = {one.key: one for one in found.readable}
-        writes = [(key, one) for key, one in writes if not histories[key].is_copy(one.record_set, one.key)] or writes
-    is_hidden, own = bool(found.forbidden or not found.readable), list[Document]()
-    if is_hidden:
-        own = [*found.own.records, *claims.readable(cluster, "recordsets", [found.home])]
-        if (listed := events.read(cluster, found.home)) is not None:
-            told = events.selected(listed, own, subject, since, found.forbidden.__contains__)
-        own = [one for one in own if subject.has(reading.full_name(one), claims.key_of(one))]
-    unrecorded = [claim for claim in own if claims.zone_of(claim) in found.forbidden]
+    found = reading.read_histories(cluster, subject, zone, namespace, exact=False)
+    writes = _select_writes(found.readable, subject, with_copies=bool(zone))
+    recent = [written for written in writes if since is None or written.write.time >= since]
+    gaps: list[ZoneGap] = []
+    for history in found.readable:
+        gaps += (ZoneGap(history.key, gap) for gap in history.gaps(since))
+
+    # Without a history, the namespace's own objects tell a part of it.
+    own: list[RecordSet] = []
+    own_events = None
+    hidden = []
+    if found.forbidden or not found.readable:
+        record_sets = [*found.own.records, *list_readable(cluster, RecordSet, [found.home])]
+        all_events = events.read_events(cluster, found.home)
+        if all_events is not None:
+            own_events = events.select_events(all_events, record_sets, subject, since, found.forbidden)
+        own = [claim for claim in record_sets if subject.has_claim(claim)]
+        hidden = list(_describe_hidden(found, subject, has_events=own_events is not None))
+    unrecorded = [claim for claim in own if claim.zone_key in found.forbidden]
+
     return Timeline(
         zones=len(found.readable),
-        writes=sorted((one for one in writes if since is None or one[1].time >= since), key=lambda one: one[1].time),
-        gaps=[Gap(one.key, gap) for one in found.readable for gap in one.gaps(since)],
-        events=told,
-        deletions=_deletions(unrecorded, since),
+        writes=sorted(recent, key=lambda written: written.write.time),
+        gaps=gaps,
+        events=own_events,
+        deletions=_list_deletions(unrecorded, since),
         edits=list_edits(unrecorded, cluster.now(), since) if unrecorded else [],
-        hidden=[*_hidden(found, subject, told)] if is_hidden else [],
-        is_known=bool(writes or told or own),
+        hidden=hidden,
+        is_known=bool(writes or own_events or own),
     )
 
 
-def _deletions(own: Sequence[Document], since: datetime | None) -> list[tuple[str, ClaimedRecord]]:
-    """Return the deletions that have not reached the provider, each with its time, oldest first."""
-    deleted = (one for one in own if one["metadata"].get("deletionTimestamp") and claims.has_name(one))
-    chosen = (one for one in deleted if since is None or waiting.since(one) >= since.replace(microsecond=0))
-    return [(shown_time(waiting.since(one)), claims.record(one, {})) for one in sorted(chosen, key=waiting.since)]
+def _select_writes(histories: Sequence[History], subject: Subject, *, with_copies: bool) -> list[ZoneWrite]:
+    """Return the subject's writes. Without `with_copies`, those of a follower's copies count only if they are alone."""
+    writes = []
+    originals = []
+    for history in histories:
+        is_own_zone = history.key.namespace == subject.namespace
+        for write in history.writes():
+            if not (is_own_zone or subject.covers(write)):
+                continue
+            writes.append(ZoneWrite(history.key, write))
+            if not with_copies and not history.is_copy(write.record_set.key, write.key):
+                originals.append(ZoneWrite(history.key, write))
+    return originals or writes
 
 
-def _hidden(found: reading.Histories, subject: Subject, told: Sequence[Event] | None) -> Iterator[str]:
-    yield _why_events(found, subject)
-    if told is None:
+def _list_deletions(own: Sequence[RecordSet], since: datetime | None) -> list[WaitingDeletion]:
+    """Return the deletions that have not reached the provider, oldest first."""
+    deleted = [claim for claim in own if claim.metadata.deleting and claims.has_name(claim)]
+    if since is not None:
+        deleted = [claim for claim in deleted if waiting.since(claim) >= since.replace(microsecond=0)]
+    deleted.sort(key=waiting.since)
+    return [WaitingDeletion(shown_time(waiting.since(claim)), claims.describe_record(claim, {})) for claim in deleted]
+
+
+def _describe_hidden(found: reading.Histories, subject: Subject, *, has_events: bool) -> Iterator[str]:
+    yield _explain_missing_history(found, subject)
+    if not has_events:
         ask = "Ask for the role dnsapi-tenant-view, or ask the Zone's owner to run this command."
         yield f"You may not list the Events of {found.home}, which show your recent changes. {ask}"
     else:
@@ -95,9 +134,9 @@ def _hidden(found: reading.Histories, subject: Subject, told: Sequence[Event] | 
         yield found.own.doubt
 
 
-def _why_events(found: reading.Histories, subject: Subject) -> str:
+def _explain_missing_history(found: reading.Histories, subject: Subject) -> str:
     if found.forbidden:
-        return f"You may not read the history of Zone {', '.join(map('/'.join, found.forbidden))}."
+        return f"You may not read the history of Zone {', '.join(map(str, found.forbidden))}."
     if subject.namespace:
         return f"Found no Zone or RecordSet in namespace {subject.namespace}. Try --all-namespaces, --zone or a name."
     return "No Zone was found whose history you may read."

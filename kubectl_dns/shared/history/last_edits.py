@@ -4,10 +4,11 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.objects.contents import content_of
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import shown_content, shown_time
 
 
@@ -15,7 +16,7 @@ from kubectl_dns.shared.history.writes import shown_content, shown_time
 class Edit:
     """An edit that led to the present spec of `claim`. `old` is None if it is unknown."""
 
-    claim: Document
+    claim: RecordSet
     time: datetime
     old: Document | None = None
     reverts: bool = False
@@ -23,36 +24,37 @@ class Edit:
     @property
     def record(self) -> ClaimedRecord:
         """The record that the RecordSet asks for now."""
-        return claims.record(self.claim, {})
+        return claims.describe_record(self.claim, {})
 
     def describe(self) -> list[str]:
         """Return a heading, the old content and the new content."""
-        record, type_ = self.record, self.claim["spec"]["type"]
+        record = self.record
         return [
-            f"Last edit of RecordSet {record.owner[1]} ({record.name} {record.title}), {shown_time(self.time)}:",
-            f"  old: {shown_content(type_, self.old) if self.old else 'unknown'}",
-            f"  new: {shown_content(type_, content_of(self.claim))}",
+            f"Last edit of RecordSet {record.owner.name} ({record.name} {record.title}), {shown_time(self.time)}:",
+            f"  old: {shown_content(record.type, self.old) if self.old else 'unknown'}",
+            f"  new: {shown_content(record.type, content_of(self.claim))}",
         ]
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
-        about = {"name": self.record.name, "type": self.record.type, "recordSet": as_reference(self.record.owner)}
+        record = self.record
+        about = {"name": record.name, "type": record.type, "recordSet": as_reference(record.owner)}
         return {"time": shown_time(self.time), **about, "old": self.old, "new": content_of(self.claim)}
 
 
-def list_edits(record_sets: Iterable[Document], now: datetime, since: datetime | None) -> list[Edit]:
+def list_edits(record_sets: Iterable[RecordSet], now: datetime, since: datetime | None) -> list[Edit]:
     """Return the last edit of each RecordSet, oldest first. One that core has not reported yet has the time `now`."""
     edits = list[Edit]()
     for claim in record_sets:
-        metadata, status = claim["metadata"], claim.get("status") or {}
-        if metadata.get("deletionTimestamp") or "observedGeneration" not in status:
+        status = claim.status
+        if claim.metadata.deleting or status.observed_generation is None:
             continue
         # It was never edited, even if core has yet to see it, or if 0.6.0 has stored its creation as `lastEdit`.
-        if metadata.get("generation") == 1:
+        if claim.metadata.generation == 1:
             continue
-        if status["observedGeneration"] != metadata.get("generation"):
+        if status.observed_generation != claim.metadata.generation:
             edits.append(Edit(claim, now))
-        elif last := status.get("lastEdit"):
-            edits.append(Edit(claim, datetime.fromisoformat(last["time"]), last.get("old"), bool(last.get("reverts"))))
+        elif last := status.last_edit:
+            edits.append(Edit(claim, last.time, last.old, bool(last.reverts)))
     recent = (edit for edit in edits if since is None or edit.time >= since.replace(microsecond=0))
     return sorted(recent, key=lambda edit: edit.time)

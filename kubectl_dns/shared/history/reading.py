@@ -1,5 +1,6 @@
 """Finds the Zones that a question is about, and reads their histories."""
 
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from difflib import get_close_matches
@@ -7,12 +8,21 @@ from difflib import get_close_matches
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims, unclaimed
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.shared.history.writes import History, Subject
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.reading import (
+    find_readable,
+    index_by_key,
+    list_all_or_own_namespace,
+    list_objects,
+    list_readable,
+    list_requested,
+)
+from kubectl_dns.shared.history.writes import History, Subject, ZoneHistory
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns._history_pages import history_selector
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,7 +30,7 @@ class Histories:
     """The histories that may be read, and the Zones whose history may not."""
 
     readable: list[History]
-    forbidden: list[ZoneKey]
+    forbidden: list[ObjectKey]
     home: str
     """The namespace that the user asks about."""
     own: unclaimed.Visible
@@ -29,14 +39,15 @@ class Histories:
 
 def subject_of(text: str, namespace: str) -> Subject:
     """Read NAME: a full DNS name, or a RecordSet as [rset/][NAMESPACE/]OBJECT."""
-    rest, name = typed_names.without_kind("recordsets", text), ""
+    rest = typed_names.without_kind("recordsets", text)
+    name = ""
     if rest == text and "." in text:
         with suppress(CommandError):  # it can still be the name of an object
             name = typed_names.dns_name(text)
-    return Subject(name, claims.named(rest, namespace))
+    return Subject(name, claims.parse_key(rest, namespace))
 
 
-def read(
+def read_histories(
     cluster: Cluster, subject: Subject, zone: str, namespace: str, *, exact: bool = True, everywhere: bool = False
 ) -> Histories:
     """Read the history of the Zone that --zone names, or of every Zone that may have the requested records.
@@ -44,59 +55,70 @@ def read(
     Without `exact`, the API server answers from its cache. For a full history that takes a ninth of its time.
     `everywhere` adds all Zones that may be read, because a namespace can have deleted its last RecordSet in one.
     """
-    known, whole = claims.widest(cluster, "zones", namespace)
-    zones = {claims.key_of(one): one for one in known}
-    home = subject.namespace or (subject.owner[0] if subject.owner and not subject.name else namespace)
-    found = Histories([], [], home, unclaimed.of_grants(cluster, home))
+    listed, is_whole = list_all_or_own_namespace(cluster, Zone, namespace)
+    zones = index_by_key(listed)
+    home = _choose_home(subject, namespace)
+    found = Histories([], [], home, unclaimed.read_from_grants(cluster, home))
+
     if zone:
-        keys = [_named(cluster, zone, namespace, zones)]
+        # A tenant knows domains only from their own RecordSets.
+        own = [] if zones else list_readable(cluster, RecordSet, [namespace])
+        keys = {typed_names.find_zone(cluster, zone, namespace, listed=own)}
     else:
-        keys = sorted({*_candidates(cluster, subject, zones, found, whole=whole), *(zones if everywhere else ())})
-    for key in keys:
-        pages = _pages(cluster, key, exact=exact)
+        keys = _find_candidates(cluster, subject, zones, found, is_whole=is_whole)
+        if everywhere:
+            keys.update(zones)
+
+    for key in sorted(keys):
+        pages = _read_pages(cluster, key, exact=exact)
         if pages is None:
             found.forbidden.append(key)
-        else:
-            found.readable.append(History(key, zones.get(key) or claims.readable_zone(cluster, key), pages))
-    if zone and any(one.zone is None and not one.pages for one in found.readable):
-        typed = "/".join(keys[0])
-        similar = get_close_matches(typed, ["/".join(key) for key in zones], n=1)
-        listing = spell_dns("zones", all_namespaces=True)
-        hint = f"Did you mean {similar[0]}?" if similar else f"To list the Zones: {listing}"
-        raise CommandError(f"there is no Zone {typed}, and no history of it", hint)
+            continue
+        history = History(key, zones.get(key) or find_readable(cluster, Zone, key), pages)
+        if zone and history.zone is None and not pages:
+            raise _make_unknown_zone_error(key, zones)
+        found.readable.append(history)
     return found
 
 
-def _named(cluster: Cluster, text: str, namespace: str, zones: dict[ZoneKey, Document]) -> ZoneKey:
-    """Return the Zone of a name or domain. A tenant knows domains only from their own RecordSets."""
-    own = [] if zones else claims.readable(cluster, "recordsets", [namespace])
-    return typed_names.find_zone(cluster, text, namespace, listed=own)
-
-
-def _candidates(
-    cluster: Cluster, subject: Subject, zones: dict[ZoneKey, Document], found: Histories, *, whole: bool
-) -> list[ZoneKey]:
-    if subject == Subject():
-        return sorted(map(claims.key_of, claims.requested(cluster, "zones", "")))
-    above = [key for key, domain in claims.domains(zones.values()).items() if is_subdomain(subject.name, domain)]
-    if above and whole:
-        return above
-    own = claims.readable(cluster, "recordsets", sorted({found.home, (subject.owner or [found.home])[0]}))
-    own += found.own.records
-    used = {claims.zone_of(one) for one in own if subject.has(full_name(one), claims.key_of(one))}
+def _choose_home(subject: Subject, namespace: str) -> str:
     if subject.namespace:
-        return sorted(used | {key for key in zones if key[0] == found.home})
-    return sorted({*above, *used} or zones)  # a deleted RecordSet can have been in any Zone
+        return subject.namespace
+    if subject.owner and not subject.name:
+        return subject.owner.namespace
+    return namespace
 
 
-def full_name(claim: Document) -> str:
-    """Return the full name of a RecordSet, or "" if no Zone has accepted it."""
-    return str((claim.get("status") or {}).get("fqdn", ""))
+def _make_unknown_zone_error(key: ObjectKey, zones: Mapping[ObjectKey, Zone]) -> CommandError:
+    similar = get_close_matches(str(key), [str(other) for other in zones], n=1)
+    listing = spell_dns("zones", all_namespaces=True)
+    hint = f"Did you mean {similar[0]}?" if similar else f"To list the Zones: {listing}"
+    return CommandError(f"there is no Zone {key}, and no history of it", hint)
 
 
-def _pages(cluster: Cluster, key: ZoneKey, *, exact: bool) -> list[Document] | None:
+def _find_candidates(
+    cluster: Cluster, subject: Subject, zones: Mapping[ObjectKey, Zone], found: Histories, *, is_whole: bool
+) -> set[ObjectKey]:
+    """Return the Zones that may have the subject's records. `is_whole`: `zones` are all Zones of the cluster."""
+    if subject.is_everything:
+        return {zone.key for zone in list_requested(cluster, Zone, "")}
+    above = {key for key, zone in zones.items() if is_subdomain(subject.name, zone.spec.domain_name)}
+    if above and is_whole:
+        return above
+
+    namespaces = {found.home}
+    if subject.owner:
+        namespaces.add(subject.owner.namespace)
+    own = [*list_readable(cluster, RecordSet, sorted(namespaces)), *found.own.records]
+    used = {claim.zone_key for claim in own if subject.has_claim(claim)}
+    if subject.namespace:
+        return used | {key for key in zones if key.namespace == found.home}
+    return (above | used) or set(zones)  # a deleted RecordSet can have been in any Zone
+
+
+def _read_pages(cluster: Cluster, key: ObjectKey, *, exact: bool) -> list[ZoneHistory] | None:
     try:
-        return cluster.list("zonehistories", key[0], selector=history_selector(key[1]), exact=exact)
+        return list_objects(cluster, ZoneHistory, key.namespace, history_selector(key.name), exact=exact)
     except RequestError as error:
         if error.status == NOT_FOUND:
             raise CommandError("this cluster keeps no history", "Upgrade the charts dnsapi-crds and dnsapi.") from error

@@ -28,10 +28,14 @@ def history_selector(zone: str) -> str:
     return f"{HISTORY_LABEL}={history_label(zone)}"
 
 
+def rank_page(spec: Document) -> tuple[datetime, int]:
+    """Return the key that sorts one Zone's pages, oldest first."""
+    return datetime.fromisoformat(spec["since"]), spec["sequence"]
+
+
 def in_order(pages: Iterable[Document]) -> list[Document]:
     """Return the specs of one Zone's pages, oldest first."""
-    specs = (page["spec"] for page in pages)
-    return sorted(specs, key=lambda spec: (datetime.fromisoformat(spec["since"]), spec["sequence"]))
+    return sorted((page["spec"] for page in pages), key=rank_page)
 
 
 def entries_of(pages: Iterable[Document]) -> Iterator[tuple[Document, Document]]:

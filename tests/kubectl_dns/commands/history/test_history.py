@@ -6,8 +6,10 @@ from datetime import timedelta
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.shared.history.writes import History, shown_content, start_of
+from kubectl_dns.objects.models import Zone
+from kubectl_dns.shared.history.writes import History, ZoneHistory, shown_content, start_of
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import PIECES, Ended, called
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, RecordedCluster, a, at, live, page, ref, write
@@ -121,8 +123,9 @@ def test_the_time_before_the_first_page_is_a_gap_if_the_zone_had_it(
     zone: Document, sequence: int, minute: int | None, reasons: list[str]
 ) -> None:
     since = None if minute is None else NOW + timedelta(minutes=minute)
+    history = History(ObjectKey("dns", "public"), Zone.read(zone), [ZoneHistory.read(page(sequence=sequence))])
 
-    assert [gap["reason"] for gap in History(("dns", "public"), zone, [page(sequence=sequence)]).gaps(since)] == reasons
+    assert [gap.reason for gap in history.gaps(since)] == reasons
 
 
 def event(name: str, minute: int, message: str) -> Document:
