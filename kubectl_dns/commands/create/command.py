@@ -46,7 +46,8 @@ def command(  # noqa: PLR0913 — one argument an option
     Each VALUE is one argument, written as in a zone file: MX '10 mail.example.com', TXT 'v=spf1 mx -all'. All names
     are full names. To change an existing record, use set. Exit status: 0 done, 1 refused or in conflict, 4 timed out.
     """  # noqa: D400, D415 — a full stop would look like a part of the example
-    found, options = values.read(name, type_, given, ttl), results.read_options(shared)
+    found = values.read(name, type_, given, ttl)
+    options = results.read_options(shared)
     if object_name and not is_object_name(object_name):
         raise CommandError(f"--name {object_name}: write lower-case letters, digits, dots and hyphens")
     place = placement.ZoneOptions(namespace_of(connection), zone, domain and values.full_name(domain), provider)

@@ -10,7 +10,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.set import edit, selection
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits import placement, progress, results, run, writers
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -46,7 +46,8 @@ def command(  # noqa: PLR0913 — one argument an option
     VALUE, only the TTL changes. NAME is a full DNS name or rset/OBJECT. Exit status: 0 done, 1 no such record, refused
     or in conflict, 4 timed out.
     """  # noqa: D400, D415 — a full stop would look like a part of the example
-    options, request = results.read_options(shared), selection.read(name, words, namespace_of(connection), ttl, zone)
+    options = results.read_options(shared)
+    request = selection.read(name, words, namespace_of(connection), ttl, zone)
     if add or remove:
         if (add and remove) or not request.values:
             raise CommandError("give either --add or --remove, and at least one VALUE")
@@ -68,39 +69,44 @@ def _write_record(cluster: Cluster, request: selection.Request, options: results
 
 
 def _edit_record(cluster: Cluster, request: selection.Request, options: results.WriteOptions) -> ExitCode:
-    claim, record = selection.find(cluster, request)
-    change, shape, wait = edit.planned(claim, record.name, request), options.shape, options.wait
+    claim, record = selection.find_record_set(cluster, request)
+    change = edit.plan_edit(claim, record.name, request)
     results.warn_of(change.adjustments)
     if change.fields:
         claim = edit.submit(cluster, change, options)
+
+    shape = options.shape
     result = ("changed" if change.fields else "unchanged") + results.DRY_RUNS[options.dry_run]
-    is_over = options.dry_run != "none" or (not change.fields and not wait and record.summary.state is State.LIVE)
+    is_live_already = not change.fields and record.summary.state is State.LIVE
+    is_over = options.dry_run != "none" or (is_live_already and not options.wait)
     if is_over or shape in {None, "name"}:
         results.show(claim, shape, result)
-    if change.fields:
-        _compare(change, shape)
-    for note in change.combined.notes if change.combined else ():
-        output.say(f"  note: {note}")
+    _print_change(change, shape)
     if is_over:
         return ExitCode.DONE
+
     pipeline = writers.reverting_pipeline(change.claim)
-    if not pipeline and (way_back := change.spell_way_back(request)):
+    way_back = "" if pipeline else change.spell_way_back(request)
+    if way_back:
         output.say(f"To take it back: {way_back}")
     has_edit = partial(edit.is_applied, record.name, request)
     claim = progress.follow(cluster, claim, record.name, options, is_new=False, writer=pipeline, has_edit=has_edit)
     if shape in {"json", "yaml"}:
         results.show(claim, shape, result)
-    return results.conclude(claim, f"{record.name} {record.title} in Zone {'/'.join(record.zone)}", wait=wait)
+    return results.conclude(claim, f"{record.name} {record.title} in Zone {record.zone}", wait=options.wait)
 
 
-def _compare(change: edit.Edit, shape: str | None) -> None:
-    """Print the old and the new content. With -o, standard output has only the object."""
-    write = output.say if shape else output.line
-    write(f"  old: {_content(change.claim)}")
-    write(f"  new: {_content(change.result)}")
+def _print_change(change: edit.Edit, shape: str | None) -> None:
+    """Print the old and the new content, and the notes. With -o, standard output has only the object."""
+    if change.fields:
+        write = output.say if shape else output.line
+        write(f"  old: {_describe_content(change.claim)}")
+        write(f"  new: {_describe_content(change.result)}")
+    if change.combined:
+        for note in change.combined.notes:
+            output.say(f"  note: {note}")
 
 
-def _content(claim: Document) -> str:
-    spec = claim["spec"]
-    texts = claims.values(spec, claim["metadata"]["namespace"]) or ("no values",)
-    return ", ".join([*texts, f"TTL {spec['ttl']}" if "ttl" in spec else "no TTL"])
+def _describe_content(claim: RecordSet) -> str:
+    texts = claims.list_values(claim) or ("no values",)
+    return ", ".join([*texts, "no TTL" if claim.spec.ttl is None else f"TTL {claim.spec.ttl}"])

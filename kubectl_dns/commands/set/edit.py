@@ -4,17 +4,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from http import HTTPStatus
 
-from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, ClusterAnswer, collection
+from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster, ClusterAnswer, Document, collection
 from kubectl_dns.commands.set.selection import Request
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.readers.found import Found
-from kubectl_dns.shared.edits import combination, harms, neighbours, progress, submission, values, writers
+from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.readers.found import ImportedRecordSet
+from kubectl_dns.shared.edits import combination, neighbours, progress, side_effects, submission, values, writers
 from kubectl_dns.shared.edits.results import OvertakenError, WriteOptions
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import _rdata, _shown_values
 
 NOTHING = "Nothing was changed."
 ATTEMPTS = 5
@@ -24,7 +24,7 @@ ATTEMPTS = 5
 class Edit:
     """A stored RecordSet, and the fields of its spec that get another value."""
 
-    claim: Document
+    claim: RecordSet
     fields: Document
     adjustments: Sequence[str] = ()
     """How the typed values were changed on reading."""
@@ -32,46 +32,59 @@ class Edit:
     """The result of --add or --remove."""
 
     @property
-    def result(self) -> Document:
+    def result(self) -> RecordSet:
         """The RecordSet after the edit."""
-        return {**self.claim, "spec": self.claim["spec"] | self.fields}
+        return RecordSet.read(self.claim.document | {"spec": claims.spec_document(self.claim) | self.fields})
 
     def spell_way_back(self, request: Request) -> str:
         """Return the command that restores the old fields, or "" if one of these was not set."""
-        spec, (namespace, name) = self.claim["spec"], claims.key_of(self.claim)
-        if not self.fields or not self.fields.keys() <= spec.keys():
+        old = claims.spec_document(self.claim)
+        if not self.fields or not self.fields.keys() <= old.keys():
             return ""
-        texts = values.as_typed(spec) if _rdata.body_field(spec["type"]) in self.fields else []
-        ttl, opposite = str(spec["ttl"]) if "ttl" in self.fields else "", {}
+
+        type_ = self.claim.spec.type
+        texts = []
+        opposite = {}
         if self.combined and self.combined.changed:
-            texts = values.spell(spec["type"], self.combined.changed)
+            texts = values.spell(type_, self.combined.changed)
             opposite = {"remove" if request.mode == "add" else "add": True}
-        return spell_dns("set", f"rset/{name}", spec["type"], *texts, **opposite, ttl=ttl, namespace=namespace)
+        elif type_.body in self.fields:
+            texts = values.as_typed(old)
+        ttl = str(self.claim.spec.ttl) if "ttl" in self.fields else ""
+        namespace, name = self.claim.key
+        return spell_dns("set", f"rset/{name}", type_, *texts, **opposite, ttl=ttl, namespace=namespace)
 
 
-def planned(claim: Document, name: str, request: Request) -> Edit:
+def plan_edit(claim: RecordSet, name: str, request: Request) -> Edit:
     """Return the edit. Values that mean the same as the stored ones are no change. Raises CommandError."""
-    spec, fields, adjustments = claim["spec"], dict[str, object](), tuple[str, ...]()
     _check_editable(claim, request)
+    type_ = str(claim.spec.type)
+    stored = claims.spec_document(claim)
+    wanted: Document = {}
+    adjustments: Sequence[str] = ()
     combined = None
     if request.values:
-        found = values.record_set(name, spec["type"], request.values)
-        body, adjustments = _rdata.body_field(found.type), tuple(found.changes)
+        found = values.record_set(name, type_, request.values)
+        adjustments = tuple(found.changes)
+        body = found.body
         if request.mode != "replace":
             combined = _combine(claim, found, request)
-            found = replace(found, body=_rdata.TYPES[found.type].body(combined.values))
-        difference = differences.values(spec, spec | {body: found.body})
-        if difference.added or difference.removed or submission.problem(spec, spec):
-            fields[body] = found.body
+            body = _rdata.TYPES[type_].body(combined.values)
+        difference = differences.values(stored, stored | {claim.spec.type.body: body})
+        if difference.added or difference.removed or submission.problem(stored, stored):
+            wanted[claim.spec.type.body] = body
     if request.ttl:
-        fields["ttl"] = values.seconds(request.ttl)
-    fields = {field: value for field, value in fields.items() if value != spec.get(field)}
-    if fields and (problem := submission.problem(spec | fields, spec)):
-        raise CommandError(f"{name} {spec['type']}: {problem}")
-    return Edit(claim, fields, adjustments if fields else (), combined)
+        wanted["ttl"] = values.seconds(request.ttl)
+
+    fields = {field: value for field, value in wanted.items() if value != stored.get(field)}
+    if not fields:
+        return Edit(claim, fields, (), combined)
+    if problem := submission.problem(stored | fields, stored):
+        raise CommandError(f"{name} {type_}: {problem}")
+    return Edit(claim, fields, adjustments, combined)
 
 
-def plan_first(request: Request) -> Found:
+def plan_first(request: Request) -> ImportedRecordSet:
     """Return the record set that --add creates. Raises CommandError."""
     found = values.read(request.name, request.type, request.values, request.ttl or "300")
     try:
@@ -82,26 +95,26 @@ def plan_first(request: Request) -> Found:
     return replace(found, body=_rdata.TYPES[found.type].body(combined.values), changes=changes)
 
 
-def is_applied(name: str, request: Request, claim: Document) -> bool:
+def is_applied(name: str, request: Request, claim: RecordSet) -> bool:
     """Return True if a RecordSet has what --add or --remove asks for, whatever else it has."""
     try:
-        return request.mode != "replace" and not planned(claim, name, request).fields
+        return request.mode != "replace" and not plan_edit(claim, name, request).fields
     except CommandError:
         return False
 
 
-def _list_values(found: Found) -> list[object]:
+def _list_values(found: ImportedRecordSet) -> list[object]:
     return values.list_stored({"type": found.type, _rdata.body_field(found.type): found.body})
 
 
-def _combine(claim: Document, found: Found, request: Request) -> combination.Combination:
+def _combine(claim: RecordSet, found: ImportedRecordSet, request: Request) -> combination.Combination:
     if writers.reverting_pipeline(claim) or claims.has_tokens(claim):
         raise CommandError(writers.warning(claim), NOTHING, code=ExitCode.NO)
     combine = combination.add if request.mode == "add" else combination.remove
     try:
-        combined = combine(claim["spec"], _list_values(found))
+        combined = combine(claims.spec_document(claim), _list_values(found))
     except combination.OnlyOneError as error:
-        old = f"It has: {', '.join(claims.values(claim['spec']))}"
+        old = f"It has: {', '.join(_shown_values.values(claims.spec_document(claim)))}"
         instead = neighbours.offer_replacement(claim, error.replacement)
         raise CommandError(str(error), old, instead, NOTHING, code=ExitCode.NO) from error
     if not combined.values:
@@ -110,56 +123,66 @@ def _combine(claim: Document, found: Found, request: Request) -> combination.Com
     return combined
 
 
-def _check_editable(claim: Document, request: Request) -> None:
+def _check_editable(claim: RecordSet, request: Request) -> None:
     """Refuse values for a RecordSet that takes them from elsewhere, and a TTL for an alias that has none."""
-    spec, (namespace, name) = claim["spec"], claims.key_of(claim)
+    spec = claim.spec
+    namespace, name = claim.key
     edit = spell_kubectl("edit", "recordset", name, "--namespace", namespace, f"--field-manager={FIELD_MANAGER}")
-    if request.values and (child := claims.child_of(spec, namespace)):
-        message = (
-            f"RecordSet {namespace}/{name} takes its {claims.record(claim, {}).followed} from Zone {'/'.join(child)}"
-        )
-        hint = f"To change spec.{_rdata.body_field(spec['type'])}.fromZone: {edit}"
-        raise CommandError(message, hint, code=ExitCode.NO)
-    if "alias" in (spec.get("options") or {}) and (request.values or "ttl" not in spec):
-        message = f"RecordSet {namespace}/{name} is an alias, so it has no {'values' if request.values else 'TTL'}"
+    if spec.type not in _rdata.TYPES:
+        message = f"RecordSet {claim.key} has the type {spec.type}, which this version of kubectl dns does not know"
+        raise CommandError(message, f"To change it: {edit}")
+    if request.values and claim.child_key:
+        followed = claims.describe_record(claim, {}).followed
+        message = f"RecordSet {claim.key} takes its {followed} from Zone {claim.child_key}"
+        raise CommandError(message, f"To change spec.{spec.type.body}.fromZone: {edit}", code=ExitCode.NO)
+    is_alias = "alias" in (spec.options or {})
+    if is_alias and (request.values or spec.ttl is None):
+        message = f"RecordSet {claim.key} is an alias, so it has no {'values' if request.values else 'TTL'}"
         raise CommandError(message, f"To change spec.options.alias: {edit}", code=ExitCode.NO)
 
 
-def submit(cluster: Cluster, edit: Edit, options: WriteOptions) -> Document:
+def submit(cluster: Cluster, edit: Edit, options: WriteOptions) -> RecordSet:
     """Write an edit and return the RecordSet as stored. Raises CommandError if it is refused.
 
     A dry run goes first, as for a new RecordSet. One that is refused already can still be corrected.
     """
-    answer = ClusterAnswer(edit.result) if options.dry_run == "client" else _patch(cluster, edit, "&dryRun=All")
-    if claims.accepted(edit.claim) and (reasons := submission.refusals(answer)):
-        raise CommandError(*reasons, NOTHING, code=ExitCode.NO)
-    before, after = edit.claim["spec"], edit.result["spec"]
-    old_mistakes, mistakes = harms.list_mistakes(before), harms.list_mistakes(after)
+    result = edit.result
+    answer = ClusterAnswer(result.document) if options.dry_run == "client" else _patch(cluster, edit, "&dryRun=All")
+    refusals = submission.refusals(answer)
+    if refusals and claims.is_accepted(edit.claim):
+        raise CommandError(*refusals, NOTHING, code=ExitCode.NO)
+
+    before = claims.spec_document(edit.claim)
+    after = claims.spec_document(result)
+    old_mistakes = side_effects.list_mistakes(before)
+    mistakes = side_effects.list_mistakes(after)
     caused = [mistake for mistake in mistakes if mistake not in old_mistakes]
-    caused += harms.find_lost_texts(before, after, are_named=edit.combined is not None)
-    options.consent.warn([*filter(None, [writers.warning(edit.claim)]), *answer.warnings, *mistakes])
+    caused += side_effects.find_lost_texts(before, after, are_named=edit.combined is not None)
+    if other_writer := writers.warning(edit.claim):
+        options.consent.warn([other_writer])
+    options.consent.warn([*answer.warnings, *mistakes])
     options.consent.require(caused, NOTHING)
+
     if options.dry_run == "none":
         answer = _patch(cluster, edit, "")
     options.consent.warn(answer.warnings)
-    return answer.document
+    return reading.read_stored(RecordSet, answer.document)
 
 
 def _patch(cluster: Cluster, edit: Edit, query: str) -> ClusterAnswer:
     """Patch the spec that was read. A new status also changes the resourceVersion, but is no reason to give up."""
-    (namespace, name), read = claims.key_of(edit.claim), edit.claim["metadata"]
-    path, metadata = f"{collection('recordsets', namespace)}/{name}?fieldManager={FIELD_MANAGER}{query}", read
+    read = edit.claim.metadata
+    path = f"{collection('recordsets', read.namespace)}/{read.name}?fieldManager={FIELD_MANAGER}{query}"
+    latest = read
     for _ in range(ATTEMPTS):
-        patch = {"metadata": {"resourceVersion": metadata["resourceVersion"]}, "spec": edit.fields}
+        patch = {"metadata": {"resourceVersion": latest.resource_version}, "spec": edit.fields}
         try:
             return cluster.request("PATCH", path, patch, "application/merge-patch+json")
         except RequestError as error:
             if error.status != HTTPStatus.CONFLICT:
                 raise submission.explained(error, NOTHING) from error
-        metadata = cluster.get("recordsets", name, namespace)["metadata"]
-        if any(metadata[field] != read[field] for field in ("uid", "generation")):
+        latest = reading.get_object(cluster, RecordSet, read.key).metadata
+        if latest.uid != read.uid or latest.generation != read.generation:
             break
-    look = f"Look at it before you try again: {spell_kubectl('get', 'rset', name, '--namespace', namespace)}"
-    raise OvertakenError(
-        f"somebody else has just changed RecordSet {namespace}/{name}", NOTHING, look, code=ExitCode.NO
-    )
+    look = f"Look at it before you try again: {spell_kubectl('get', 'rset', read.name, '--namespace', read.namespace)}"
+    raise OvertakenError(f"somebody else has just changed RecordSet {read.key}", NOTHING, look, code=ExitCode.NO)

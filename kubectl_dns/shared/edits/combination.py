@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Any
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.edits import spf, values
 from libdnsapi.dns import _rdata, _spf
 from libdnsapi.dns._mail_texts import read_kind
@@ -32,36 +32,42 @@ class OnlyOneError(ValueError):
 
 def add(spec: Document, given: list[Any]) -> Combination:
     """Add the values that a spec lacks. Raises OnlyOneError."""
-    type_, result = spec["type"], Combination(values.list_stored(spec))
+    type_ = spec["type"]
+    result = Combination(values.list_stored(spec))
     known = {_read_meaning(type_, value) for value in result.values}
     for value in given:
         if _read_meaning(type_, value) in known:
             continue
         if result.values and _rdata.TYPES[type_].single:
             raise OnlyOneError(f"a {type_} has only one value", [value])
-        if not (type_ == "TXT" and _merge_policy(spec["name"], result, value)):
-            result.values.append(value)
-            result.changed.append(value)
+        if type_ == "TXT" and _merge_policy(spec["name"], result, value):
+            continue
+        result.values.append(value)
+        result.changed.append(value)
     return result
 
 
 def remove(spec: Document, given: list[Any]) -> Combination:
     """Remove values. An SPF policy that is not one of the values stands for its senders."""
-    type_, old = spec["type"], values.list_stored(spec)
-    kept, result = {_read_meaning(type_, value): value for value in old}, Combination([])
+    type_ = spec["type"]
+    name = spec["name"]
+    old = values.list_stored(spec)
+    kept = {_read_meaning(type_, value): value for value in old}
+    notes = []
     for value in given:
         before = dict(kept)
-        if kept.pop(_read_meaning(type_, value), None) is None and type_ == "TXT":
+        removed = kept.pop(_read_meaning(type_, value), None)
+        if removed is None and type_ == "TXT":
             for key, text in before.items():
-                if read_kind(spec["name"], text) == _spf.VERSION:
+                if read_kind(name, text) == _spf.VERSION:
                     kept[key] = spf.subtract(text, spf.read_policy(value))
         if kept == before:
-            result.notes.append(f"the record does not have {values.spell(type_, [value])[0]}")
-    result.values = list(kept.values())
-    gone = [value for value in old if value not in result.values]
-    if type_ != "TXT" or not any(spf.read_policy(text) or read_kind(spec["name"], text) for text in gone):
-        result.changed = gone
-    return result
+            notes.append(f"the record does not have {values.spell(type_, [value])[0]}")
+
+    left = list(kept.values())
+    gone = [value for value in old if value not in left]
+    changes_policy = type_ == "TXT" and any(spf.read_policy(text) or read_kind(name, text) for text in gone)
+    return Combination(left, [] if changes_policy else gone, notes)
 
 
 def _merge_policy(name: str, result: Combination, text: str) -> bool:

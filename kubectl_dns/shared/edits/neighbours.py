@@ -2,78 +2,87 @@
 
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.objects import claims, followers, members, origins
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import claims, origins
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.edits import combination, values
 from kubectl_dns.shared.edits.progress import explain_command
 from kubectl_dns.shared.edits.results import OvertakenError
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.exclusions import dns_excludes
 
 
-def check_unclaimed(claim: Document, own: Sequence[Document]) -> None:
+def check_unclaimed(claim: RecordSet, own: Sequence[RecordSet]) -> None:
     """Raise OvertakenError if one of the namespace's RecordSets has this name and type."""
-    if other := next((one for one in _at_name(claim, own) if one["spec"]["type"] == claim["spec"]["type"]), None):
-        message = f"RecordSet {'/'.join(claims.key_of(other))} already has this name and type"
-        raise OvertakenError(message, *_instead(claim["spec"], other), code=ExitCode.NO)
+    for other in _list_at_name(claim, own):
+        if other.spec.type == claim.spec.type:
+            message = f"RecordSet {other.key} already has this name and type"
+            raise OvertakenError(message, *_advise_editing(other, claim), code=ExitCode.NO)
 
 
-def excluding(claim: Document, own: Sequence[Document]) -> list[str]:
+def excluding(claim: RecordSet, own: Sequence[RecordSet]) -> list[str]:
     """Return the advice for a refused RecordSet, if it or one of the namespace's at its name is a CNAME."""
-    staying = (one for one in _at_name(claim, own) if "deletionTimestamp" not in one["metadata"])
-    others = [one for one in staying if dns_excludes(one["spec"]["type"], claim["spec"]["type"])]
+    staying = [other for other in _list_at_name(claim, own) if not other.metadata.deleting]
+    others = [other for other in staying if dns_excludes(other.spec.type, claim.spec.type)]
     if not others:
         return []
-    types = ", ".join(sorted({one["spec"]["type"] for one in others}))
-    names = [one["metadata"]["name"] for one in others]
-    removal = f"run: {spell_kubectl('delete', 'rset', *names, '--namespace', claim['metadata']['namespace'])}"
-    if sources := [source for one in others if origins.pipeline(one) for source in marks.contributors(one)]:
-        removal = f"remove the name from {sources[0]}."
+
+    names = [other.metadata.name for other in others]
+    removal = f"run: {spell_kubectl('delete', 'rset', *names, '--namespace', claim.metadata.namespace)}"
+    for other in others:
+        sources = marks.contributors(other)
+        if origins.pipeline(other) and sources:
+            removal = f"remove the name from {sources[0]}."
+            break
+    types = ", ".join(sorted({other.spec.type for other in others}))
     return [
         f"A CNAME must be alone at its name. Choose another name, or replace your {types}.",
         f"To replace it, apply the manifest that --dry-run=client -o yaml prints. Then {removal}",
     ]
 
 
-def _at_name(claim: Document, own: Sequence[Document]) -> Iterator[Document]:
-    place = claims.zone_of(claim), claim["spec"]["name"]
-    written = (one for one in own if not followers.original(one))  # a copy makes room
-    return (one for one in written if (claims.zone_of(one), one["spec"].get("name")) == place)
+def _list_at_name(claim: RecordSet, own: Sequence[RecordSet]) -> list[RecordSet]:
+    at_name = [other for other in own if other.zone_key == claim.zone_key and other.spec.name == claim.spec.name]
+    return [other for other in at_name if other.original_key is None]  # a copy makes room
 
 
-def _instead(spec: Document, other: Document) -> Iterator[str]:
-    if members.identifier(other["spec"]):
+def _advise_editing(existing: RecordSet, new: RecordSet) -> Iterator[str]:
+    """Yield what to do with an existing RecordSet, instead of creating a new one of the same name and type."""
+    if existing.spec.set_identifier:
         yield "It is a member of a group. Another member needs a manifest with its own spec.setIdentifier."
         return
-    if "deletionTimestamp" in other["metadata"]:
-        yield f"It is being deleted. To see why that waits: {explain_command(other)}"
+    if existing.metadata.deleting:
+        yield f"It is being deleted. To see why that waits: {explain_command(existing)}"
         return
-    (namespace, name), type_ = claims.key_of(other), spec["type"]
-    yield f"It has: {', '.join(claims.values(other['spec'], namespace))}"
-    if origins.pipeline(other) and (sources := marks.contributors(other)):
+
+    namespace, name = existing.key
+    yield f"It has: {', '.join(claims.list_values(existing))}"
+    sources = marks.contributors(existing)
+    if origins.pipeline(existing) and sources:
         yield f"It was made for {sources[0]}. Add or change the values there."
         return
-    if claims.child_of(other["spec"], namespace):
+    if existing.child_key:
         yield f"It follows that Zone. To change it: {spell_kubectl('edit', 'rset', name, '--namespace', namespace)}"
         return
+
+    type_ = new.spec.type
+    new_spec = claims.spec_document(new)
     try:
-        added = combination.add(other["spec"], values.list_stored(spec))
+        added = combination.add(claims.spec_document(existing), values.list_stored(new_spec))
     except combination.OnlyOneError as error:
         yield f"You cannot add to it: {error}."
-        yield offer_replacement(other, error.replacement)
+        yield offer_replacement(existing, error.replacement)
         return
-    if added.changed and body_field(type_) in other["spec"]:
-        command = spell_dns("set", f"rset/{name}", type_, *values.as_typed(spec), add=True, namespace=namespace)
+    if added.changed and type_ in existing.spec.bodies():
+        command = spell_dns("set", f"rset/{name}", type_, *values.as_typed(new_spec), add=True, namespace=namespace)
         yield f"To add to its values: {command}"
         yield from (f"  note: {note}" for note in added.notes)
-    yield offer_replacement(other, [])
+    yield offer_replacement(existing, [])
 
 
-def offer_replacement(claim: Document, new: Sequence[object]) -> str:
+def offer_replacement(claim: RecordSet, new: Sequence[object]) -> str:
     """Say how to give a RecordSet these values. Without any, the command has a placeholder."""
-    (namespace, name), type_ = claims.key_of(claim), claim["spec"]["type"]
-    texts = values.spell(type_, new) or ["VALUE..."]
-    return "To replace its values: " + spell_dns("set", f"rset/{name}", type_, *texts, namespace=namespace)
+    namespace, name = claim.key
+    texts = values.spell(claim.spec.type, new) or ["VALUE..."]
+    return "To replace its values: " + spell_dns("set", f"rset/{name}", claim.spec.type, *texts, namespace=namespace)

@@ -4,13 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects import claims, grants, reading
 from kubectl_dns.objects.availability import SHOWN, Place, places, places_of
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.readers.target import given_provider
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.dns.references import ProviderRef, is_object_name
+from libdnsapi.api.meta import ObjectKey
 
 _ASK = (
     "If the installation has no ZoneGrants, run create with: --zone NAMESPACE/ZONE --domain DOMAIN --provider PROVIDER"
@@ -33,11 +34,12 @@ class ZoneOptions:
         return bool(self.zone and self.domain and self.provider)
 
 
-def find(cluster: Cluster, name: str, given: ZoneOptions) -> tuple[Place, list[Document]]:
+def find(cluster: Cluster, name: str, given: ZoneOptions) -> tuple[Place, list[RecordSet]]:
     """Return the Zone of a name, and the namespace's RecordSets. A missing right to list them is added to errors."""
-    own, hints = list[Document](), list[str]()
+    own: list[RecordSet] = []
+    hints = []
     try:
-        own = cluster.list("recordsets", given.namespace)
+        own = reading.list_objects(cluster, RecordSet, given.namespace)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
@@ -49,90 +51,108 @@ def find(cluster: Cluster, name: str, given: ZoneOptions) -> tuple[Place, list[D
         raise CommandError(error.message, *error.hints, *hints, code=error.code) from error
 
 
-def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[Document]) -> list[Place]:
+def known_places(cluster: Cluster, given: ZoneOptions, own: Sequence[RecordSet]) -> list[Place]:
     """Return the Zones that may be read, that give the namespace a grant, or that have accepted a RecordSet of it."""
-    zones, _ = claims.widest(cluster, "zones", given.namespace)
-    if "/" in given.zone and (key := _key(given)) not in map(claims.key_of, zones):
-        try:
-            zones.append(cluster.get("zones", key[1], key[0]))
-        except RequestError as error:
-            if error.status != FORBIDDEN:
-                raise
-    return places(zones, [one for one in own if claims.has_name(one)], grants.granted(cluster, given.namespace))
+    zones = reading.list_visible(cluster, Zone, given.namespace)
+    if "/" in given.zone:
+        key = _read_zone_key(given)
+        if all(zone.key != key for zone in zones):
+            try:
+                zones.append(reading.get_object(cluster, Zone, key))
+            except RequestError as error:
+                if error.status != FORBIDDEN:
+                    raise
+    accepted = [claim for claim in own if claims.has_name(claim)]
+    return places(zones, accepted, grants.read_granted(cluster, given.namespace))
 
 
 def choose(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
     """Return the Zone of a name. Raises CommandError if there is none or several, or if the options contradict it."""
-    place = _named(given, known) if given.zone else _closest(name, given, known)
+    place = _choose_named(given, known) if given.zone else _choose_closest(name, given, known)
     if given.domain not in {"", place.domain}:
         raise CommandError(f"--domain {given.domain}: {place} has the domain {place.domain}")
-    provider = _provider(given.provider) if given.provider else place.provider
-    if provider["name"] != place.provider["name"]:
-        raise CommandError(f"--provider {given.provider}: {place} has the provider {place.provider['name']}")
+    provider = _read_provider(given.provider) if given.provider else place.provider
+    if provider.name != place.provider.name:
+        raise CommandError(f"--provider {given.provider}: {place} has the provider {place.provider.name}")
     if not is_subdomain(name, place.domain):
         raise CommandError(f"{name} is not in {place.domain}, the domain of {place}", "Write the full name.")
     return place._replace(provider=provider)
 
 
-def _closest(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
-    fitting = places_of(name, [one for one in known if given.domain in {"", one.domain}])
+def _choose_closest(name: str, given: ZoneOptions, known: Sequence[Place]) -> Place:
+    fitting = places_of(name, [place for place in known if given.domain in {"", place.domain}])
     if not fitting:
-        domains = sorted({one.domain for one in known})
-        seen = f"You can see {', '.join(domains[:SHOWN])}{' and others' * (len(domains) > SHOWN)}."
-        message, hints = f"{name} is in no Zone that you can see", [seen] if domains else []
-        if "." not in name:
-            raise CommandError(
-                message, f"Write the full name, such as {name}.{next(iter(domains), 'example.com')}.", *hints
-            )
-        if not domains:
-            raise CommandError(message, *_next_steps(given.namespace, known))
-        full = f"NAME is a full name, so it ends with its Zone's domain. {seen}"
-        raise CommandError(message, full, *_next_steps(given.namespace, known, "For another domain, check"))
-    if leader := fitting[0].leader:
-        alone = f"For a record in the follower alone, add --zone {'/'.join(fitting[0].zone)}."
-        message = f"{name} is in {fitting[0]}, which copies the records of Zone {'/'.join(leader)}"
+        raise CommandError(f"{name} is in no Zone that you can see", *_advise_on_unknown_name(name, given, known))
+    first = fitting[0]
+    if first.leader:
+        alone = f"For a record in the follower alone, add --zone {first.zone}."
+        message = f"{name} is in {first}, which copies the records of Zone {first.leader}"
         raise CommandError(message, f"Create the record there. {alone}")
-    return _only(name, fitting)
+    return _require_one(name, fitting)
 
 
-def _named(given: ZoneOptions, known: Sequence[Place]) -> Place:
+def _advise_on_unknown_name(name: str, given: ZoneOptions, known: Sequence[Place]) -> list[str]:
+    domains = sorted({place.domain for place in known})
+    if not domains:
+        if "." not in name:
+            return [f"Write the full name, such as {name}.example.com."]
+        return _list_next_steps(given.namespace, known)
+
+    others = " and others" if len(domains) > SHOWN else ""
+    seen = f"You can see {', '.join(domains[:SHOWN])}{others}."
+    if "." not in name:
+        return [f"Write the full name, such as {name}.{domains[0]}.", seen]
+    steps = _list_next_steps(given.namespace, known, "For another domain, check")
+    return [f"NAME is a full name, so it ends with its Zone's domain. {seen}", *steps]
+
+
+def _choose_named(given: ZoneOptions, known: Sequence[Place]) -> Place:
     """Return the Zone of --zone. Without a namespace, it is the caller's own Zone, or the only one of that name."""
-    key = _key(given)
-    fitting = [one for one in known if one.zone == key] or [one for one in known if one.zone[1] == given.zone]
+    key = _read_zone_key(given)
+    fitting = [place for place in known if place.zone == key]
+    if not fitting:
+        fitting = [place for place in known if place.zone.name == given.zone]
     if fitting:
-        return _only(f"--zone {given.zone}", fitting)
+        return _require_one(f"--zone {given.zone}", fitting)
     if not given.complete:
-        steps = _next_steps(given.namespace, known)
-        raise CommandError(f"you cannot see a Zone {'/'.join(key)}, so its domain and provider are unknown", *steps)
-    return Place(given.domain, key, _provider(given.provider))
+        steps = _list_next_steps(given.namespace, known)
+        raise CommandError(f"you cannot see a Zone {key}, so its domain and provider are unknown", *steps)
+    return Place(given.domain, key, _read_provider(given.provider))
 
 
-def _next_steps(namespace: str, known: Sequence[Place], check: str = "Check") -> list[str]:
+def _list_next_steps(namespace: str, known: Sequence[Place], check: str = "Check") -> list[str]:
     """Say what to do about an unknown Zone. Where ZoneGrants work, no option helps: the Zone admits no such name."""
-    granted = [one for one in known if one.grant]
+    granted = [place for place in known if place.grant]
     admit = f"{check} --namespace, or ask the Zone's owner to admit namespace {namespace}."
-    return [*(permitted(namespace, one) for one in granted[:SHOWN]), admit] if granted else [admit, _ASK]
+    if not granted:
+        return [admit, _ASK]
+    return [*(permitted(namespace, place) for place in granted[:SHOWN]), admit]
 
 
 def permitted(namespace: str, place: Place) -> str:
     """Say which names and types a namespace may use in a Zone that gives it a grant."""
-    return f"In {place.domain} ({place}), namespace {namespace} may use: {grants.allowed(place.grant or {})}"
+    allowed = grants.describe_allowed(place.grant) if place.grant else ""
+    return f"In {place.domain} ({place}), namespace {namespace} may use: {allowed}"
 
 
-def _only(subject: str, fitting: Sequence[Place]) -> Place:
-    if len(fitting) > 1:
-        choices = (f"  --zone {'/'.join(one.zone)}  ({one.domain}{', private' * one.private})" for one in fitting)
-        raise CommandError(f"{subject} matches {len(fitting)} Zones; choose one:", *choices)
-    return fitting[0]
+def _require_one(subject: str, fitting: Sequence[Place]) -> Place:
+    if len(fitting) == 1:
+        return fitting[0]
+    choices = []
+    for place in fitting:
+        private = ", private" if place.private else ""
+        choices.append(f"  --zone {place.zone}  ({place.domain}{private})")
+    raise CommandError(f"{subject} matches {len(fitting)} Zones; choose one:", *choices)
 
 
-def _key(given: ZoneOptions) -> claims.ZoneKey:
-    key = claims.named(given.zone, given.namespace)
-    if not all(map(is_object_name, key)):
+def _read_zone_key(given: ZoneOptions) -> ObjectKey:
+    key = claims.parse_key(given.zone, given.namespace)
+    if not (is_object_name(key.namespace) and is_object_name(key.name)):
         raise CommandError(f"--zone {given.zone}: write NAMESPACE/ZONE")
     return key
 
 
-def _provider(text: str) -> Document:
+def _read_provider(text: str) -> ProviderRef:
+    """Return the reference of --provider. It is checked with the rest of the manifest."""
     name, version = given_provider(text)
-    return {"name": name, "version": version}
+    return ProviderRef.model_construct(name=name, version=version)

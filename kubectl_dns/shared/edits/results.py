@@ -7,9 +7,10 @@ from typing import Any, TypeVar
 
 import click
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.options import seconds
-from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits.consent import Consent
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.commands import spell_dns
@@ -71,7 +72,7 @@ def options(command: F) -> F:
 
 def warnings(adjustments: Iterable[str]) -> list[str]:
     """Return how the typed values were changed on reading."""
-    return [f"Warning: {one.partition(', which')[0]}." for one in adjustments]
+    return [f"Warning: {adjustment.partition(', which')[0]}." for adjustment in adjustments]
 
 
 def warn_of(adjustments: Iterable[str]) -> None:
@@ -80,20 +81,21 @@ def warn_of(adjustments: Iterable[str]) -> None:
         output.say(line)
 
 
-def show(claim: Document, shape: str | None, result: str) -> None:
+def show(claim: RecordSet, shape: str | None, result: str) -> None:
     """Print the RecordSet as `kubectl create` does."""
-    shown = {**claim, "metadata": {key: one for key, one in claim["metadata"].items() if key != "managedFields"}}
+    metadata = {field: value for field, value in claim.document["metadata"].items() if field != "managedFields"}
+    shown = claim.document | {"metadata": metadata}
     if shape == "yaml":
         yaml_output.write([shown])
     elif shape == "json":
         click.echo(json.dumps(shown, indent=2))
     else:
-        output.line(f"recordset.{GROUP}/{claim['metadata']['name']}", "" if shape else f" {result}")
+        output.line(f"recordset.{GROUP}/{claim.metadata.name}", "" if shape else f" {result}")
 
 
-def conclude(claim: Document, subject: str, *, wait: bool) -> ExitCode:
+def conclude(claim: RecordSet, subject: str, *, wait: bool) -> ExitCode:
     """Say whether the record is live, and return the exit code."""
-    summary = summarise(claim)
+    summary = summarise(claim.document)
     if summary.state is State.LIVE:
         differs = zone_facts.warnings(claim).get(WarningReason.ANSWERS_DIFFER)
         output.say(f"{subject} is published only at the leader. {differs}" if differs else f"{subject} is live.")
@@ -101,7 +103,7 @@ def conclude(claim: Document, subject: str, *, wait: bool) -> ExitCode:
     if summary.state is State.PASSIVE:
         output.say(f"{subject} is saved, but not published from here. {summary.message}")
         return ExitCode.NO if wait else ExitCode.DONE
-    namespace, name = claims.key_of(claim)
+    namespace, name = claim.key
     output.say(f"{subject} is not live yet. {summary.message}".rstrip())
     output.say(f"To wait {'longer' if wait else 'for it'}: {spell_dns('wait', name, namespace=namespace)}")
     return ExitCode.TIMEOUT if wait else ExitCode.DONE

@@ -3,18 +3,18 @@
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.readers.found import Found
-from kubectl_dns.shared.edits import harms, neighbours, placement, progress, results, submission
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.readers.found import ImportedRecordSet
+from kubectl_dns.shared.edits import neighbours, placement, progress, results, side_effects, submission
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.dns.advice import name_advice
 
 
 def create_record(
     cluster: Cluster | None,
-    found: Found,
+    found: ImportedRecordSet,
     zone: placement.ZoneOptions,
     options: results.WriteOptions,
     *,
@@ -22,9 +22,14 @@ def create_record(
     has_edit: progress.EditTest | None = None,
 ) -> ExitCode:
     """Create the RecordSet and wait for it. A dry run in the client may have no cluster."""
-    place, own = placement.find(cluster, found.name, zone) if cluster else (placement.choose(found.name, zone, []), [])
+    own: list[RecordSet] = []
+    if cluster:
+        place, own = placement.find(cluster, found.name, zone)
+    else:
+        place = placement.choose(found.name, zone, [])
     claim = submission.manifest(found, place, zone.namespace, object_name, own)
     results.warn_of(found.changes)
+
     if cluster and options.dry_run != "client":
         claim = submission.submit(cluster, claim, own, place, options)
     else:
@@ -32,6 +37,7 @@ def create_record(
     if cluster is None or options.dry_run != "none":
         results.show(claim, options.shape, f"created{results.DRY_RUNS[options.dry_run]}")
         return ExitCode.DONE
+
     if options.shape in {None, "name"}:
         results.show(claim, options.shape, "created")
     if has_edit:
@@ -42,9 +48,10 @@ def create_record(
     return results.conclude(claim, f"{found.name} {found.type} in {place}", wait=options.wait)
 
 
-def _foresee_harms(claim: Document, own: Sequence[Document], domain: str) -> list[str]:
-    found = [*harms.list_mistakes(claim["spec"]), *harms.find_lost_host(claim, own, domain)]
-    found += name_advice(RecordSetSpec.model_validate(claim["spec"]), domain)
+def _foresee_harms(claim: RecordSet, own: Sequence[RecordSet], domain: str) -> list[str]:
+    found = side_effects.list_mistakes(claims.spec_document(claim))
+    found += side_effects.find_lost_host(claim, own, domain)
+    found += name_advice(claim.spec, domain)
     try:
         neighbours.check_unclaimed(claim, own)
     except results.OvertakenError as error:

@@ -23,7 +23,8 @@ def merge(policy: str, other: str) -> tuple[str, list[str]]:
     """Return a policy with the senders of `other`, and the terms that it does not take. Raises ValueError."""
     if problem := _spf.find_problem(other) or _spf.find_syntax_error(policy):
         raise ValueError(problem)
-    terms, new = policy.split(), list_missing(policy, other)
+    terms = policy.split()
+    new = list_missing(policy, other)
     decided = {meaning.lstrip("-~?") for meaning in _index_senders(policy)}
     if contested := [term for term in new if _normalise(term).lstrip("-~?") in decided]:
         raise ValueError(f"the policy already has {contested[0]} with another qualifier")
@@ -46,7 +47,8 @@ def _omit(terms: Sequence[str], others: Sequence[str]) -> list[str]:
 
 def _index_senders(policy: str) -> dict[str, str]:
     """Return the senders by their meaning. A redirect= that takes effect permits the same ones as an include:."""
-    senders, by_name = _spf.list_senders(policy), {_spf.read_name(term): term for term in policy.split()}
+    senders = _spf.list_senders(policy)
+    by_name = {_spf.read_name(term): term for term in policy.split()}
     if "redirect" in by_name and "all" not in by_name:
         senders.append(f"include:{by_name['redirect'].partition('=')[2]}")
     return {_normalise(term): term for term in senders}

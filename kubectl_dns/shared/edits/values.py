@@ -10,10 +10,10 @@ import dns.name
 import dns.rdata
 from dns.rdataclass import IN
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import values, zone_lines, zone_records
-from kubectl_dns.readers.found import Found
+from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _quoting, _rdata
 
@@ -47,9 +47,10 @@ def full_name(text: str) -> str:
     return name
 
 
-def read(name: str, type_: str, arguments: Sequence[str], ttl: str) -> Found:
+def read(name: str, type_: str, arguments: Sequence[str], ttl: str) -> ImportedRecordSet:
     """Return the record set. Raises CommandError if the input is invalid or ambiguous."""
-    name, type_ = full_name(name), type_.upper()
+    name = full_name(name)
+    type_ = type_.upper()
     if type_ not in _rdata.TYPES:
         hint = f"Write NAME TYPE VALUE, and a TTL with --ttl. The types are {', '.join(_rdata.TYPES)}."
         raise CommandError(f"{type_} is not a supported record type", hint)
@@ -68,7 +69,9 @@ def spell(type_: str, stored: Sequence[object]) -> list[str]:
 
 def list_stored(spec: Document) -> list[Any]:
     """Return the values of a spec as a manifest has them."""
-    stored = (spec.get(_rdata.body_field(spec["type"])) or {}).get(_rdata.TYPES[spec["type"]].key, ())
+    type_ = spec["type"]
+    body = spec.get(_rdata.body_field(type_)) or {}
+    stored = body.get(_rdata.TYPES[type_].key, ())
     return [stored] if isinstance(stored, str) else list(stored)
 
 
@@ -80,11 +83,11 @@ def seconds(ttl: str) -> int:
         raise CommandError(f"--ttl {error}") from error
 
 
-def record_set(name: str, type_: str, arguments: Sequence[str], ttl: int = 300) -> Found:
+def record_set(name: str, type_: str, arguments: Sequence[str], ttl: int = 300) -> ImportedRecordSet:
     """Return the record set of a supported type. Raises CommandError if the values are invalid or ambiguous."""
     if _rdata.is_text(type_):
         _check_texts(arguments)
-    (found,) = values.merged(_record(name, type_, one, ttl) for one in _regrouped(type_, arguments))
+    (found,) = values.merged(_record(name, type_, value, ttl) for value in _regrouped(type_, arguments))
     if found.left:
         raise CommandError(f"{name} {type_}: {found.left}")
     return found
@@ -107,10 +110,15 @@ def _regrouped(type_: str, arguments: Sequence[str]) -> Sequence[str]:
     fields = len(row.form.split()) if isinstance(row.fields, _rdata.Field) else len(row.fields)
     if not (1 < fields == len(arguments) and arguments[0].isdecimal()):
         return arguments
-    return [" ".join(one if re.fullmatch(r'[^\s;()]+|.*".*', one) else _quoting.display(one) for one in arguments)]
+    return [" ".join(map(_quote_field, arguments))]
 
 
-def _record(name: str, type_: str, value: str, ttl: int) -> Found:
+def _quote_field(field: str) -> str:
+    """Put back the quotes that the shell has removed, if the field needs any."""
+    return field if re.fullmatch(r'[^\s;()]+|.*".*', field) else _quoting.display(field)
+
+
+def _record(name: str, type_: str, value: str, ttl: int) -> ImportedRecordSet:
     try:
         if _rdata.is_text(type_) and not _QUOTED.match(value):
             found = values.record_set(name, type_, [value], ttl=ttl)

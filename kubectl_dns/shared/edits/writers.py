@@ -7,7 +7,8 @@ Sources: Argo CD, "Resource Tracking"; the labels of Flux's kustomize-controller
 from collections.abc import Mapping
 
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.managed_fields import list_managed_fields
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.origins import is_made_by_source
 from kubectl_dns.shared.diagnosis.sources import marks
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
@@ -15,13 +16,15 @@ from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 SHOWN = 3
 """The maximum number of source objects in a warning."""
-_KUSTOMIZE, _FLUX_HELM = "kustomize.toolkit.fluxcd.io", "helm.toolkit.fluxcd.io"
+_KUSTOMIZE = "kustomize.toolkit.fluxcd.io"
+_FLUX_HELM = "helm.toolkit.fluxcd.io"
 _IN_GIT = "Make the change in Git."
 
 
-def warning(claim: Document) -> str:
+def warning(claim: RecordSet) -> str:
     """Return who will revert an edit and what to change instead, or ""."""
-    labels, annotations = (claim["metadata"].get(name) or {} for name in ("labels", "annotations"))
+    labels = claim.metadata.labels
+    annotations = claim.metadata.annotations
     if claims.has_tokens(claim):
         return "dnsapi writes this RecordSet for cert-manager's Challenges, and will revert the edit or delete it."
     if is_made_by_source(claim):
@@ -31,29 +34,28 @@ def warning(claim: Document) -> str:
     return _argo_cd(claim, labels, annotations) or _flux(labels) or _helm(annotations) or _applier(claim, annotations)
 
 
-def reverting_pipeline(claim: Document) -> str:
+def reverting_pipeline(claim: RecordSet) -> str:
     """Return the pipeline that reverts each edit of a RecordSet, for messages, or ""."""
-    annotations = claim["metadata"].get("annotations") or {}
-    if not is_made_by_source(claim) or annotations.get(POLICY_ANNOTATION) == "create-only":
+    if not is_made_by_source(claim) or claim.metadata.annotations.get(POLICY_ANNOTATION) == "create-only":
         return ""
     return marks.pipeline(claim) or "a pipeline"
 
 
-def _source(claim: Document) -> str:
+def _source(claim: RecordSet) -> str:
     if not (pipeline := reverting_pipeline(claim)):
         return ""
-    keys = [str(one) for one in marks.contributors(claim)]
+    keys = [str(source) for source in marks.contributors(claim)]
     objects = ", ".join(keys[:SHOWN]) + (f" and {len(keys) - SHOWN} more" if len(keys) > SHOWN else "")
     instead = f"Edit {objects or 'its source object'} instead."
     return f"{pipeline} writes this RecordSet, and reverts the edit while it runs. {instead}"
 
 
-def _argo_cd(claim: Document, labels: Mapping[str, str], annotations: Mapping[str, str]) -> str:
+def _argo_cd(claim: RecordSet, labels: Mapping[str, str], annotations: Mapping[str, str]) -> str:
     """Recognise Argo CD. Many charts set the label that it may track with, so that alone proves nothing."""
     application = annotations.get("argocd.argoproj.io/tracking-id", "").partition(":")[0]
     application = application or labels.get("argocd.argoproj.io/instance", "")
-    managers = (one.get("manager", "") for one in claim["metadata"].get("managedFields") or ())
-    if not application and not any(one.startswith("argocd") for one in managers):
+    has_written = any(entry.manager.startswith("argocd") for entry in list_managed_fields(claim.document))
+    if not application and not has_written:
         return ""
     name = application or labels.get("app.kubernetes.io/instance")
     who = f"Argo CD's Application {name}" if name else "Argo CD"
@@ -86,7 +88,7 @@ def _helm(annotations: Mapping[str, str]) -> str:
     return f"the Helm release {release} manages this RecordSet, and {when}. Change the chart or its values."
 
 
-def _applier(claim: Document, annotations: Mapping[str, str]) -> str:
+def _applier(claim: RecordSet, annotations: Mapping[str, str]) -> str:
     if managers := server_side_managers(claim):
         return (
             f"{managers[0]} applies this RecordSet server-side. Change its manifest too. An apply with other values "
@@ -94,13 +96,15 @@ def _applier(claim: Document, annotations: Mapping[str, str]) -> str:
         )
     if LAST_APPLIED in annotations:
         return "this RecordSet comes from a manifest. Change that too, or the next kubectl apply reverts the edit."
-    owners = claim["metadata"].get("ownerReferences") or ()
-    if owner := next((f"{one['kind']} {one['name']}" for one in owners if one.get("controller")), ""):
-        return f"{owner} controls this RecordSet, and may revert the edit. Edit that object instead."
+    for owner in claim.metadata.owner_references:
+        if owner.controller:
+            return (
+                f"{owner.kind} {owner.name} controls this RecordSet, and may revert the edit. Edit that object instead."
+            )
     return ""
 
 
-def server_side_managers(claim: Document) -> list[str]:
+def server_side_managers(claim: RecordSet) -> list[str]:
     """Return the field managers that maintain a RecordSet's spec with server-side apply."""
-    applied = (one for one in claim["metadata"].get("managedFields") or () if one.get("operation") == "Apply")
-    return [one.get("manager", "") for one in applied if "f:spec" in one.get("fieldsV1", ())]
+    entries = list_managed_fields(claim.document)
+    return [entry.manager for entry in entries if entry.operation == "Apply" and entry.has_spec]

@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.objects import grants
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
 from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
+from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.dns import _quoting, _rdata
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.exported import LIVE
@@ -195,13 +196,13 @@ def test_a_conflict_at_the_provider_says_how_to_adopt_the_record(monkeypatch: py
 
 
 def test_grants_tell_a_public_from_a_private_zone(monkeypatch: pytest.MonkeyPatch) -> None:
-    shared = {"domainName": "example.com", "provider": PUBLIC["spec"]["provider"]}
+    shared = {"domainName": "example.com", "provider": PUBLIC["spec"]["provider"], "records": []}
     specs = [
         shared | {"zoneRef": {"namespace": "dns", "name": one.lower()}, "visibility": one}
         for one in ("Public", "Private")
     ]
     MemoryCluster(monkeypatch, claim("www", "private"))
-    monkeypatch.setattr(grants, "granted", lambda *_: specs)
+    monkeypatch.setattr(grants, "read_granted", lambda *_: list(map(ZoneGrantSpec.model_validate, specs)))
 
     done = create("api.example.com A 192.0.2.1")
 

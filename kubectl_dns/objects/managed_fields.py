@@ -1,0 +1,27 @@
+"""Who has written an object, and when. The controllers never read that, so the library's metadata does not have it."""
+
+from datetime import datetime
+
+from pydantic import Field
+
+from kubectl_dns.client.cluster import Document
+from libdnsapi.api.meta import WireModel
+
+
+class ManagedFields(WireModel):
+    """One entry of `metadata.managedFields`."""
+
+    manager: str = ""
+    operation: str = ""
+    time: datetime | None = None
+    fields_v1: Document = Field(default_factory=dict)
+
+    @property
+    def has_spec(self) -> bool:
+        """True if the manager has set a part of the spec."""
+        return "f:spec" in self.fields_v1
+
+
+def list_managed_fields(document: Document) -> list[ManagedFields]:
+    """Return the entries of an object from the API server."""
+    return [ManagedFields.model_validate(entry) for entry in document["metadata"].get("managedFields") or ()]
