@@ -10,7 +10,9 @@ from hypothesis import example, given
 
 from kubectl_dns.commands.move.script import moving
 from kubectl_dns.commands.move.selection import Move
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.commands import repeat_connection
+from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
 from tests.kubectl_dns.commands.import_.test_import import ZONE_RESOURCE, resource, terraform_state
@@ -52,7 +54,7 @@ def test_what_kubectl_would_take_for_a_number_or_a_truth_value_is_in_quotes(text
 
 def test_the_script_of_a_move_hands_every_text_to_kubectl_as_it_is() -> None:
     before = changed(RECORD_SET, spec__txt={"values": [ALL, "x\nEND\necho no", "a\x85b"]})
-    move = Move(("a", "$(echo x)"), ("b", "`echo y`"), before, None)
+    move = Move(ObjectKey("a", "$(echo x)"), ObjectKey("b", "`echo y`"), RecordSet.read(before), None)
     with repeat_connection(["--context=it's; mine"], ""):
         script = "\n".join(moving([move]))
     kubectl = 'kubectl() { if [ "$1" = create ]; then cat; else for last; do :; done; echo "$3 $last" >&2; fi; }\n'

@@ -8,11 +8,13 @@ from typing import Any
 import pytest
 import yaml
 
+from kubectl_dns.readers.found import Provider
 from kubectl_dns.readers.target import ImportTarget, given_owner
 from kubectl_dns.shared.accounts.providers.route53 import actions_without
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
 from tools.generated import ROOT
 
@@ -197,7 +199,8 @@ def test_a_secret_that_is_given_by_mistake_is_not_repeated(option: str) -> None:
 @pytest.mark.parametrize("owner", ["a", "a=*.apps,WWW.", "a=*", "a=@,shop-*"])
 def test_a_rule_admits_the_names_that_import_gives_to_the_same_owner(owner: str) -> None:
     (rule,) = printed(f"{AWS} --owner {owner}")["Zone"]["spec"]["allowedRecordSets"]
-    target = ImportTarget("example.com", ("dns", "zone"), "", [given_owner(owner, "example.com")], ("", ""))
+    owners = [given_owner(owner, "example.com")]
+    target = ImportTarget("example.com", ObjectKey("dns", "zone"), "", owners, Provider("", ""))
 
     for name in ("@", "www", "www2", "apps", "xapps", "x.y.apps", "*.apps", "shop-1", "shop", "a", "www.a", "xa"):
         assert bool(re.fullmatch(rule["records"][0]["name"]["pattern"], name)) == (target.namespace_of(name) == "a")
