@@ -3,7 +3,8 @@
 import re
 from datetime import datetime
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.fitting import UNKNOWN_TIME
+from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
@@ -38,7 +39,9 @@ _WORD = re.compile(r"[\w*@-]+(?:\.[\w-]+)*")
 _ENTRY = re.compile(r"endpoints\[(\d+)\]")
 
 
-def cause(request: Request, reader: SourceReader, *, is_judged: bool = False, has_lost: bool = False) -> Finding | None:
+def find_cause(
+    request: Request, reader: SourceReader, *, is_judged: bool = False, has_lost: bool = False
+) -> Finding | None:
     """Return the last cause that the sources have reported for a name, unless they have published it since.
 
     With `is_judged`, Events about faults that the object itself can show are left out. `has_lost` says that the name
@@ -47,46 +50,62 @@ def cause(request: Request, reader: SourceReader, *, is_judged: bool = False, ha
     reasons = SOURCES.keys() - REMARKS - _IN_STATUS - (_OF_THE_OBJECT if is_judged else set())
     if has_lost:
         reasons |= _LOSSES
-    metadata = request.source.document["metadata"]
-    events = reader.events(metadata["namespace"], f"involvedObject.uid={metadata.get('uid')}")
-    ours = [one for one in events if one.get("reason") in reasons and one.get("reportingComponent") in _REPORTERS]
+    source = request.source
     names = {request.name, *request.siblings}
-    last = max((one for one in ours if _concerns(one.get("message", ""), request, names)), key=_time, default=None)
-    return None if last is None or last["reason"] in _PROGRESS else _finding(last, reader)
+
+    relevant = []
+    for event in reader.events(source.key.namespace, f"involvedObject.uid={source.uid}"):
+        is_ours = event.reason in reasons and event.reporting_component in _REPORTERS
+        if is_ours and _concerns(event.message, request, names):
+            relevant.append(event)
+    last = max(relevant, key=_read_time, default=None)
+    if last is None or last.reason in _PROGRESS:
+        return None
+    return _describe_event(last, reader)
 
 
 def find_unforeseen_cause(request: Request, reader: SourceReader) -> Finding | None:
     """Return why running sources have not written a RecordSet that the forecast expects, if they have said so."""
-    told = cause(request, reader) if has_warning(request, reader) else None
-    return told if told is not None and told.step.reason in _UNFORESEEN else None
+    if not has_warning(request, reader):
+        return None
+    reported = find_cause(request, reader)
+    return reported if reported is not None and reported.step.reason in _UNFORESEEN else None
 
 
 def has_warning(request: Request, reader: SourceReader) -> bool:
     """Return True if the sources have warned of an object. All objects of a namespace share the requests."""
-    metadata = request.source.document["metadata"]
+    source = request.source
+    uid = source.uid
     for reporter in _REPORTERS:
-        warnings = reader.events(metadata["namespace"], f"reportingComponent={reporter},type=Warning")
-        if any(event["involvedObject"].get("uid") == metadata.get("uid") for event in warnings):
+        warnings = reader.events(source.key.namespace, f"reportingComponent={reporter},type=Warning")
+        if any(event.involved_object.uid == uid for event in warnings):
             return True
     return False
 
 
-def of_unread_kinds(name: str, namespace: str, reader: SourceReader) -> dict[SourceName, Finding]:
+def find_causes_of_unread_kinds(name: str, namespace: str, reader: SourceReader) -> dict[SourceName, Finding]:
     """Return the last cause for each object that the user may not read, if an Event about it has this name."""
-    unread, last = {one.name for one in reader.unread}, dict[SourceName, Document]()
-    events = (one for each in _REPORTERS if unread for one in reader.events(namespace, f"reportingComponent={each}"))
-    for one in sorted(events, key=_time):
-        about = one["involvedObject"]
-        if about["kind"] in unread and name in _WORD.findall(one.get("message", "").lower()):
-            last[SourceName(about["kind"], namespace, about["name"])] = one
+    unread = {kind.name for kind in reader.unread}
+    if not unread:
+        return {}
+    events: list[Event] = []
+    for reporter in _REPORTERS:
+        events += reader.events(namespace, f"reportingComponent={reporter}")
+
+    last: dict[SourceName, Event] = {}
+    for event in sorted(events, key=_read_time):
+        about = event.involved_object
+        if about.kind in unread and name in _WORD.findall(event.message.lower()):
+            last[SourceName(about.kind, namespace, about.name)] = event
     causes = SOURCES.keys() - _PROGRESS - REMARKS
-    return {key: _finding(one, reader) for key, one in last.items() if one.get("reason") in causes}
+    return {key: _describe_event(event, reader) for key, event in last.items() if event.reason in causes}
 
 
-def _finding(last: Document, reader: SourceReader) -> Finding:
-    minutes = max(0, int((reader.now() - _time(last)).total_seconds() // 60))
-    message = f"{last.get('message', '')} (Event, {minutes}m ago)"
-    return Finding(Step("pipeline", ExplanationResult.FAIL, message, last["reason"]), advice(last["reason"]))
+def _describe_event(event: Event, reader: SourceReader) -> Finding:
+    age = reader.now() - _read_time(event)
+    minutes = max(0, int(age.total_seconds() // 60))
+    message = f"{event.message} (Event, {minutes}m ago)"
+    return Finding(Step("pipeline", ExplanationResult.FAIL, message, event.reason), advice(event.reason))
 
 
 def _concerns(message: str, request: Request, names: set[str]) -> bool:
@@ -97,10 +116,12 @@ def _concerns(message: str, request: Request, names: set[str]) -> bool:
     words = set(_WORD.findall(message.lower()))
     if full := words & names:
         return request.name in full
-    shortened = {name for name in names for word in words if name.startswith(f"{word}.")}
-    return request.name in shortened or (not shortened and not indexes)
+    beginnings = tuple(f"{word}." for word in words)
+    if shortened := {name for name in names if name.startswith(beginnings)}:
+        return request.name in shortened
+    return not indexes
 
 
-def _time(event: Document) -> datetime:
-    last = (event.get("series") or {}).get("lastObservedTime") or event.get("eventTime")
-    return datetime.fromisoformat(last or event["metadata"]["creationTimestamp"])
+def _read_time(event: Event) -> datetime:
+    last_observed = event.series.last_observed_time if event.series else None
+    return last_observed or event.event_time or event.metadata.creation_timestamp or UNKNOWN_TIME

@@ -3,18 +3,18 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from kubectl_dns.objects import availability, problems
+from kubectl_dns.objects import availability, claims, problems
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import ALIAS
 from kubectl_dns.objects.source_kinds import INGRESS, Request
 from kubectl_dns.shared.diagnosis import other_types
-from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 from libdnsapi.contract._same_values import has_same_values, hides_values
+from libdnsapi.dns._shown_values import ALIAS
 
 
 class Excuse(NamedTuple):
@@ -25,6 +25,7 @@ class Excuse(NamedTuple):
 
 
 _SHARED = Excuse(Result.OTHER_RECORD, "another RecordSet publishes the same values")
+_UNREADABLE = Excuse(Result.UNKNOWN, "another namespace has the name, and you may not read its values")
 
 
 def find_excuse(pair: Pair, view: View, servers: Sequence[str] | None) -> Excuse | None:
@@ -60,33 +61,49 @@ def find_tls_requests(pair: Pair, view: View) -> list[Request]:
     authors = marks.contributors(claim)
     if not authors or not record.name.startswith("*."):
         return []
-    ingresses = [source for source in view.around.reader.sources(INGRESS, record.owner[0]) if source.key in authors]
-    requests = [request for request in view.around.requests(ingresses, record.name) if request.name == record.name]
-    tls_only = [request for request in requests if request.outcome and request.outcome.is_tls_wildcard]
+    ingresses = view.around.reader.sources(INGRESS, record.owner.namespace)
+    own = [ingress for ingress in ingresses if ingress.key in authors]
+    tls_only = []
+    for request in view.around.requests(own, record.name):
+        if request.name == record.name and request.outcome and request.outcome.is_tls_wildcard:
+            tls_only.append(request)
     return tls_only if len(tls_only) == len(authors) else []
 
 
 def _excuse_conflict(pair: Pair, view: View, servers: Sequence[str] | None) -> Excuse | None:
     """Compare a RecordSet with the owner of its name. Core says nothing of values that public DNS does not show."""
     claim, record = pair
-    for other_claim, other in view.at_name(record.zone, record.name):
-        if other.type == record.type and other.summary.state is State.LIVE and not other.deleted:
-            return _SHARED if has_same_values(claim["spec"], other_claim["spec"]) and not other.problem else None
-    is_private = any(place.private for place in view.known if place.zone == record.zone)
-    is_proxied = hides_values(claim["spec"])
-    is_secret = is_private or is_proxied
-    if view.whole or not is_secret or not marks.contributors(claim) or problems.awaits_takeover(record.summary):
+    spec = claims.spec_document(claim)
+    if owner := _find_live_owner(record, view):
+        is_shared = has_same_values(spec, claims.spec_document(owner.claim)) and not owner.record.problem
+        return _SHARED if is_shared else None
+
+    # A user who sees all namespaces would have seen a live owner.
+    if view.whole or not marks.contributors(claim) or problems.awaits_takeover(record.summary):
         return None
-    is_answered = None if is_proxied else _is_answered(record, view, servers)
+    if hides_values(spec):
+        return _UNREADABLE
+    is_private = any(place.private for place in view.known if place.zone == record.zone)
+    if not is_private:
+        return None  # core has compared the values
+    is_answered = _is_answered(record, view, servers)
     if is_answered is None:
-        return Excuse(Result.UNKNOWN, "another namespace has the name, and you may not read its values")
+        return _UNREADABLE
     return _SHARED if is_answered else None
+
+
+def _find_live_owner(record: ClaimedRecord, view: View) -> Pair | None:
+    for pair in view.at_name(record.zone, record.name):
+        other = pair.record
+        if other.type == record.type and other.summary.state is State.LIVE and not other.deleted:
+            return pair
+    return None
 
 
 def _has_unmanaged_twin(pair: Pair, view: View, servers: Sequence[str] | None) -> bool | None:
     """Return whether an unmanaged record gives the answer of a RecordSet. None if that cannot be told."""
     claim, record = pair
-    is_proxied = hides_values(claim["spec"])
+    is_proxied = hides_values(claims.spec_document(claim))
     for unmanaged in view.inventory(record.zone).items:
         if (unmanaged.record.name, unmanaged.record.type) == (record.name, record.type):
             return hides_values(unmanaged.spec) == is_proxied and _is_answered(record, view, servers)
@@ -103,10 +120,14 @@ def _is_answered(record: ClaimedRecord, view: View, servers: Sequence[str] | Non
         return None
     answer = find_answer(view, places[0], record.name, record.type, servers)
     # A name server shows the addresses of an alias or a proxy, so a known record says more.
-    known = [value for found in answer.predicted.records if found.name == record.name for value in found.values]
+    known: list[str] = []
+    for predicted in answer.predicted.records:
+        if predicted.name == record.name:
+            known += predicted.values
     if known:
         return _normalise(known) == _normalise(record.values)
-    if answer.answers is None or (record.alias and answer.heard is not None and answer.heard.type == record.type):
+    has_heard_own_type = answer.heard is not None and answer.heard.type == record.type
+    if answer.answers is None or (record.alias and has_heard_own_type):
         return None
     return _normalise(answer.values) == _normalise(record.values)
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 from libdnsapi.api.externaldns import names
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
@@ -13,38 +13,34 @@ _KEY = re.compile("([^/]+)/([^/]+)/([^/]+)")
 _TOKEN_NAME_ANNOTATION = f"acme.{GROUP}/fqdn"
 
 
-def contributors(claim: Document) -> list[SourceName]:
+def contributors(claim: RecordSet) -> list[SourceName]:
     """Return the objects that the sources made a RecordSet for."""
-    found = (_KEY.fullmatch(one) for one in _annotation(claim, names.CONTRIBUTORS_ANNOTATION).split(","))
-    return [SourceName(*one.groups()) for one in found if one]
+    entries = claim.metadata.annotations.get(names.CONTRIBUTORS_ANNOTATION, "").split(",")
+    matches = map(_KEY.fullmatch, entries)
+    return [SourceName(*match.groups()) for match in matches if match]
 
 
-def is_made_for(claim: Document, request: Request) -> bool:
+def is_made_for(claim: RecordSet, request: Request) -> bool:
     """Return True if a RecordSet at a request's name comes from that request's object."""
     if request.source.kind is not CERTIFICATE:
         return request.source.key in contributors(claim)
-    metadata = claim["metadata"]
-    return (
-        ACME_CHALLENGE_LABEL in (metadata.get("labels") or {}) and metadata["namespace"] == request.source.key.namespace
-    )
+    is_token = ACME_CHALLENGE_LABEL in claim.metadata.labels
+    return is_token and claim.metadata.namespace == request.source.key.namespace
 
 
-def pipeline(claim: Document) -> str:
+def pipeline(claim: RecordSet) -> str:
     """Return the pipeline that made a RecordSet, for messages, or ""."""
-    kind, _, key = _annotation(claim, names.PIPELINE_ANNOTATION).partition("/")
+    kind, _, key = claim.metadata.annotations.get(names.PIPELINE_ANNOTATION, "").partition("/")
     return f"{kind} {key.lstrip('/')}".strip()
 
 
-def is_orphaned(claim: Document) -> bool:
+def is_orphaned(claim: RecordSet) -> bool:
     """Return True if the pipeline of a RecordSet no longer exists."""
-    return names.ORPHANED_LABEL in (claim["metadata"].get("labels") or {})
+    return names.ORPHANED_LABEL in claim.metadata.labels
 
 
-def with_full_name(claim: Document, record: ClaimedRecord) -> ClaimedRecord:
+def with_full_name(claim: RecordSet, record: ClaimedRecord) -> ClaimedRecord:
     """Give a record the name that its object asks for, if its Zone does not tell the domain."""
-    asked = _annotation(claim, names.HOSTNAME_ANNOTATION) or _annotation(claim, _TOKEN_NAME_ANNOTATION)
+    annotations = claim.metadata.annotations
+    asked = annotations.get(names.HOSTNAME_ANNOTATION) or annotations.get(_TOKEN_NAME_ANNOTATION)
     return replace(record, name=asked) if asked and not record.has_full_name else record
-
-
-def _annotation(claim: Document, key: str) -> str:
-    return str((claim["metadata"].get("annotations") or {}).get(key, ""))

@@ -9,11 +9,11 @@ from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, 
 from kubectl_dns.shared.diagnosis.sources.findings import Finding
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.advice import AUTHOR, OPERATOR
+from libdnsapi.api.selectors import LabelSelector
 
 if TYPE_CHECKING:
     from libdnsapi._sources.forecast.outcomes import Outcome
     from libdnsapi._sources.pipelines.model import Pipeline
-    from libdnsapi.api.selectors import LabelSelector
 
 _INIT_NAMESPACE = "dns-platform"
 """Where `init` puts a Zone without --namespace."""
@@ -58,7 +58,8 @@ def advise_pipeline(kind: Kind, outcome: "Outcome", place: Place | None) -> Acti
         run = f"Run `{_spell_init(place)}` with your provider's options, and apply its ClusterDNSProvider."
         return Action(OPERATOR, f"{run} It needs {name_chart_values(kind)}.")
     pipeline = outcome.passed_by[0]
-    objects, source = pipeline.selection.objects, outcome.source
+    objects = pipeline.selection.objects
+    source = outcome.source
     additions = {}
     if objects.kinds is not None and source.kind not in objects.kinds:
         additions["sources"] = kind.flag
@@ -83,7 +84,7 @@ def _advise_marks(kind: Kind, pipeline: "Pipeline") -> Action:
     return Action(AUTHOR, f"To publish it, give the {kind.name} {' and '.join(wanted)}.")
 
 
-def _describe_selector(selector: "LabelSelector") -> str:
+def _describe_selector(selector: LabelSelector) -> str:
     """Return labels or annotations that an object can set to pass a selector."""
     terms = [f"{key}={value}" for key, value in selector.match_labels.items()]
     for term in selector.match_expressions:

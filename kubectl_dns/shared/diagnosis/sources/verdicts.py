@@ -9,11 +9,10 @@ from datetime import datetime, timedelta
 from functools import cached_property
 
 from kubectl_dns.objects import availability
-from kubectl_dns.objects.claims import ALIAS
 from kubectl_dns.objects.source_kinds import Request
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.groups import Pair
 from kubectl_dns.shared.diagnosis.other_answers import OtherAnswer, find_answer
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import events, excuses, marks, setup, statuses
 from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
@@ -24,6 +23,7 @@ from libdnsapi._sources.forecast.outcomes import DELIBERATE, Outcome, RequestOut
 from libdnsapi._sources.objects.endpoints import NOT_SELECTED
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.advice import AUTHOR, OPERATOR
+from libdnsapi.dns._shown_values import ALIAS
 
 __all__ = ["RequestCheck", "Result", "Verdict"]
 
@@ -74,19 +74,22 @@ class RequestCheck:
             return Verdict(request, Result.NOT_WANTED)
         if outcome.stored:
             return self._judge_published(request, outcome)
-        if outcome.is_tls_wildcard or (outcome.has_opted_out and outcome.fate is RequestOutcome.NOT_OURS):
+
+        is_ours = outcome.fate is not RequestOutcome.NOT_OURS
+        if outcome.is_tls_wildcard or (outcome.has_opted_out and not is_ours):
             return Verdict(request, Result.NOT_WANTED)
         if outcome.lacks_pipeline:
             lack = setup.explain_lack(request.source.kind, outcome, self._find_place(request))
             return self._judge_overlooked(request, outcome, lack)
-        if outcome.fate is RequestOutcome.NOT_OURS:
-            if outcome.fault is None or outcome.fault.reason != "NoTarget":
-                return Verdict(request, Result.NOT_WANTED)
-            return self._judge_overlooked(request, outcome, self._explain_cause(request, outcome))
+        if not is_ours:
+            return self._judge_foreign(request, outcome)
+
+        # The forecast has nothing certain against the request.
         if outcome.cause is None or outcome.fate is RequestOutcome.UNKNOWN:
             if self._is_new(request):
                 return Verdict(request, Result.ON_ITS_WAY)
             return self._judge_unwritten(request, outcome)
+
         if outcome.fate is RequestOutcome.NO_ADDRESS:
             return self._judge_without_address(request, outcome)
         if outcome.has_same_target and self._is_answered(outcome):
@@ -98,7 +101,13 @@ class RequestCheck:
         return excuses.find_excuse(pair, self._view, self._servers)
 
     def _is_answered(self, outcome: Outcome) -> bool:
-        return any(answer.answers and _fits(answer, outcome) for answer in self._find_answers(outcome))
+        return _has_fitting_answer(self._find_answers(outcome), outcome)
+
+    def _judge_foreign(self, request: Request, outcome: Outcome) -> Verdict:
+        """Judge a name that the sources leave to others. It still needs an answer if the object only lacks a target."""
+        if outcome.fault is None or outcome.fault.reason != "NoTarget":
+            return Verdict(request, Result.NOT_WANTED)
+        return self._judge_overlooked(request, outcome, self._explain_cause(request, outcome))
 
     def _judge_published(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge a request that has RecordSets. They may show an earlier version of the object."""
@@ -108,31 +117,30 @@ class RequestCheck:
             return self._judge_stale(request, outcome) if outcome.is_stale else self._judge_current(request, outcome)
         if outcome.fate is RequestOutcome.UNKNOWN:
             return self._judge_unwritten(request, outcome)
-        is_reported = any(tuple(record_set.key) in self._troubled for record_set in outcome.stored)
-        if outcome.fate is RequestOutcome.NO_ADDRESS and is_reported:
+        if outcome.fate is RequestOutcome.NO_ADDRESS and self._has_troubled_record_set(outcome):
             return Verdict(request, Result.OWN_RECORD)
         return Verdict(request, Result.MISSING, self._explain_cause(request, outcome))
 
     def _judge_stale(self, request: Request, outcome: Outcome) -> Verdict:
-        told = events.cause(request, self._reader, is_judged=True)
-        if told is None and self._view.around.forecaster.is_assumed and not outcome.entries:
+        reported = events.find_cause(request, self._reader, is_judged=True)
+        if reported is None and self._view.around.forecaster.is_assumed and not outcome.entries:
             message = f"{request.name} has other values than {request.source.key}; its pipeline may replace targets"
             return _unknown(request, message)
-        if told is None:
+        if reported is None:
             step = Step("pipeline", ExplanationResult.FAIL, "the sources have not updated its RecordSet", NOT_WRITTEN)
             with omit_identity(when=not self._view.whole):
                 command = spell_dns("check")
-            told = Finding(step, Action(OPERATOR, f"See whether the sources run: {command}"))
-        step = replace(told.step, message=f"{request.name} still has earlier values: {told.step.message}")
-        return Verdict(request, Result.MISSING, Finding(step, told.action))
+            reported = Finding(step, Action(OPERATOR, f"See whether the sources run: {command}"))
+        step = replace(reported.step, message=f"{request.name} still has earlier values: {reported.step.message}")
+        return Verdict(request, Result.MISSING, Finding(step, reported.action))
 
     def _judge_current(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge RecordSets that show no fault. If the user may not read the Gateway, only an Event can tell of one."""
         is_unread = outcome.source in self._view.around.forecaster.objects.unread_inputs
         if is_unread and events.has_warning(request, self._reader):
             # The Event may be older than its remedy, so it proves nothing.
-            if told := events.cause(request, self._reader):
-                return _unknown(request, f"{request.name} may still have earlier values: {told.step.message}")
+            if reported := events.find_cause(request, self._reader):
+                return _unknown(request, f"{request.name} may still have earlier values: {reported.step.message}")
         return Verdict(request, Result.OWN_RECORD)
 
     def _judge_without_address(self, request: Request, outcome: Outcome) -> Verdict:
@@ -168,79 +176,89 @@ class RequestCheck:
         rival = self._find_rival(request)
         # Without the object's address, any answer fits, unless the sources made it without this object.
         can_compare = bool(outcome.values) or not rival
-        if can_compare and any(answer.answers and _fits(answer, outcome) for answer in answers):
+        if can_compare and _has_fitting_answer(answers, outcome):
             return Verdict(request, Result.OTHER_RECORD)
 
         is_guess = forecaster.is_assumed or outcome.fate is RequestOutcome.UNKNOWN
-        if is_guess and (told := events.cause(request, self._reader, has_lost=bool(rival))):
-            return self._judge_event(request, outcome, told)
+        reported = events.find_cause(request, self._reader, has_lost=bool(rival)) if is_guess else None
+        if reported is not None:
+            return self._judge_event(request, outcome, reported)
         if not can_compare and outcome.cause is not None:
             return _unknown(request, f"{rival} has the name, and {outcome.cause.note}")
 
         cause = self._explain_unwritten(request)
-        is_entry_of_served = bool(outcome.entries) and forecaster.serves(outcome.source.namespace)
-        is_displaced = any(answer.answers for answer in answers) and forecaster.reads(outcome.source.kind)
-        if rival or is_entry_of_served or is_displaced:
+        if rival or self._is_left_out(outcome, answers):
             return Verdict(request, Result.MISSING, cause)
         if not answers:
             return _unknown(request, f"you can see no Zone for {request.name}")
         return self._judge_overlooked(request, outcome, cause)
 
-    def _judge_event(self, request: Request, outcome: Outcome, told: Finding) -> Verdict:
+    def _is_left_out(self, outcome: Outcome, answers: Sequence[OtherAnswer]) -> bool:
+        """Return True if the sources are known to publish objects like this one. `answers` do not fit the request."""
+        forecaster = self._view.around.forecaster
+        if outcome.entries and forecaster.serves(outcome.source.namespace):
+            return True
+        is_displaced = any(answer.answers for answer in answers)
+        return is_displaced and forecaster.reads(outcome.source.kind)
+
+    def _judge_event(self, request: Request, outcome: Outcome, reported: Finding) -> Verdict:
         """Judge a request by what the sources have reported about it."""
-        reason = told.step.reason
+        reason = reported.step.reason
         # An object without DNS annotations gets NotSelected only for what it has chosen, such as its class.
         if reason == UNROUTED or (reason == NOT_SELECTED and outcome.is_asked):
-            return self._judge_overlooked(request, outcome, told)
+            return self._judge_overlooked(request, outcome, reported)
         if reason in DELIBERATE:
             return Verdict(request, Result.NOT_WANTED)
-        return Verdict(request, Result.MISSING, told)
+        return Verdict(request, Result.MISSING, reported)
 
     def _explain_cause(self, request: Request, outcome: Outcome) -> Finding:
         """Return what the forecast has against a request."""
         if outcome.cause is None or outcome.cause.reason == statuses.ROUTE_NOT_ACCEPTED:
-            step, action = statuses.judged(request, self._reader)
+            step, action = statuses.diagnose_object(request, self._reader)
             return Finding(replace(step, message=step.message.removeprefix(f"{request.source.key}: ")), action)
         step = Step("source", ExplanationResult.FAIL, outcome.describe(outcome.cause), outcome.cause.reason)
         if outcome.name and self._find_place(request) is None:
             return Finding(step, Action(AUTHOR, f"Use a name of a Zone that {outcome.source.namespace} may use."))
         if outcome.cause == outcome.fault:
-            return Finding(step, statuses.judged(request, self._reader).action)
+            return Finding(step, statuses.diagnose_object(request, self._reader).action)
         return Finding(replace(step, id="pipeline"), advice(outcome.cause.reason, outcome.cause.step))
 
     def _explain_unwritten(self, request: Request) -> Finding:
         step = Step("pipeline", ExplanationResult.FAIL, "the sources have made no RecordSet for it", NOT_WRITTEN)
         if self._view.around.forecaster.is_assumed:
             return Finding(step, setup.advise_unread_pipelines(request.source.kind, self._find_place(request)))
-        if told := events.find_unforeseen_cause(request, self._reader):
+        if reported := events.find_unforeseen_cause(request, self._reader):
             # The Event may be older than its remedy, so the reason stays one that may pass.
-            return Finding(replace(step, message=f"{step.message}: {told.step.message}"), told.action)
+            return Finding(replace(step, message=f"{step.message}: {reported.step.message}"), reported.action)
         return Finding(step, setup.advise_chart(request.source.kind))
 
-    @cached_property
-    def _troubled(self) -> set[tuple[str, str]]:
-        return {record.owner for _, record in self._view.pairs if record.problem}
+    def _has_troubled_record_set(self, outcome: Outcome) -> bool:
+        """Return True if a RecordSet of a request is among the problems already."""
+        keys = {record_set.key for record_set in outcome.stored}
+        return any(record.problem for _, record in self._list_at(outcome.name) if record.owner in keys)
 
-    @cached_property
-    def _made(self) -> dict[tuple[str, str], list[Pair]]:
-        """The RecordSets that the sources have made, by namespace and full name."""
-        made: dict[tuple[str, str], list[Pair]] = {}
-        for claim, record in self._view.pairs:
-            if marks.contributors(claim) and not record.deleted:
-                made.setdefault((record.owner[0], record.name), []).append((claim, record))
+    def _list_at(self, name: str) -> list[Pair]:
+        return self._view.keep_chosen(self._view.index.find_at(name))
+
+    def _list_made(self, request: Request) -> list[Pair]:
+        """Return the RecordSets that the sources have made for a request's name in its namespace."""
+        made = []
+        for pair in self._list_at(request.name):
+            is_present = pair.record.owner.namespace == request.source.key.namespace and not pair.record.deleted
+            if is_present and marks.contributors(pair.claim):
+                made.append(pair)
         return made
 
     def _find_rival(self, request: Request) -> str:
         """Return the object of the same namespace for which the sources have published the name instead, or ""."""
-        for claim, record in self._made.get((request.source.key.namespace, request.name), ()):
+        for claim, record in self._list_made(request):
             if request.fits(record.type) and not record.set_identifier and not marks.is_made_for(claim, request):
                 return str(marks.contributors(claim)[0])
         return ""
 
     def _has_left_over(self, request: Request) -> bool:
         """Return True if a pipeline that no longer exists has made a RecordSet for a request."""
-        pairs = self._made.get((request.source.key.namespace, request.name), ())
-        return any(marks.is_made_for(claim, request) for claim, _ in pairs)
+        return any(marks.is_made_for(claim, request) for claim, _ in self._list_made(request))
 
     def _is_new(self, request: Request) -> bool:
         created = request.source.document["metadata"].get("creationTimestamp")
@@ -264,14 +282,21 @@ def _unknown(request: Request, message: str) -> Verdict:
     return Verdict(request, Result.UNKNOWN, Finding(Step("pipeline", ExplanationResult.UNKNOWN, message)))
 
 
+def _has_fitting_answer(answers: Sequence[OtherAnswer], outcome: Outcome) -> bool:
+    return any(answer.answers and _fits(answer, outcome) for answer in answers)
+
+
 def _fits(answer: OtherAnswer, outcome: Outcome) -> bool:
     """Return True if an answer has a value of the request. A host name may have become an alias with any address."""
-    given = {value.removeprefix(ALIAS).strip('"').lower() for value in answer.values}
     is_host = any(value[-1].isalpha() and ":" not in value for value in outcome.values)
     is_address = answer.heard is not None and answer.heard.type in {"A", "AAAA"}
-    # Where the record behind an address is known, its target decides.
-    if is_host and is_address and answer.predicted.records:
-        given = {value.removeprefix(ALIAS).lower() for record in answer.predicted.records for value in record.values}
-    elif is_host and is_address:
-        return True
+    if is_host and is_address:
+        if not answer.predicted.records:
+            return True
+        # Where the record behind an address is known, its target decides.
+        given: set[str] = set()
+        for record in answer.predicted.records:
+            given.update(value.removeprefix(ALIAS).lower() for value in record.values)
+    else:
+        given = {value.removeprefix(ALIAS).strip('"').lower() for value in answer.values}
     return not outcome.values or not given.isdisjoint(value.lower() for value in outcome.values)
