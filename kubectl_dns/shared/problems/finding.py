@@ -4,21 +4,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from kubectl_dns.objects import active_passive, availability, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
-from kubectl_dns.shared.diagnosis.explanation import (
-    Action,
-    Explanation,
-    ExplanationResult,
-    Step,
-    is_zone_missing,
-    steps,
-)
-from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.explanation import Action, Explanation, ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.record_index import Pair
+from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_steps
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import excuses, marks
 from kubectl_dns.shared.diagnosis.view import View
-from kubectl_dns.shared.problems.model import Doubt, Problem, ProblemList
+from kubectl_dns.shared.problems.model import SHOWN, Doubt, Problem, ProblemList
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api._dnssec import SigningState
@@ -34,8 +29,9 @@ def find_problems(
 
     Unless `servers` is None, DNS decides what the cluster cannot: those servers, or else each Zone's own.
     """
-    pairs = [pair for pair in view.pairs if namespace in ("", pair[1].owner[0])]
-    of_records = _check_records([pair for pair in pairs if with_copies or not pair[1].is_copy], view, servers)
+    pairs = [pair for pair in view.pairs if namespace in ("", pair.record.owner.namespace)]
+    checked = [pair for pair in pairs if with_copies or not pair.record.is_copy]
+    of_records = _check_records(checked, view, servers)
     of_requests = _check_requests(view, namespace, servers)
     items = [*of_records.items, *_find_zone_problems(view, namespace), *of_requests.items]
     return ProblemList(
@@ -53,19 +49,21 @@ def _check_records(pairs: Sequence[Pair], view: View, servers: Sequence[str] | N
     items = []
     doubts = []
     excused = {}
-    for claim, record in pairs:
+    for pair in pairs:
+        claim, record = pair
         subject = next(iter(marks.contributors(claim)), SourceName("RecordSet", *record.owner))
-        if excuse := excuses.find_excuse((claim, record), view, servers):
+        if excuse := excuses.find_excuse(pair, view, servers):
             excused[record.owner] = excuse
             if excuse.result is Result.UNKNOWN:
                 doubts.append(Doubt(subject, record.name, record.zone, excuse.message))
         elif record.problem:
-            items.append(_explain_record((claim, record), view))
-            if excuses.may_be_answered((claim, record), view, servers):
+            items.append(_explain_record(pair, view))
+            if excuses.may_be_answered(pair, view, servers):
                 message = "the unmanaged record in its way may have the same values"
                 doubts.append(Doubt(subject, record.name, record.zone, message, needs_dns=servers is None))
-        elif step := targets.find_dangling_target((claim, record), view, servers):
-            items.append(_explain_record((claim, replace(record, problem=step.reason)), view, step))
+        elif step := targets.find_dangling_target(pair, view, servers):
+            dangling = Pair(claim, replace(record, problem=step.reason))
+            items.append(_explain_record(dangling, view, step))
     return ProblemList(items, doubts, excuses=excused)
 
 
@@ -94,9 +92,16 @@ def _check_requests(view: View, namespace: str, servers: Sequence[str] | None) -
             continue
         action = verdict.finding.action or Action(AUTHOR, "")
         problem = Problem(
-            request.source.key, request.name, request.type, zone, verdict.reason, verdict.message, action.who
+            subject=request.source.key,
+            name=request.name,
+            type=request.type,
+            zone=zone,
+            reason=verdict.reason,
+            message=verdict.message,
+            actor=action.who,
+            next_step=action.text,
         )
-        items.append(replace(problem, next_step=action.text))
+        items.append(problem)
     return ProblemList(items, doubts, verdicts=verdicts)
 
 
@@ -108,7 +113,7 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     beside = [other for _, other in view.at_name(record.zone, record.name)]
     found = Explanation(
         record,
-        [*steps(claim, record, zone), *relations.parent(zone, view.zones), *more_steps],
+        [*list_steps(claim, record, zone), *relations.parent(zone, view.zones), *more_steps],
         zone_missing=is_zone_missing(claim, zone),
         zone_unread=zone is None,
         sources=sources,
@@ -117,44 +122,61 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     is_about_zone = record.problem == WarningReason.NOT_DELEGATED or record.summary.state is State.HELD
     actions = found.actions or [Action(ZONE_OWNER if is_about_zone else AUTHOR, "")]
     action = actions[-1 if record.due_at else 0]  # the first advice for a waiting deletion is the way back
-    step = found.stopped or next((one for one in found.steps if one.result is ExplanationResult.WARN), None)
-    message = step.message if step else record.summary.message
-    subject = SourceName("RecordSet", *record.owner)
-    problem = Problem(subject, record.name, record.title, record.zone, record.problem, message, action.who, record)
-    return replace(problem, sources=sources, next_step=action.text)
+    warnings = (step for step in found.steps if step.result is ExplanationResult.WARN)
+    cause = found.stopped or next(warnings, None)
+    return Problem(
+        subject=SourceName("RecordSet", *record.owner),
+        name=record.name,
+        type=record.title,
+        zone=record.zone,
+        reason=record.problem,
+        message=cause.message if cause else record.summary.message,
+        actor=action.who,
+        record=record,
+        sources=sources,
+        next_step=action.text,
+    )
 
 
 def _find_zone_problems(view: View, namespace: str) -> Iterator[Problem]:
     """Yield one problem for a Zone that nobody publishes or validators may refuse. All its names fail alike."""
     for key, zone in view.zones.items():
-        if namespace not in ("", key[0]) or view.chosen not in (None, key):
-            continue
-        subject, domain = SourceName("Zone", *key), zone["spec"]["domainName"]
-        if (role := active_passive.read_role(zone)) and role["role"] != Role.ACTIVE and "active" not in role:
-            advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', '/'.join(key))}"
-            yield Problem(
-                subject,
-                domain,
-                "",
-                key,
-                "NoActiveCluster",
-                active_passive.warn_of_other_group(role) or advice,
-                ZONE_OWNER,
-            )
-        signing = zone_facts.signing(zone)
-        fails = signing is not None and signing.state == SigningState.FAILING
-        reason = (WarningReason.SIGNING_STALLED if fails else WarningReason.UNSIGNED_FOLLOWER).value
-        if text := zone_facts.warnings(zone).get(reason):
-            yield Problem(subject, domain, "DS", key, reason, text, ZONE_OWNER)
+        if namespace in ("", key.namespace) and view.chosen in (None, key):
+            yield from _check_zone(zone)
+
+
+def _check_zone(zone: Zone) -> Iterator[Problem]:
+    subject = SourceName("Zone", *zone.key)
+    domain = zone.spec.domain_name
+
+    status = zone.status.active_passive
+    if status is not None and status.role != Role.ACTIVE and status.active is None:
+        advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', str(zone.key))}"
+        message = active_passive.warn_of_other_group(status) or advice
+        yield Problem(subject, domain, "", zone.key, "NoActiveCluster", message, ZONE_OWNER)
+
+    signing = zone_facts.signing(zone)
+    is_failing = signing is not None and signing.state == SigningState.FAILING
+    reason = WarningReason.SIGNING_STALLED if is_failing else WarningReason.UNSIGNED_FOLLOWER
+    if warning := zone_facts.warnings(zone).get(reason):
+        yield Problem(subject, domain, "DS", zone.key, reason.value, warning, ZONE_OWNER)
 
 
 def _find_unread_kinds(view: View, namespace: str) -> Iterator[str]:
-    reader, kinds = view.around.reader, (kind for kind in KINDS if kind is not CERTIFICATE)
-    if unread := ", ".join(kind.name for kind in kinds if reader.listed(kind.group, kind.resource, namespace) is None):
-        yield f"Not checked, because you may not list them in {namespace or 'all namespaces'}: {unread}."
+    unread = []
+    for kind in KINDS:
+        if kind is not CERTIFICATE and view.around.reader.listed(kind.group, kind.resource, namespace) is None:
+            unread.append(kind.name)
+    if unread:
+        yield f"Not checked, because you may not list them in {namespace or 'all namespaces'}: {', '.join(unread)}."
 
 
 def _find_closed_zones(view: View, pairs: Sequence[Pair]) -> Iterator[str]:
-    if closed := sorted({record.zone for _, record in pairs if record.is_published} - view.zones.keys()):
-        names = ", ".join("/".join(key) for key in closed[:3]) + " and others" * bool(closed[3:])
-        yield f"Not checked, because you may not read the Zone: the delegation and signing of {names}."
+    used = {record.zone for _, record in pairs if record.is_published}
+    closed = sorted(used - view.zones.keys())
+    if not closed:
+        return
+    names = ", ".join(map(str, closed[:SHOWN]))
+    if len(closed) > SHOWN:
+        names += " and others"
+    yield f"Not checked, because you may not read the Zone: the delegation and signing of {names}."

@@ -4,10 +4,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
@@ -26,7 +27,7 @@ class Problem:
     """The full name. Empty if it is not valid."""
     type: str
     """Empty if an address would decide it."""
-    zone: ZoneKey | None
+    zone: ObjectKey | None
     reason: str
     message: str
     actor: str
@@ -56,7 +57,7 @@ class Doubt:
 
     subject: SourceName
     name: str
-    zone: ZoneKey | None
+    zone: ObjectKey | None
     message: str
     needs_dns: bool = False
     """True if a name server could tell."""
@@ -74,7 +75,7 @@ class ProblemList:
     """The sentences about what only a Zone's owner can check. A team cannot act on them, so only scripts get them."""
     verdicts: Sequence["Verdict"] = ()
     """What becomes of each request of a source object."""
-    excuses: Mapping[ZoneKey, "Excuse"] = field(default_factory=dict)
+    excuses: Mapping[ObjectKey, "Excuse"] = field(default_factory=dict)
     """The RecordSets that are not live, and not among the problems."""
 
     @property
@@ -85,8 +86,9 @@ class ProblemList:
     @property
     def unseen(self) -> list[str]:
         """The sentences that say what the list could not check."""
-        listed = {(problem.subject, problem.name) for problem in self.items}
-        listed.update((source, problem.name) for problem in self.items for source in problem.sources)
+        listed: set[tuple[SourceName, str]] = set()
+        for problem in self.items:
+            listed.update((subject, problem.name) for subject in (problem.subject, *problem.sources))
         unlisted = [doubt for doubt in self.doubts if (doubt.subject, doubt.name) not in listed]
         names = sorted({doubt.name for doubt in unlisted})
         if not names:
