@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.explain.sources import ignored
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.results import Result
@@ -23,43 +23,58 @@ SHOWN = 5
 
 def serves(record: ClaimedRecord, request: Request) -> bool:
     """Return True if a RecordSet has the name and type that an object asks for."""
-    fits = request.type == record.type or (request.fits(record.type) and (record.alias or not request.type))
-    return fits and not record.unclaimed and record.name == request.name
+    if record.unclaimed or record.name != request.name:
+        return False
+    if request.type == record.type:
+        return True
+    return request.fits(record.type) and (record.alias or not request.type)
 
 
-def authors(claim: Document, requests: Sequence[Request], reader: SourceReader) -> list[SourceName]:
+def list_authors(claim: RecordSet, requests: Sequence[Request], reader: SourceReader) -> list[SourceName]:
     """Return the objects that a RecordSet was made for, unless they are known to be gone."""
-    found = marks.contributors(claim) or [one.source.key for one in requests if marks.is_made_for(claim, one)]
+    found = marks.contributors(claim)
+    if not found:
+        found = [request.source.key for request in requests if marks.is_made_for(claim, request)]
     return [key for key in found if not reader.is_gone(key)]
 
 
-def findings(
-    claim: Document, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+def list_findings(
+    claim: RecordSet, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
 ) -> Iterator[Finding]:
     """Yield the steps before a RecordSet. `verdicts` are those of the requests.
 
     An answer that no longer follows its object stops it. One that outlasts a missing address only gets a warning.
     """
-    own = [one for one in requests if marks.is_made_for(claim, one)]
-    for key in [*filter(reader.is_gone, marks.contributors(claim))][:SHOWN]:
+    own = [request for request in requests if marks.is_made_for(claim, request)]
+    gone = [key for key in marks.contributors(claim) if reader.is_gone(key)]
+    for key in gone[:SHOWN]:
         yield fine(f"the RecordSet was made for {key}, which no longer exists", ExplanationResult.INFO)
-    for key in authors(claim, requests, reader)[:SHOWN]:
-        judged = [statuses.judged(one, reader) for one in own if one.source.key == key]
-        worst = max(judged, key=lambda one: one.step.stops, default=fine(f"{key} asks for it"))
-        if key.kind == CERTIFICATE.name:
-            yield fine(worst.step.message)
-        elif worst.step.result is ExplanationResult.FAIL and _is_refused(key, own, verdicts):
-            message = f"{worst.step.message}. DNS keeps the earlier values"
-            yield Finding(replace(worst.step, message=message), worst.action)
-        else:
-            yield _beside_a_record(key, worst)
+    for key in list_authors(claim, requests, reader)[:SHOWN]:
+        yield _explain_author(key, own, reader, verdicts)
     yield from ignored.list_ignored_settings(own[:SHOWN])
-    for key in [*dict.fromkeys(one.source.key for one in requests if one not in own)][:SHOWN]:
+
+    others = dict.fromkeys(request.source.key for request in requests if request not in own)
+    for key in list(others)[:SHOWN]:
         yield _explain_other_object(key, verdicts)
+
     if made_by := marks.pipeline(claim):
-        yield _pipeline(claim, made_by)
-        sound = [one for one in own[:SHOWN] if not statuses.judged(one, reader).step.stops]
+        yield _explain_pipeline(claim, made_by)
+        sound = [request for request in own[:SHOWN] if not statuses.diagnose_object(request, reader).step.stops]
         yield from _explain_updates(sound, reader, verdicts)
+
+
+def _explain_author(
+    key: SourceName, own: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+) -> Finding:
+    """Return the step for an object that a RecordSet was made for. Its first fault counts."""
+    diagnoses = [statuses.diagnose_object(request, reader) for request in own if request.source.key == key]
+    worst = max(diagnoses, key=lambda finding: finding.step.stops, default=fine(f"{key} asks for it"))
+    if key.kind == CERTIFICATE.name:
+        return fine(worst.step.message)
+    if worst.step.result is ExplanationResult.FAIL and _is_refused(key, own, verdicts):
+        message = f"{worst.step.message}. DNS keeps the earlier values"
+        return Finding(replace(worst.step, message=message), worst.action)
+    return _beside_a_record(key, worst)
 
 
 def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence["Verdict"]) -> bool:
@@ -86,8 +101,9 @@ def _explain_updates(
             yield verdict.finding
             return
     for request in sound:
-        if told := events.cause(request, reader, is_judged=bool(request.outcome and request.outcome.entries)):
-            yield Finding(replace(told.step, result=ExplanationResult.INFO))
+        has_entries = bool(request.outcome and request.outcome.entries)
+        if reported := events.find_cause(request, reader, is_judged=has_entries):
+            yield Finding(replace(reported.step, result=ExplanationResult.INFO))
             return
 
 
@@ -98,7 +114,7 @@ def _beside_a_record(key: SourceName, finding: Finding) -> Finding:
     return fine(f"{key} asks for it") if step.result is ExplanationResult.UNKNOWN else finding
 
 
-def _pipeline(claim: Document, name: str) -> Finding:
+def _explain_pipeline(claim: RecordSet, name: str) -> Finding:
     if marks.is_orphaned(claim):
         message = f"{name} made the RecordSet and was deleted, so the record gets no updates"
         return Finding(Step("pipeline", ExplanationResult.WARN, message, "PipelineDeleted"), advice("PipelineDeleted"))

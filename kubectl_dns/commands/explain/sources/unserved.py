@@ -10,7 +10,7 @@ from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis import refusals
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import acme, events, setup, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fails, fine
@@ -24,8 +24,11 @@ from libdnsapi.dns import _rdata
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+    from libdnsapi._sources.objects.annotations import SourceFinding
 
-_INFO, _UNKNOWN, _FAIL = ExplanationResult.INFO, ExplanationResult.UNKNOWN, ExplanationResult.FAIL
+_INFO = ExplanationResult.INFO
+_UNKNOWN = ExplanationResult.UNKNOWN
+_FAIL = ExplanationResult.FAIL
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,12 +47,12 @@ class Unserved:
     @property
     def steps(self) -> list[Step]:
         """The steps in their order."""
-        return [one.step for one in self.findings]
+        return [finding.step for finding in self.findings]
 
     @property
     def actions(self) -> list[Action]:
         """The advice for each step that has any."""
-        return [one.action for one in self.findings if one.action]
+        return [finding.action for finding in self.findings if finding.action]
 
     @property
     def stopped(self) -> Step | None:
@@ -57,25 +60,28 @@ class Unserved:
         return next((step for step in self.steps if step.stops), None)
 
 
-def explained(request: Request, around: Surroundings, verdict: "Verdict | None" = None) -> Unserved:
+def explain_request(request: Request, context: Surroundings, verdict: "Verdict | None" = None) -> Unserved:
     """Return the steps from an object to the first thing that it lacks."""
-    source, own = request.source, statuses.judged(request, around.reader)
+    source = request.source
+    own = statuses.diagnose_object(request, context.reader)
     if request.outcome is not None and not request.name:
         return Unserved("", "", source.key, [own])
     if not request.name:
         return Unserved("", "", source.key, [_without_name(source)])
     if source.kind is CERTIFICATE:
-        found = [*_for_a_token(request, own, around)]
+        found = [*_explain_token(request, own, context)]
         return Unserved(request.name, request.type, source.key, found, acme.is_issued(request))
     if request.outcome is not None and request.outcome.is_tls_wildcard:
         step = Step("source", _FAIL, f"only spec.tls of {source.key} has this wildcard")
         action = Action(AUTHOR, "If you want its record, add it to spec.rules.")
         return Unserved(request.name, request.type, source.key, [Finding(step, action)])
-    zone = [*_zone(request, around)]
-    is_outside = any(one.step.id == "zone" and one.step.stops for one in zone)
-    pipeline = _pipeline(request, around, verdict, has_fault=own.step.stops, is_outside=is_outside)
-    warnings = ignored.list_ignored_settings([request])
-    found = [own, *warnings, pipeline._replace(action=None) if is_outside else pipeline, *zone]
+
+    zone = [*_check_zone(request, context)]
+    is_outside = any(step.id == "zone" and step.stops for step, _ in zone)
+    pipeline = _explain_pipeline(request, context, verdict, has_fault=own.step.stops, is_outside=is_outside)
+    if is_outside:
+        pipeline = pipeline._replace(action=None)
+    found = [own, *ignored.list_ignored_settings([request]), pipeline, *zone]
     return Unserved(request.name, request.type, source.key, found)
 
 
@@ -106,16 +112,19 @@ def as_uncertain(request: Unserved) -> Unserved:
 
 def from_events(name: str, namespace: str, reader: SourceReader) -> Iterator[Unserved]:
     """Yield the objects that the user may not read, but whose Events say why they do not get a name."""
-    for key, told in events.of_unread_kinds(name, namespace, reader).items():
-        yield Unserved(name, "", key, [fine(f"{key}, which you may not read", _UNKNOWN), told])
+    for key, reported in events.find_causes_of_unread_kinds(name, namespace, reader).items():
+        yield Unserved(name, "", key, [fine(f"{key}, which you may not read", _UNKNOWN), reported])
 
 
-def misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place]) -> Iterator[Unserved]:
+def find_misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place]) -> Iterator[Unserved]:
     """Yield the RecordSets that were meant for a name, but have all of it in `spec.name`."""
     for claim, record in pairs:
-        place = next((one for one in known if one.zone == record.zone), None)
-        is_meant = str(claim["spec"].get("name")).lower().removesuffix(".") == name and type_ in ("", record.type)
-        if is_meant and not record.unclaimed and (is_subdomain(name, place.domain) if place else "." in name):
+        has_whole_name = claim.spec.name.lower().removesuffix(".") == name
+        if not has_whole_name or type_ not in ("", record.type) or record.unclaimed:
+            continue
+        place = next((place for place in known if place.zone == record.zone), None)
+        is_full_name = is_subdomain(name, place.domain) if place else "." in name
+        if is_full_name:
             key = SourceName("RecordSet", *record.owner)
             means = f", so it means {record.name}" if record.has_full_name else ""
             step = Step("claim", _FAIL, f"{key} has the full name in spec.name{means}")
@@ -129,12 +138,17 @@ def _without_name(source: Source) -> Finding:
     return fails("", f"{source.key} has no host name", action)
 
 
-def _for_a_token(request: Request, own: Finding, around: Surroundings) -> Iterator[Finding]:
-    needed = acme.needs_name(request, around.reader)
-    zone = [] if needed is False else [*_zone(request, around)]
-    if needed is None:
-        zone = [_if_ours(one, is_issued=acme.is_issued(request)) for one in zone]
-    yield own._replace(action=None) if needed and any(one.action for one in zone) else own
+def _explain_token(request: Request, own: Finding, context: Surroundings) -> Iterator[Finding]:
+    is_needed = acme.needs_name(request, context.reader)
+    if is_needed is False:
+        yield own
+        return
+    zone = [*_check_zone(request, context)]
+    if is_needed is None:
+        zone = [_if_ours(finding, is_issued=acme.is_issued(request)) for finding in zone]
+    elif any(finding.action for finding in zone):
+        own = own._replace(action=None)
+    yield own
     yield from zone
 
 
@@ -147,60 +161,82 @@ def _if_ours(finding: Finding, *, is_issued: bool) -> Finding:
     return Finding(replace(step, result=_INFO if is_issued else ExplanationResult.WARN), Action(action.who, text))
 
 
-def _pipeline(
-    request: Request, around: Surroundings, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
+def _explain_pipeline(
+    request: Request, context: Surroundings, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
 ) -> Finding:
     """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
-    if not around.may_list:
+    if not context.may_list:
         return Finding(Step("pipeline", _UNKNOWN, "you may not list RecordSets, so it may have one"))
-    outcome, is_assumed = request.outcome, around.forecaster.is_assumed
-    kind = request.source.kind
-    place = next(iter(availability.places_of(request.name, around.places(request.source.key.namespace))), None)
-    cause = outcome.cause if outcome is not None and outcome.cause != outcome.fault else None
+    outcome = request.outcome
     if outcome is not None and outcome.lacks_pipeline:
-        return setup.explain_lack(kind, outcome, place)
-    if cause is not None and not is_assumed:
+        return setup.explain_lack(request.source.kind, outcome, _find_place(request, context))
+    cause = _find_pipeline_cause(request)
+    if cause is not None and not context.forecaster.is_assumed:
         return Finding(Step("pipeline", _FAIL, cause.note, cause.reason), advice(cause.reason, cause.step))
-    told = events.cause(request, around.reader, is_judged=has_fault)
-    if told and not (outcome and outcome.fault and outcome.fault.reason == told.step.reason):
-        return told
+
+    # The object's own step shows its fault already.
+    shown_reason = outcome.fault.reason if outcome and outcome.fault else None
+    reported = events.find_cause(request, context.reader, is_judged=has_fault)
+    if reported is not None and reported.step.reason != shown_reason:
+        return reported
     if has_fault or is_outside:
         return Finding(Step("pipeline", _INFO, "no RecordSet was made for it"))
+    return _explain_unwritten(request, context, verdict)
+
+
+def _explain_unwritten(request: Request, context: Surroundings, verdict: "Verdict | None") -> Finding:
+    """Return the step for a request against which nothing is known for certain."""
+    forecaster = context.forecaster
     message = "no pipeline has made a RecordSet for it"
-    if cause is not None and outcome is not None and outcome.source in around.forecaster.objects.unread_inputs:
-        message += f", and {cause.note}"
-    elif cause is not None:
-        message += f". If there is only the pipeline that `init` writes: {cause.note}"
+    if cause := _find_pipeline_cause(request):
+        if request.outcome is not None and request.outcome.source in forecaster.objects.unread_inputs:
+            message += f", and {cause.note}"
+        else:
+            message += f". If there is only the pipeline that `init` writes: {cause.note}"
     step = Step("pipeline", ExplanationResult.WAIT, message)
+
     if verdict is not None and verdict.result is Result.ON_ITS_WAY:
         return Finding(step, Action(NOBODY, "Wait some seconds: the object is new."))
-    return Finding(step, setup.advise_unread_pipelines(kind, place) if is_assumed else setup.advise_chart(kind))
+    if forecaster.is_assumed:
+        return Finding(step, setup.advise_unread_pipelines(request.source.kind, _find_place(request, context)))
+    return Finding(step, setup.advise_chart(request.source.kind))
 
 
-def _zone(request: Request, around: Surroundings) -> Iterator[Finding]:
+def _find_pipeline_cause(request: Request) -> "SourceFinding | None":
+    """Return what the forecast has against a request, unless that is a fault of the object itself."""
+    outcome = request.outcome
+    return outcome.cause if outcome is not None and outcome.cause != outcome.fault else None
+
+
+def _find_place(request: Request, context: Surroundings) -> Place | None:
+    known = context.places(request.source.key.namespace)
+    return next(iter(availability.places_of(request.name, known)), None)
+
+
+def _check_zone(request: Request, context: Surroundings) -> Iterator[Finding]:
     """Yield whether a Zone would accept the name, as far as the namespace's grants tell."""
     namespace = request.source.key.namespace
-    known = around.places(namespace)
+    known = context.places(namespace)
     places = availability.places_of(request.name, known)
     if not places:
-        yield from _outside(request, known, has_all_zones=around.has_all_zones)
+        yield from _explain_outside(request, known, has_all_zones=context.has_all_zones)
         return
-    refused = {place.zone: _refusal(request, place) for place in places}
-    place = min(places, key=lambda one: bool(refused[one.zone]))
+    refused = {place.zone: _find_refusal(request, place) for place in places}
+    place = min(places, key=lambda place: bool(refused[place.zone]))
     if reason := refused[place.zone]:
         step = Step("policy", _FAIL, f"{place} would refuse it: {reason}", Reason.NOT_ALLOWED_BY_ZONE)
         wanted = refusals.Wanted(namespace, place.zone, place.relative(request.name), request.type, request.source.key)
         yield Finding(step, refusals.ask_for_rule(wanted, place))
         yield from map(Finding, refusals.usable(namespace, [place]))
-    elif place.grant or place.zone[0] == namespace:
+    elif place.grant or place.zone.namespace == namespace:
         yield Finding(Step("zone", ExplanationResult.OK, f"{place} allows namespace {namespace} this name"))
     else:
         yield Finding(Step("zone", _UNKNOWN, f"it is in {place}, which gives namespace {namespace} no ZoneGrant"))
 
 
-def _outside(request: Request, known: Sequence[Place], *, has_all_zones: bool) -> Iterator[Finding]:
+def _explain_outside(request: Request, known: Sequence[Place], *, has_all_zones: bool) -> Iterator[Finding]:
     namespace = request.source.key.namespace
-    if not has_all_zones and not any(one.grant for one in known):
+    if not has_all_zones and not any(place.grant for place in known):
         message = f"you can see no ZoneGrant in {namespace}: no Zone admits this namespace, or grants are turned off"
         yield Finding(Step("zone", _UNKNOWN, message))
         return
@@ -210,10 +246,10 @@ def _outside(request: Request, known: Sequence[Place], *, has_all_zones: bool) -
     yield from map(Finding, refusals.usable(namespace, known))
 
 
-def _refusal(request: Request, place: Place) -> str | None:
+def _find_refusal(request: Request, place: Place) -> str | None:
     """Return why a grant allows none of the types that a request can get."""
     if place.grant is None or request.type not in ("", *_rdata.TYPES):
         return None
     types = [type_ for type_ in ADDRESS_TYPES if request.fits(type_)] or [request.type]
-    found = [grants.refusal(place.grant, place.relative(request.name), type_) for type_ in types]
+    found = [grants.find_refusal(place.grant, place.relative(request.name), type_) for type_ in types]
     return found[0] if all(found) else None
