@@ -6,13 +6,14 @@ from enum import Enum, auto
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects.models import Namespace, RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, DNS_ENDPOINT, GATEWAY, KINDS, Kind, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 
 class Need(Enum):
@@ -32,7 +33,7 @@ class Awaited:
 
     names: list[str] = field(default_factory=list)
     """The arguments that are a RecordSet or a DNS name. Which of the two can change while we wait."""
-    record_sets: list[ZoneKey] = field(default_factory=list)
+    record_sets: list[ObjectKey] = field(default_factory=list)
     selector: str = ""
     objects: dict[SourceName, Need] = field(default_factory=dict)
 
@@ -54,9 +55,9 @@ def _find_source_object(cluster: Cluster, reader: SourceReader, text: str, names
     kind = next((kind for kind in KINDS if kind.is_called(before)), None)
     if kind is None or not rest or typed_names.without_kind("recordsets", text) != text:
         return None
-    key = SourceName(kind.name, *claims.named(rest, namespace))
+    key = SourceName(kind.name, *claims.parse_key(rest, namespace))
     may_be_namespace = kind is not DNS_ENDPOINT and "/" not in rest
-    if may_be_namespace and _means_record_set(cluster, reader, (before, rest), kind, key):
+    if may_be_namespace and _means_record_set(cluster, reader, ObjectKey(before, rest), kind, key):
         return None
 
     if kind is CERTIFICATE:
@@ -69,25 +70,27 @@ def _find_source_object(cluster: Cluster, reader: SourceReader, text: str, names
     raise CommandError(f"this cluster serves no {kind.resource}.{kind.group}")
 
 
-def _means_record_set(cluster: Cluster, reader: SourceReader, owner: ZoneKey, kind: Kind, key: SourceName) -> bool:
+def _means_record_set(cluster: Cluster, reader: SourceReader, owner: ObjectKey, kind: Kind, key: SourceName) -> bool:
     """Return True if an argument such as ingress/www is a RecordSet in a namespace called `ingress`."""
     try:
-        if cluster.find("recordsets", owner):
+        if reading.find_object(cluster, RecordSet, owner):
             return True
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
         return False
-    if not _may_exist(cluster, owner[0]) or reader.named_object(kind.group, kind.resource, (key.namespace, key.name)):
+    if not _may_exist(cluster, owner.namespace):
+        return False
+    if reader.named_object(kind.group, kind.resource, ObjectKey(key.namespace, key.name)):
         return False
     # A deleted object is still meant while it has RecordSets.
-    left = claims.readable(cluster, "recordsets", [key.namespace])
+    left = reading.list_readable(cluster, RecordSet, [key.namespace])
     return not any(key in marks.contributors(claim) for claim in left)
 
 
 def _may_exist(cluster: Cluster, namespace: str) -> bool:
     try:
-        cluster.get("namespaces", namespace, "", "v1")
+        reading.get_object(cluster, Namespace, ObjectKey("", namespace))
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise

@@ -14,10 +14,10 @@ from kubectl_dns.commands.wait.rows import Goal, Row, decide
 from kubectl_dns.commands.wait.survey import Survey
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import active_passive, claims
-from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects import active_passive
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
 PAUSE_SECONDS = 1.0
@@ -34,7 +34,7 @@ class _Ending:
     code: ExitCode
     rows: Sequence[Row]
     notes: Sequence[str]
-    zones: set[ZoneKey]
+    zones: set[ObjectKey]
     """The Zones of the RecordSets of all polls."""
 
 
@@ -101,7 +101,7 @@ def command(  # noqa: PLR0913 — one argument an option
         else:
             report.show_result(rows, Goal(goal), ending.code)
         if goal == Goal.GONE:
-            _warn_of_passive_zones(cluster, rows[0].owner[0] if rows else namespace, ending.zones)
+            _warn_of_passive_zones(cluster, rows[0].owner.namespace if rows else namespace, ending.zones)
     return ending.code
 
 
@@ -117,7 +117,7 @@ def _wait(
     """Poll until the result is known, or the monotonic clock has reached `until`."""
     survey = Survey(awaited, namespace)
     progress = report.Progress(goal)
-    zones: set[ZoneKey] = set()
+    zones: set[ObjectKey] = set()
     rows: list[Row] = []
     changed_at = time.monotonic()
     while True:
@@ -130,7 +130,7 @@ def _wait(
         rows = survey.list_rows(poll)
         if not rows and not awaited.selector and goal is not Goal.GONE:
             raise CommandError("no object in these files asks for a name that dnsapi publishes", *poll.notes)
-        zones.update(claims.zone_of(row.record_set) for row in rows if row.record_set)
+        zones.update(row.record_set.zone_key for row in rows if row.record_set)
         if _list_progress(rows) != before:
             changed_at = started
             is_settled = False
@@ -150,7 +150,7 @@ def _list_progress(rows: Sequence[Row]) -> list[tuple[str, str, bool]]:
     return [(row.label, row.reason, row.state is State.LIVE) for row in rows]
 
 
-def _warn_of_passive_zones(cluster: Cluster, namespace: str, used: set[ZoneKey]) -> None:
+def _warn_of_passive_zones(cluster: Cluster, namespace: str, used: set[ObjectKey]) -> None:
     known = active_passive.read_zones(cluster, namespace)
     # A RecordSet that was gone from the start may have been in any Zone.
     for key in sorted(used or known):

@@ -28,7 +28,7 @@ def read_files(cluster: Cluster, paths: Sequence[str], namespace: str) -> Awaite
     for key in found.endpoints:
         awaited.objects[SourceName(*key)] = Need.NAMED
 
-    keys = [SourceKey(*key) for key in manifests.source_keys(found) if key[0] != DNS_ENDPOINT.name]
+    keys = [SourceKey(*key) for key in manifests.source_keys(found) if key.kind != DNS_ENDPOINT.name]
     asking = _find_asking(cluster, found, keys) if keys else set()
     for source in keys:
         need = Need.IN_FILE if source in asking else Need.NONE
@@ -39,24 +39,22 @@ def read_files(cluster: Cluster, paths: Sequence[str], namespace: str) -> Awaite
 def _check_names(found: Manifests) -> None:
     """Raise CommandError for an object that cannot have been applied under its name. Success would leave it out."""
     for unnamed in found.unnamed:
-        kind = unnamed.key[0]
+        kind = unnamed.key.kind
         if kind in BY_NAME and kind != DNS_ENDPOINT.name:
             raise CommandError(f"{unnamed.file}: {kind}: {unnamed.problem}")
     for key, document in {**found.objects, **found.endpoints}.items():
         if problem := manifests.find_unquoted_name(document):
-            raise CommandError(f"{found.files[key]}: {key[0]}: {problem}")
+            raise CommandError(f"{found.files[key]}: {key.kind}: {problem}")
 
 
-def _list_record_sets(found: Manifests) -> list[tuple[str, str]]:
-    return [(namespace, name) for kind, namespace, name in found.objects if kind == "RecordSet"]
+def _list_record_sets(found: Manifests) -> list[ObjectKey]:
+    return [ObjectKey(key.namespace, key.name) for key in found.objects if key.kind == "RecordSet"]
 
 
 def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> set[SourceKey]:
     """Return the objects whose manifests ask for a name of ours."""
-    edits = {}
-    for resource, documents in found.inputs.items():
-        edits[resource] = {ObjectKey(*key): document for key, document in documents.items()}
-    forecaster = Forecaster(SourceReader(cluster), [], partial(availability.read_places, cluster, []), edits)
-    return {
-        outcome.source for outcome in forecaster.predict(keys).outcomes if outcome.fate is not RequestOutcome.NOT_OURS
-    }
+    edits = {(resource.group, resource.plural): documents for resource, documents in found.inputs.items()}
+    read_places = partial(availability.read_places, cluster, [])
+    forecaster = Forecaster(SourceReader(cluster), [], read_places, edits)
+    outcomes = forecaster.predict(keys).outcomes
+    return {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}

@@ -3,18 +3,20 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import cache, partial
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Goal, Row
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, KINDS, Request
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.terminal import output
+from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.commands.wait.requests import RequestJudge
@@ -30,7 +32,7 @@ class NameJudge:
         self._texts = texts
         self._namespace = namespace
         self._record_sets = record_sets
-        self._objects: dict[str, list[ZoneKey]] = {}
+        self._objects: dict[str, list[ObjectKey]] = {}
         """The arguments whose RecordSets are settled. Those of a DNS name change, as when an A replaces a CNAME."""
         self._dns_names: set[str] = set()
         """The arguments that have had RecordSets by their DNS name. One list is enough for all of them."""
@@ -39,13 +41,13 @@ class NameJudge:
         """Return the rows of the RecordSets, and those of the source objects that ask for a DNS name."""
         listing = cache(partial(typed_names.records_in, poll.cluster))
         keys = {text: self._objects.get(text) or self._resolve(poll, text, listing) for text in self._texts}
-        found = poll.find_record_sets([key for own in keys.values() for key in own])
+        found = poll.find_record_sets(list(chain.from_iterable(keys.values())))
 
         hosts: dict[str, _Hosts] = {}
         rows: dict[str, Row] = {}
         for text, own_keys in keys.items():
             own = [self._record_sets.judge(poll, key, found[key]) for key in own_keys]
-            namespace, name = claims.named(text, self._namespace)
+            namespace, name = claims.parse_key(text, self._namespace)
             if poll.goal is not Goal.GONE and self._is_dns_name(text, found[own_keys[0]]):
                 if namespace not in hosts:
                     hosts[namespace] = _Hosts(poll, namespace, self._record_sets)
@@ -53,15 +55,17 @@ class NameJudge:
             rows |= {row.label: row for row in own}
         return list(rows.values())
 
-    def _resolve(self, poll: Poll, text: str, listing: Listing) -> list[ZoneKey]:
-        key = claims.named(text, self._namespace)
-        fitting = typed_names.select_by_dns_name(listing(key[0]), key[1]) if text in self._dns_names else []
+    def _resolve(self, poll: Poll, text: str, listing: Listing) -> list[ObjectKey]:
+        key = claims.parse_key(text, self._namespace)
+        fitting: list[ClaimedRecord] = []
+        if text in self._dns_names:
+            fitting = typed_names.select_by_dns_name(listing(key.namespace), key.name)
         if not fitting:
             key, fitting = typed_names.record_sets(poll.cluster, text, self._namespace, listing)
-        if poll.goal is Goal.GONE and key[1] == typed_names.dns_name(key[1]):
+        if poll.goal is Goal.GONE and key.name == typed_names.dns_name(key.name):
             fitting = _keep_leaving(text, fitting)
         keys = [record.owner for record in fitting]
-        note = f"{text} is the DNS name of {', '.join('/'.join(owner) for owner in keys)}."
+        note = f"{text} is the DNS name of {', '.join(map(str, keys))}."
 
         if poll.goal is Goal.GONE:
             self._objects[text] = keys or [key]
@@ -70,16 +74,18 @@ class NameJudge:
         elif keys:
             self._dns_names.add(text)
             poll.notes.append(note)
-        elif poll.cluster.find("recordsets", key):
+        elif reading.find_object(poll.cluster, RecordSet, key):
             self._objects[text] = [key]
         return keys or [key]
 
-    def _is_dns_name(self, text: str, first: Document | None) -> bool:
+    def _is_dns_name(self, text: str, first: RecordSet | None) -> bool:
         """Return True unless an argument is only an object's name. A RecordSet may be called like its DNS name."""
-        _, name = claims.named(text, self._namespace)
+        _, name = claims.parse_key(text, self._namespace)
         if "." not in name or typed_names.without_kind("recordsets", text) != text:
             return False
-        return text not in self._objects or (first is not None and claims.record(first, {}).name == name)
+        if text not in self._objects:
+            return True
+        return first is not None and claims.full_name(first, {}) == name
 
 
 class _Hosts:
@@ -102,23 +108,25 @@ class _Hosts:
 
     def add_requests(self, name: str, rows: Sequence[Row]) -> list[Row]:
         """Return the rows of a name's RecordSets, corrected by what the objects ask for."""
-        asked = [row for request in self._requests.get(name, ()) for row in self._judge_request(request)]
+        asked: list[Row] = []
+        for request in self._requests.get(name, ()):
+            asked += self._judge_request(request)
         if not asked:
             self._note_unread_kinds(name, rows)
             return list(rows)
 
-        judged = {row.label: row for row in rows if row.record_set is not None}
+        by_label = {row.label: row for row in rows if row.record_set is not None}
         for row in asked:
             if row.record_set is None:
-                judged[row.label] = row
+                by_label[row.label] = row
                 continue
-            key = claims.key_of(row.record_set)
-            label = "/".join(key)
-            is_provisional = row.is_provisional or (label in judged and judged[label].is_provisional)
-            judged[label] = replace(
+            key = row.record_set.key
+            label = str(key)
+            is_provisional = row.is_provisional or (label in by_label and by_label[label].is_provisional)
+            by_label[label] = replace(
                 row, owner=key, label=label, kind="RecordSet", more={}, is_provisional=is_provisional
             )
-        return list(judged.values())
+        return list(by_label.values())
 
     def _judge_request(self, request: Request) -> list[Row]:
         from kubectl_dns.commands.wait.requests import RequestJudge  # noqa: PLC0415 — slow imports for source objects only
@@ -131,7 +139,7 @@ class _Hosts:
         """Say if an object that the user may not see could want more of a name than its RecordSets give."""
         record_sets = [row.record_set for row in rows if row.record_set is not None]
         is_by_hand = not any(map(marks.contributors, record_sets))
-        has_address = any(claim["spec"]["type"] in ADDRESS_TYPES for claim in record_sets)
+        has_address = any(claim.spec.type in ADDRESS_TYPES for claim in record_sets)
         unread = ", ".join(kind.name for kind in self._poll.reader.unread)
         if unread and not (has_address and is_by_hand):
             note = f"Cannot tell whether these ask for {name}, because you may not list them in {self._namespace}"
@@ -140,7 +148,7 @@ class _Hosts:
 
 def _keep_leaving(text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
     """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
-    if staying := ["/".join(record.owner) for record in fitting if not record.deleted]:
+    if staying := [str(record.owner) for record in fitting if not record.deleted]:
         output.say(
             f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {text}. with "
             "a dot."

@@ -6,11 +6,12 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.wait.rows import Goal
-from kubectl_dns.objects import availability, claims
+from kubectl_dns.objects import availability, reading
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.view import View
@@ -32,7 +33,7 @@ class Poll:
         self.notes: list[str] = []
         """What the user is told before the rows, if this poll is the last."""
         self._views: dict[str, View] = {}
-        self._zones: dict[ZoneKey, Document | None] = {}
+        self._zones: dict[ObjectKey, Zone | None] = {}
         self._places: dict[str, list[Place]] = {}
 
     @property
@@ -51,10 +52,10 @@ class Poll:
         self._views[namespace] = replace(view, around=replace(view.around, reader=self.reader))
         return self._views[namespace]
 
-    def zone(self, key: ZoneKey) -> Document | None:
+    def zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone, or None if it does not exist or may not be read."""
         if key not in self._zones:
-            self._zones[key] = claims.readable_zone(self.cluster, key)
+            self._zones[key] = reading.find_readable(self.cluster, Zone, key)
         return self._zones[key]
 
     def places(self, namespace: str) -> list[Place]:
@@ -63,21 +64,20 @@ class Poll:
             self._places[namespace] = availability.read_places(self.cluster, [], namespace)
         return self._places[namespace]
 
-    def find_record_sets(self, keys: Sequence[ZoneKey]) -> dict[ZoneKey, Document | None]:
+    def find_record_sets(self, keys: Sequence[ObjectKey]) -> dict[ObjectKey, RecordSet | None]:
         """Return these RecordSets, with None for those that do not exist."""
-        if (
-            len(keys) > MOST_GETS
-            and (listed := self._list_namespaces({namespace for namespace, _ in keys})) is not None
-        ):
-            return {key: listed.get(key) for key in keys}
-        return {key: self.cluster.find("recordsets", key) for key in keys}
+        if len(keys) > MOST_GETS:
+            listed = self._list_namespaces({key.namespace for key in keys})
+            if listed is not None:
+                return {key: listed.get(key) for key in keys}
+        return {key: reading.find_object(self.cluster, RecordSet, key) for key in keys}
 
-    def _list_namespaces(self, namespaces: set[str]) -> dict[ZoneKey, Document] | None:
+    def _list_namespaces(self, namespaces: set[str]) -> dict[ObjectKey, RecordSet] | None:
         """Return the RecordSets of these namespaces, or None if the user may only get them one by one."""
-        listed: dict[ZoneKey, Document] = {}
+        listed: dict[ObjectKey, RecordSet] = {}
         try:
             for namespace in namespaces:
-                listed |= {claims.key_of(claim): claim for claim in self.cluster.list("recordsets", namespace)}
+                listed |= reading.index_by_key(reading.list_objects(self.cluster, RecordSet, namespace))
         except RequestError as error:
             if error.status != FORBIDDEN:
                 raise

@@ -6,10 +6,12 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
 from kubectl_dns.objects import claims, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import marks
 from libdnsapi.api._waits import IS_PASSIVE, WaitCause
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State
 
@@ -19,13 +21,13 @@ class RecordSetJudge:
 
     def __init__(self) -> None:
         """Know of no answer yet."""
-        self._resolved: dict[tuple[ZoneKey, str, int], str] = {}
+        self._resolved: dict[tuple[ObjectKey, str, int], str] = {}
 
-    def judge(self, poll: Poll, key: ZoneKey, claim: Document | None) -> Row:
+    def judge(self, poll: Poll, key: ObjectKey, claim: RecordSet | None) -> Row:
         """Return the row of a RecordSet, which is None if it does not exist."""
         if claim is None:
-            return Row(key, "/".join(key), None, ABSENT)
-        record = claims.record(claim, {})
+            return Row(key, str(key), None, ABSENT)
+        record = claims.describe_record(claim, {})
         row = _read_status(claim, record)
         may_be_excused = row.state is State.CONFLICT or problems.has_shared_answer(claim)
         if may_be_excused and poll.goal is not Goal.GONE:
@@ -36,10 +38,10 @@ class RecordSetJudge:
             return replace(row, state=State.PENDING, message=f"{WarningReason.ANSWERS_DIFFER}: {differs}")
         return self._ask_dns(poll, row, claim, record)
 
-    def _ask_dns(self, poll: Poll, row: Row, claim: Document, record: ClaimedRecord) -> Row:
+    def _ask_dns(self, poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
         from kubectl_dns.commands.wait.resolving import resolve  # noqa: PLC0415 — slow imports that the other goals do not need
 
-        version = (row.owner, claim["metadata"].get("uid", ""), claim["metadata"].get("generation", 0))
+        version = (row.owner, claim.metadata.uid, claim.metadata.generation)
         if version not in self._resolved:
             state, message = resolve(poll, record)
             if state is not State.LIVE:
@@ -48,10 +50,10 @@ class RecordSetJudge:
         return replace(row, message=self._resolved[version] or row.message)
 
 
-def _read_status(claim: Document, record: ClaimedRecord) -> Row:
+def _read_status(claim: RecordSet, record: ClaimedRecord) -> Row:
     summary = record.summary
     message = f"{summary.reason}: {summary.message}" if summary.reason else "not decided yet"
-    row = Row(record.owner, "/".join(record.owner), summary.state, message, summary.reason, record_set=claim)
+    row = Row(record.owner, str(record.owner), summary.state, message, summary.reason, record_set=claim)
     if summary.state is State.LIVE:
         remark = "no DS is published, because the child Zone offers none" if record.has_no_ds else ""
         return replace(row, message=remark)
@@ -68,24 +70,24 @@ def _read_status(claim: Document, record: ClaimedRecord) -> Row:
     return replace(row, is_provisional=is_group_edited or may_change_type)
 
 
-def _judge_conflict(poll: Poll, row: Row, claim: Document, record: ClaimedRecord) -> tuple[Row, ClaimedRecord]:
+def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> tuple[Row, ClaimedRecord]:
     """Ask the list of problems whether DNS gives the values anyway. Also return the record with its full name."""
     from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for conflicts only
 
-    view = poll.view(record.owner[0])
+    view = poll.view(record.owner.namespace)
     domains = {place.zone: place.domain for place in view.known}
-    record = marks.with_full_name(claim, claims.record(claim, domains, view.zones))
-    excuse = excuses.find_excuse((claim, record), view, poll.dns)
+    record = marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
+    excuse = excuses.find_excuse(Pair(claim, record), view, poll.dns)
     if excuse is not None and excuse.result is Result.OTHER_RECORD:
         return replace(row, state=State.LIVE, message=excuse.message, reason="", is_provisional=False), record
     if excuse is not None and excuse.result is Result.UNKNOWN:
         return replace(row, message=excuse.message, is_unknown=True), record
-    if excuses.may_be_answered((claim, record), view, poll.dns):
+    if excuses.may_be_answered(Pair(claim, record), view, poll.dns):
         message = f"an unmanaged record is in its way, and may have the same values. {row.message}"
         return replace(row, message=message, is_unknown=True), record
 
     beside = view.at_name(record.zone, record.name)
-    deleted = [other for _, other in beside if other.deleted and other.owner[0] == record.owner[0]]
+    deleted = [other for _, other in beside if other.deleted and other.owner.namespace == record.owner.namespace]
     # A record that waits for this RecordSet is not what keeps it out.
     is_old_type_leaving = any(other.summary.waits_for != WaitCause.SUCCESSOR for other in deleted)
     if is_old_type_leaving and marks.contributors(claim):

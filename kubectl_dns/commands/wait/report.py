@@ -1,19 +1,20 @@
 """Prints the progress and the result of `wait`. A failure ends with one next step."""
 
 import sys
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.wait.rows import FINAL, Goal, Row
 from kubectl_dns.objects import claims, problems, zone_facts
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
 
@@ -36,13 +37,9 @@ class Progress:
 
     def show(self, rows: Sequence[Row]) -> None:
         """Say what is new after a poll that has not ended the wait."""
-        absent = [row.label for row in rows if row.state is None]
-        if self._is_first and absent and self._goal is not Goal.GONE:
-            output.say(f"Waiting for these objects to be created: {_shorten(absent)}")
-        elif self._is_first and sys.stderr.isatty():
-            unmet = [row.label for row in rows if not _is_met(row, self._goal) or row.is_provisional]
-            output.say(f"Waiting for {_shorten(unmet) or 'a RecordSet with these labels'}.")
-        self._is_first = False
+        if self._is_first:
+            self._announce(rows)
+            self._is_first = False
 
         for row in rows:
             # A RecordSet on its way is no news, but a missing address can last until the timeout.
@@ -50,6 +47,14 @@ class Progress:
             if is_cause and row.reason not in self._causes and len(self._causes) < MOST_PROGRESS:
                 self._causes.add(row.reason)
                 output.say(f"Waiting for {row.label}: {row.message}")
+
+    def _announce(self, rows: Sequence[Row]) -> None:
+        absent = [row.label for row in rows if row.state is None]
+        if absent and self._goal is not Goal.GONE:
+            output.say(f"Waiting for these objects to be created: {_shorten(absent)}")
+        elif sys.stderr.isatty():
+            unmet = [row.label for row in rows if not _is_met(row, self._goal) or row.is_provisional]
+            output.say(f"Waiting for {_shorten(unmet) or 'a RecordSet with these labels'}.")
 
 
 def _shorten(labels: Sequence[str]) -> str:
@@ -64,20 +69,25 @@ def _is_met(row: Row, goal: Goal) -> bool:
 
 def add_problems(cluster: Cluster, rows: Sequence[Row]) -> list[Row]:
     """Add why a record that the provider has still needs a person."""
-    zones = claims.zones_of(cluster, [row.record_set for row in rows if row.record_set and row.state is State.LIVE])
-    completed = []
-    for row in rows:
-        record = claims.record(row.record_set, {}, zones) if row.record_set else None
-        is_live = row.state is State.LIVE and record is not None and record.summary.state is State.LIVE
-        if not (is_live and record and row.record_set and record.problem):
-            completed.append(row)
-            continue
-        warnings = zone_facts.warnings(zones.get(record.zone, {})) | zone_facts.warnings(row.record_set)
-        message = f"but it needs attention. {record.problem}"
-        if said := warnings.get(record.problem):
-            message += f": {said}"
-        completed.append(replace(row, message=message, more=row.more | {"problem": record.problem}))
-    return completed
+    live = [row.record_set for row in rows if row.record_set and row.state is State.LIVE]
+    zones = claims.read_zones_of(cluster, live)
+    return [_add_problem(row, zones) for row in rows]
+
+
+def _add_problem(row: Row, zones: Mapping[ObjectKey, Zone]) -> Row:
+    if row.record_set is None or row.state is not State.LIVE:
+        return row
+    record = claims.describe_record(row.record_set, {}, zones)
+    if record.summary.state is not State.LIVE or not record.problem:
+        return row
+
+    warnings = zone_facts.warnings(row.record_set)
+    if record.zone in zones:
+        warnings = zone_facts.warnings(zones[record.zone]) | warnings
+    message = f"but it needs attention. {record.problem}"
+    if warning := warnings.get(record.problem):
+        message += f": {warning}"
+    return replace(row, message=message, more=row.more | {"problem": record.problem})
 
 
 def as_json(rows: Sequence[Row], code: ExitCode, seconds: int) -> Document:
@@ -93,8 +103,10 @@ def show_result(rows: Sequence[Row], goal: Goal, code: ExitCode) -> None:
     """Print the rows, and what to do about them."""
     unmet = sorted((row for row in rows if not _is_met(row, goal)), key=lambda row: row.state not in FINAL)
     troubled = unmet + [row for row in rows if "problem" in row.more]
-    is_folded = sys.stdout.isatty() and (len(rows) > MOST_ROWS or len(troubled) > MOST_TROUBLED)
-    for row in troubled[:MOST_TROUBLED] if is_folded else rows:
+    is_long = len(rows) > MOST_ROWS or len(troubled) > MOST_TROUBLED
+    is_folded = is_long and sys.stdout.isatty()
+    shown = troubled[:MOST_TROUBLED] if is_folded else rows
+    for row in shown:
         message = f", {row.message}" if row.message else ""
         output.paragraph(f"{row.label}: ", output.Sign(row.word or "absent"), message)
     if is_folded:
@@ -111,21 +123,31 @@ def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:
     first = next((row for row in unmet if row.state is not None), None)
     if first is None:
         return "Timed out; it may still succeed."
-    subject = "rset" if first.kind == "RecordSet" else first.kind.lower()
-    explain = spell_dns("explain", f"{subject}/{first.owner[1]}", namespace=first.owner[0])
-
     if code is ExitCode.UNKNOWN:
-        return f"Cannot tell whether DNS gives what is asked for. To ask DNS: {explain}"
+        return f"Cannot tell whether DNS gives what is asked for. To ask DNS: {_spell_explain(first)}"
     if code is ExitCode.TIMEOUT:
+        command = _spell_explain(first)
         if goal is Goal.GONE and first.kind != "RecordSet":  # explain would not find a deleted object
-            explain = spell_dns("records", namespace=first.owner[0])
-        return f"Timed out; it may still succeed. {first.next_step or f'To see why: {explain}'}"
-    final = [row for row in unmet if row.state in FINAL]
+            command = spell_dns("records", namespace=first.owner.namespace)
+        next_step = first.next_step or f"To see why: {command}"
+        return f"Timed out; it may still succeed. {next_step}"
+    return _advise_refusal([row for row in unmet if row.state in FINAL], first)
+
+
+def _advise_refusal(final: Sequence[Row], first: Row) -> str:
     if all(row.reason == Reason.QUOTA_EXCEEDED for row in final):
         return problems.QUOTA_REMEDY
     result = "Somebody must make room first." if all(map(_lacks_room, final)) else "Waiting does not help."
-    return f"{result} {first.next_step or f'To see who can act: {explain}'}"
+    next_step = first.next_step or f"To see who can act: {_spell_explain(first)}"
+    return f"{result} {next_step}"
+
+
+def _spell_explain(row: Row) -> str:
+    kind = "rset" if row.kind == "RecordSet" else row.kind.lower()
+    return spell_dns("explain", f"{kind}/{row.owner.name}", namespace=row.owner.namespace)
 
 
 def _lacks_room(row: Row) -> bool:
-    return row.reason == Reason.QUOTA_EXCEEDED or summarise(row.record_set or {}).waits_for == WaitCause.ROOM
+    if row.reason == Reason.QUOTA_EXCEEDED:
+        return True
+    return row.record_set is not None and summarise(row.record_set.document).waits_for == WaitCause.ROOM

@@ -9,7 +9,7 @@ from kubectl_dns.commands.wait import versions
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Row
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.diagnosis.results import Result
@@ -22,6 +22,7 @@ from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
 from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi._sources.pipelines.routing import UNROUTED
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
 _NOT_YET = "the sources have not written its RecordSet yet"
@@ -39,10 +40,12 @@ class RequestJudge:
         self._view = view
         self._record_sets = record_sets
         self._check = RequestCheck(view, poll.dns)
-        self._pairs = {record.owner: (claim, record) for claim, record in view.pairs if not record.unclaimed}
-        self._made: dict[SourceName, list[ZoneKey]] = {}
+        self._pairs = {pair.record.owner: pair for pair in view.pairs if not pair.record.unclaimed}
+        self._made: dict[SourceName, list[ObjectKey]] = {}
         for key, (claim, record) in self._pairs.items():
-            for source in marks.contributors(claim) if not record.deleted else ():
+            if record.deleted:
+                continue
+            for source in marks.contributors(claim):
                 self._made.setdefault(source, []).append(key)
 
     def judge(self, request: Request) -> list[Row]:
@@ -71,7 +74,7 @@ class RequestJudge:
         rows = []
         for key in self._made.get(source, ()):
             claim, record = self._pairs[key]
-            row = Row((source.namespace, source.name), f"{source} {record.name}", None, kind=source.kind)
+            row = Row(ObjectKey(source.namespace, source.name), f"{source} {record.name}", None, kind=source.kind)
             # The sources may be about to delete it.
             rows.append(replace(self._judge_record_set(row, key, claim), is_provisional=True))
         return rows
@@ -92,17 +95,17 @@ class RequestJudge:
         is_provisional = not is_followed or self._may_change_unseen(request, outcome)
         for claim, record in pairs:
             named = row if outcome.entries else replace(row, label=f"{row.label} {record.title}")
-            judged = self._judge_record_set(named, record.owner, claim)
-            rows.append(replace(judged, is_provisional=judged.is_provisional or is_provisional))
+            own = self._judge_record_set(named, record.owner, claim)
+            rows.append(replace(own, is_provisional=own.is_provisional or is_provisional))
         return rows
 
-    def _judge_record_set(self, row: Row, key: ZoneKey, claim: Document) -> Row:
-        judged = self._record_sets.judge(self._poll, key, claim)
-        return replace(judged, owner=row.owner, label=row.label, kind=row.kind, more=row.more)
+    def _judge_record_set(self, row: Row, key: ObjectKey, claim: RecordSet) -> Row:
+        own = self._record_sets.judge(self._poll, key, claim)
+        return replace(own, owner=row.owner, label=row.label, kind=row.kind, more=row.more)
 
     def _is_explained_by_settings(self, request: Request, outcome: Outcome) -> bool:
         """Return True if the RecordSets differ from our forecast, although the sources have seen this version."""
-        record_sets = [self._pairs[stored.key][0] for stored in outcome.stored]
+        record_sets = [self._pairs[stored.key].claim for stored in outcome.stored]
         return not outcome.entries and versions.is_written_after(record_sets, request.source)
 
     def _may_change_unseen(self, request: Request, outcome: Outcome) -> bool:
@@ -156,7 +159,7 @@ def _begin_row(request: Request, outcome: Outcome) -> Row:
         words = [str(key)] if outcome.fault else [str(key), outcome.path, outcome.name, outcome.type]
     more = {"kind": key.kind, "entry": outcome.path or None, "name": outcome.name or None}
     label = " ".join(filter(None, words))
-    return Row((key.namespace, key.name), label, State.PENDING, _NOT_YET, kind=key.kind, more=more)
+    return Row(ObjectKey(key.namespace, key.name), label, State.PENDING, _NOT_YET, kind=key.kind, more=more)
 
 
 def _judge_other(outcome: Outcome, row: Row) -> Row:

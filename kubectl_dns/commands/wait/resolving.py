@@ -1,9 +1,9 @@
 """Asks name servers whether a published record resolves, for `wait --for resolvable`."""
 
 from kubectl_dns.commands.wait.poll import Poll
-from kubectl_dns.objects import grants, zone_facts
+from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.terminal.errors import CommandError
@@ -20,7 +20,7 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
     if is_private and not poll.servers:
         return _trust_status(record, _NOT_QUERIED)
     if zone_facts.hides_name_servers(zone) and not poll.servers:
-        message = f"the provider of Zone {'/'.join(record.zone)} reports no name servers"
+        message = f"the provider of Zone {record.zone} reports no name servers"
         raise CommandError(message, "Name one with --name-server, or wait --for programmed.")
 
     servers = poll.servers or zone_facts.name_servers(zone)
@@ -32,11 +32,13 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
     remark = "" if step.result is ExplanationResult.OK else step.message
     if record.type != "CNAME":
         return State.LIVE, remark
-    target = dns_queries.follow_cname(record, poll.places(record.owner[0]), poll.servers, is_private=is_private)
-    if target is not None and target.stops:
+    target = dns_queries.follow_cname(record, poll.places(record.owner.namespace), poll.servers, is_private=is_private)
+    if target is None:
+        return _trust_status(record, remark)
+    if target.stops:
         # This is not final: the target may come with the same apply, and reach the name servers later.
         return State.PENDING, f"{target.reason}: {target.message}"
-    return (State.LIVE, remark) if target is not None else _trust_status(record, remark)
+    return State.LIVE, remark
 
 
 def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:
@@ -46,12 +48,11 @@ def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:
     return State.LIVE, remark
 
 
-def _find_zone(poll: Poll, record: ClaimedRecord) -> Document | None:
+def _find_zone(poll: Poll, record: ClaimedRecord) -> Zone | None:
     """Return the Zone, or what a team knows of it. Raises RequestError if nothing says where to ask."""
     if zone := poll.zone(record.zone):
         return zone
-    for place in poll.places(record.owner[0]):
+    for place in poll.places(record.owner.namespace):
         if place.zone == record.zone and place.grant and (place.name_servers or place.private):
             return grants.as_zone(place.grant)
-    namespace, name = record.zone
-    return None if poll.servers else poll.cluster.get("zones", name, namespace)
+    return None if poll.servers else reading.get_object(poll.cluster, Zone, record.zone)

@@ -4,8 +4,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
 FINAL = {State.REFUSED, State.CONFLICT, State.FAILED, State.PASSIVE}
@@ -25,7 +27,7 @@ class Goal(StrEnum):
 class Row:
     """A RecordSet, or a name that a source object asks for. Its state is None if the object does not exist."""
 
-    owner: ZoneKey
+    owner: ObjectKey
     label: str
     state: State | None
     message: str = ""
@@ -38,7 +40,7 @@ class Row:
     next_step: str = ""
     more: Document = field(default_factory=dict)
     """More fields for scripts."""
-    record_set: Document | None = None
+    record_set: RecordSet | None = None
 
     @property
     def word(self) -> str | None:
@@ -50,17 +52,24 @@ class Row:
 
 def decide(rows: Sequence[Row], goal: Goal, *, is_settled: bool, is_late: bool) -> ExitCode | None:
     """Return the exit code, or None to keep waiting. `is_late` says that the time is up."""
-    counts_all = is_settled or is_late
-    states = [State.PENDING if row.is_provisional and not counts_all else row.state for row in rows]
+    if is_settled or is_late:
+        states = [row.state for row in rows]
+    else:
+        states = [State.PENDING if row.is_provisional else row.state for row in rows]
     code = verdict(states, goal)
     if code is ExitCode.NO:
         is_certain = any(row.state in FINAL and not row.is_unknown for row in rows)
         return code if is_certain else ExitCode.UNKNOWN
-    if code is not None or not is_late:
-        return code
+    if code is None and is_late:
+        return _decide_at_timeout(rows)
+    return code
 
+
+def _decide_at_timeout(rows: Sequence[Row]) -> ExitCode:
     unmet = [row for row in rows if row.state is not State.LIVE]
-    return ExitCode.UNKNOWN if unmet and all(row.is_unknown for row in unmet) else ExitCode.TIMEOUT
+    if unmet and all(row.is_unknown for row in unmet):
+        return ExitCode.UNKNOWN
+    return ExitCode.TIMEOUT
 
 
 def verdict(states: Sequence[State | None], goal: str) -> ExitCode | None:

@@ -7,12 +7,15 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.requests import RequestJudge
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
 Needs = Mapping[SourceName, Need]
@@ -60,44 +63,57 @@ def _judge_present(poll: Poll, view: View, judge: RequestJudge, needs: Needs) ->
 def _judge_object(
     poll: Poll, view: View, judge: RequestJudge, source: Source, need: Need, requests: Sequence[Request]
 ) -> list[Row]:
-    key = source.key
-    rows = []
+    rows: list[Row] = []
     for request in sorted(requests, key=lambda request: request.outcome.entries if request.outcome else ()):
-        judged = judge.judge(request)
-        rows += judged
-        if judged or request.outcome is None or request.outcome.is_tls_wildcard:
-            continue
-        cause = request.outcome.describe(request.outcome.cause) if request.outcome.cause else "it needs no record"
-        if source.kind is DNS_ENDPOINT:  # each of its entries is meant for DNS
-            rows.append(_make_row(key, State.REFUSED if poll.is_stalled else State.PENDING, cause))
-        else:
-            poll.notes.append(f"Not waiting for {request.name} of {key}: {cause}.")
+        rows += _judge_request(poll, judge, request)
     if not requests:
-        rows = judge.judge_made_for(key)
-    if rows or need is Need.NONE or (requests and need is Need.IN_FILE):
+        rows = judge.judge_made_for(source.key)
+
+    may_lack_rows = need is Need.NONE or (need is Need.IN_FILE and bool(requests))
+    if rows or may_lack_rows:
+        return rows
+    return [_explain_lack_of_rows(poll, view, source, has_requests=bool(requests))]
+
+
+def _judge_request(poll: Poll, judge: RequestJudge, request: Request) -> list[Row]:
+    """Return the rows of a request. If it has none, the user is told why."""
+    rows = judge.judge(request)
+    outcome = request.outcome
+    if rows or outcome is None or outcome.is_tls_wildcard:
         return rows
 
-    if source.document["metadata"].get("deletionTimestamp"):
-        return [_make_row(key, State.REFUSED, "it is being deleted")]
+    key = request.source.key
+    cause = outcome.describe(outcome.cause) if outcome.cause else "it needs no record"
+    if request.source.kind is DNS_ENDPOINT:  # each of its entries is meant for DNS
+        return [_make_row(key, State.REFUSED if poll.is_stalled else State.PENDING, cause)]
+    poll.notes.append(f"Not waiting for {request.name} of {key}: {cause}.")
+    return []
+
+
+def _explain_lack_of_rows(poll: Poll, view: View, source: Source, *, has_requests: bool) -> Row:
+    """Return the row of an object that should ask for a name of ours, and does not."""
+    key = source.key
+    if source.at("metadata", "deletionTimestamp"):
+        return _make_row(key, State.REFUSED, "it is being deleted")
     if source.kind is DNS_ENDPOINT:
-        return [_make_row(key, State.REFUSED, "spec.endpoints: it has no entries")]
+        return _make_row(key, State.REFUSED, "spec.endpoints: it has no entries")
     unread = view.around.forecaster.objects.unread_inputs.get(SourceKey(key.kind, key.namespace, key.name))
-    if unread and not requests:
+    if unread and not has_requests:
         message = f"it has no RecordSet, and you may not read the {' or '.join(sorted(unread))} that may give it a name"
-        return [_make_row(key, State.PENDING, message, is_unknown=True)]
+        return _make_row(key, State.PENDING, message, is_unknown=True)
     # Its Zone may be new, and a Gateway gives a route its names only once it has accepted it.
     state = State.REFUSED if poll.is_stalled else State.PENDING
-    return [_make_row(key, state, "it asks for no name that dnsapi publishes")]
+    return _make_row(key, state, "it asks for no name that dnsapi publishes")
 
 
 def _judge_leaving(poll: Poll, namespace: str, needs: Needs) -> Iterator[Row]:
     """Yield a row for each object. It is gone when its RecordSets are, too."""
     found, _ = _read_objects(poll, needs)
     left: dict[SourceName, list[str]] = {}
-    for claim in poll.cluster.list("recordsets", namespace):
+    for claim in reading.list_objects(poll.cluster, RecordSet, namespace):
         if stored.contributors(claim):  # no pipeline would ever delete the others
             for source in marks.contributors(claim):
-                left.setdefault(source, []).append(claim["metadata"]["name"])
+                left.setdefault(source, []).append(claim.metadata.name)
 
     for key, need in needs.items():
         if key in found and need is not Need.NONE:
@@ -130,4 +146,5 @@ def _read_objects(poll: Poll, needs: Needs) -> tuple[dict[SourceName, Source], s
 
 def _make_row(key: SourceName, state: State | None, message: str, *, is_unknown: bool = False) -> Row:
     more = {"kind": key.kind, "entry": None, "name": None}
-    return Row((key.namespace, key.name), str(key), state, message, kind=key.kind, is_unknown=is_unknown, more=more)
+    owner = ObjectKey(key.namespace, key.name)
+    return Row(owner, str(key), state, message, kind=key.kind, is_unknown=is_unknown, more=more)

@@ -8,7 +8,8 @@ from kubectl_dns.commands.wait.names import NameJudge
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Row
-from kubectl_dns.objects import active_passive, claims
+from kubectl_dns.objects import active_passive, reading
+from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.states import State
 
 
@@ -27,8 +28,8 @@ class Survey:
         awaited = self._awaited
         found = poll.find_record_sets(awaited.record_sets)
         if awaited.selector:
-            selected = poll.cluster.list("recordsets", self._namespace, selector=awaited.selector)
-            found |= {claims.key_of(claim): claim for claim in selected}
+            selected = reading.list_objects(poll.cluster, RecordSet, self._namespace, awaited.selector)
+            found |= reading.index_by_key(selected)
         rows = [self._record_sets.judge(poll, key, claim) for key, claim in found.items()]
         rows += self._names.judge(poll)
 
@@ -42,7 +43,9 @@ class Survey:
 def _await_activation(poll: Poll, rows: Sequence[Row]) -> list[Row]:
     """Return the rows, with Pending for those that still say Passive after their Zone was activated."""
     passive = [row for row in rows if row.state is State.PASSIVE]
-    zones = active_passive.read_zones(poll.cluster, passive[0].owner[0]) if passive else {}
+    if not passive:
+        return list(rows)
+    zones = active_passive.read_zones(poll.cluster, passive[0].owner.namespace)
     active = {key for key, zone in zones.items() if not active_passive.explain_passive(zone)}
-    late = {row.label for row in passive if row.record_set and claims.zone_of(row.record_set) in active}
+    late = {row.label for row in passive if row.record_set and row.record_set.zone_key in active}
     return [replace(row, state=State.PENDING) if row.label in late else row for row in rows]

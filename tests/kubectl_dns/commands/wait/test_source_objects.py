@@ -185,3 +185,16 @@ async def test_many_names_fit_a_screen(cluster: Beside) -> None:
 
     refuse(cluster, "NotAllowedByZone")
     shown("wait", "ingress/web", *OPTIONS).assert_fits("kubectl dns explain ingress/web --namespace apps")
+
+
+async def test_a_record_type_of_a_later_release_beside_a_live_name_ends_no_wait(cluster: Beside) -> None:
+    await cluster.apply(ingress())
+    [live] = cluster.world.record_sets()
+    metadata = {key: live["metadata"][key] for key in ("namespace", "labels", "annotations")} | {"name": "later"}
+    spec = {key: live["spec"][key] for key in ("zoneRef", "provider", "name", "ttl")}
+    spec |= {"type": "LATER", "rdata": {"values": ["1"]}}
+    cluster.api.seed(RECORD_SETS, {"metadata": metadata, "spec": spec, "status": live["status"]})
+
+    assert wait("ingress/web").out.splitlines() == ["Ingress apps/web www.example.com A: Live"]
+    assert wait(HOST).status == 0
+    assert wait("rset/later").status == 0

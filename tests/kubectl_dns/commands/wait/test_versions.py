@@ -4,6 +4,7 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.wait.versions import is_written_after
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import INGRESS, Source
 
 
@@ -25,4 +26,4 @@ def written(*writes: tuple[int, str]) -> Document:
 def test_only_a_later_spec_proves_that_the_sources_have_seen_a_version(
     source: Document, record_set: Document, expected: bool
 ) -> None:
-    assert is_written_after([record_set], Source(INGRESS, source)) is expected
+    assert is_written_after([RecordSet.read(record_set)], Source(INGRESS, source)) is expected
