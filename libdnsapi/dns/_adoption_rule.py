@@ -72,3 +72,8 @@ def may_adopt_in_protected_zone(namespace: str, zone_namespace: str, *, allows_a
 def must_find_record(*, is_asked: bool, creates_missing: bool) -> bool:
     """Return True if a RecordSet that never had a record fails where the provider has none."""
     return is_asked and not creates_missing
+
+
+def accepts_adjusted_ttl(*, keeps_ttl: bool, overwrites: bool) -> bool:
+    """Return True if a record counts as equal although its provider, which adjusts TTLs, has stored another one."""
+    return keeps_ttl or not overwrites

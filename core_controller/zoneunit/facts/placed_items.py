@@ -3,8 +3,9 @@
 from dataclasses import dataclass
 
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus
+from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger.edits import LedgerRef
 
@@ -42,8 +43,7 @@ class PlacedItem:
     @property
     def is_marked(self) -> bool:
         """Whether the provider keeps state for the item, which it does for every record set that it published."""
-        state = self.status.provider.state if self.status is not None and self.status.provider is not None else None
-        return any(key != REJECTED_KEY for key in state or ())
+        return has_mark(self.status)
 
     @property
     def is_refused(self) -> bool:

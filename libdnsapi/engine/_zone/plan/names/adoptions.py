@@ -5,7 +5,7 @@ from dataclasses import replace
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record
+from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, accepts_adjusted_ttl, find_obstacle, must_find_record
 from libdnsapi.engine._zone.model.decisions import Decision, Keep, Put, Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import difference, in_full, shown
 from libdnsapi.engine._zone.model.items import Item
@@ -116,7 +116,8 @@ def _is_same(item: Item, desired: RecordSet, observed: RecordSet, context: ZoneC
 
     A TTL that the provider adjusted can count as equal, because it may be one that no item can ask for.
     """
-    is_adjusted = (item.keeps_ttl or not item.overwrites) and adjusted(item, observed, context.dialect) is not None
+    accepts_ttl = accepts_adjusted_ttl(keeps_ttl=item.keeps_ttl, overwrites=item.overwrites)
+    is_adjusted = accepts_ttl and adjusted(item, observed, context.dialect) is not None
     return is_adjusted or context.dialect.matches(desired, observed)
 
 
