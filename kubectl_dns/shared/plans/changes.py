@@ -5,18 +5,42 @@ from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import Enum, StrEnum, auto
+from functools import cached_property
+from typing import NamedTuple
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, members
-from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.models import RecordSet, Stored, Zone
+from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.readers.found import seconds
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.shared.plans.manifests import ManifestKey
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns import _shown_values
 
 DELETIONS_AT_ONCE = 100
 """With default settings, the provider controller may hold deletions in one Zone from this number on."""
 ADOPT = "adopt"
-Place = tuple[ZoneKey, str, str]
-"""Zone, name and type: only one RecordSet, or the members of one group, may have them."""
+
+
+class Place(NamedTuple):
+    """Zone, name and type: only one RecordSet, or the members of one group, may have them."""
+
+    zone: ObjectKey
+    name: str
+    type: str
+
+    @property
+    def without_type(self) -> RecordPlace:
+        """The Zone and the name."""
+        return RecordPlace(self.zone, self.name)
+
+
+class KeyedSpec(NamedTuple):
+    """The spec of a record set as JSON, with the key of its RecordSet."""
+
+    key: ManifestKey
+    spec: Document
 
 
 class PlannedAction(StrEnum):
@@ -56,19 +80,23 @@ class Preview:
     """The message that says who already owns the RecordSet's name."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class PlannedChange:
-    """The planned change of one object. `before` and `after` are its specs."""
+    """The planned change of one object.
+
+    `before` and `after` are its specs as JSON, because a manifest may be invalid. Rules read them as models, through
+    `old_record_set`, `new_record_set`, `old_zone` and `new_zone`.
+    """
 
     action: PlannedAction
-    key: Key
+    key: ManifestKey
     before: Document | None = None
     after: Document | None = None
     verdict: PlanVerdict = PlanVerdict.ACCEPTED
     notes: tuple[str, ...] = ()
     file: str = ""
     """The file with its manifest; "" for a deletion."""
-    stored: Document | None = None
+    stored: Stored | None = None
     """The whole object before the change. Without a cluster, its old manifest."""
     preview: Preview | None = None
     """The cluster's objections, or None if the cluster did not check it against its Zone."""
@@ -94,7 +122,7 @@ class PlannedChange:
     """True if only its adoption is refused."""
     lacks_name: bool = False
     """True if it is refused only because another RecordSet has its name."""
-    waits_for: tuple[tuple[Key, Document], ...] = ()
+    waits_for: tuple[KeyedSpec, ...] = ()
     """The keys and specs of the waiting and reserved records that keep it from its name."""
     is_unpublished: bool = False
     """True for the deletion of a RecordSet that has no record."""
@@ -112,10 +140,47 @@ class PlannedChange:
     """The record sets that a follower will lack, in the form that scripts read."""
 
     @property
+    def is_record_set(self) -> bool:
+        """True if the specs are those of a RecordSet, or of a source object's record set."""
+        return self.key.kind == "RecordSet" or self.of_source
+
+    @cached_property
     def place(self) -> Place | None:
         """The Zone, name and type of a RecordSet or of a source object's record set. None for other kinds."""
         spec = self.after or self.before
-        return None if not (self.key[0] == "RecordSet" or self.of_source) or spec is None else place_of(self.key, spec)
+        if spec is None or not self.is_record_set:
+            return None
+        return place_of(self.key, spec)
+
+    @cached_property
+    def old_record_set(self) -> RecordSet | None:
+        """A RecordSet with only the key and the spec `before`. None without that spec, and for other kinds."""
+        return self._read_record_set(self.before)
+
+    @cached_property
+    def new_record_set(self) -> RecordSet | None:
+        """A RecordSet with only the key and the spec `after`. None without that spec, and for other kinds."""
+        return self._read_record_set(self.after)
+
+    @cached_property
+    def old_zone(self) -> Zone | None:
+        """A Zone with only the key and the spec `before`. None without that spec, and for other kinds."""
+        return self._read_zone(self.before)
+
+    @cached_property
+    def new_zone(self) -> Zone | None:
+        """A Zone with only the key and the spec `after`. None without that spec, and for other kinds."""
+        return self._read_zone(self.after)
+
+    @property
+    def stored_record_set(self) -> RecordSet | None:
+        """`stored`, if it is a RecordSet."""
+        return self.stored if isinstance(self.stored, RecordSet) else None
+
+    @property
+    def stored_zone(self) -> Zone | None:
+        """`stored`, if it is a Zone."""
+        return self.stored if isinstance(self.stored, Zone) else None
 
     @property
     def is_refused(self) -> bool:
@@ -147,59 +212,81 @@ class PlannedChange:
         """Return a copy with more notes."""
         return replace(self, notes=tuple(dict.fromkeys((*self.notes, *notes))))
 
+    def _read_record_set(self, spec: Document | None) -> RecordSet | None:
+        if spec is None or not self.is_record_set:
+            return None
+        return RecordSet.read(_make_document(self.key, spec))
 
-def place_of(key: Key, spec: Document) -> Place:
-    """Return the Zone, record name and type in a RecordSet's spec."""
-    shown = _claim(key, spec)
-    return claims.zone_of(shown), shown["spec"]["name"], shown["spec"]["type"]
+    def _read_zone(self, spec: Document | None) -> Zone | None:
+        if spec is None or self.key.kind != "Zone":
+            return None
+        return Zone.read(_make_document(self.key, spec))
 
 
-def _claim(key: Key, spec: Document) -> Document:
-    """Return an object with the fields that identify a record set. The manifest is not validated yet."""
+def _make_document(key: ManifestKey, spec: Document) -> Document:
+    return {"metadata": {"namespace": key.namespace, "name": key.name}, "spec": spec}
+
+
+def place_of(key: ManifestKey, spec: Document) -> Place:
+    """Return the Zone, record name and type in a RecordSet's spec. The spec may be invalid."""
     reference = spec.get("zoneRef")
-    zone = {field: _text(value) for field, value in reference.items()} if isinstance(reference, dict) else {}
-    fields = {"zoneRef": zone, "name": _text(spec.get("name")), "type": _text(spec.get("type"))}
-    return {"metadata": {"namespace": key[1], "name": key[2]}, "spec": fields}
+    if not isinstance(reference, dict):
+        reference = {}
+    zone = ObjectKey(_text(reference.get("namespace")) or key.namespace, _text(reference.get("name")))
+    return Place(zone, _text(spec.get("name")), _text(spec.get("type")))
 
 
 def _text(value: object) -> str:
     return str(value) if isinstance(value, str | int | float) else ""
 
 
-def record(change: PlannedChange, domains: Mapping[ZoneKey, str]) -> tuple[ClaimedRecord | None, ClaimedRecord | None]:
+def record(
+    change: PlannedChange, domains: Mapping[ObjectKey, str]
+) -> tuple[ClaimedRecord | None, ClaimedRecord | None]:
     """Return a RecordSet's record before and after."""
-    before, after = (_record(change.key, spec, domains) if spec else None for spec in (change.before, change.after))
+    before = _describe_spec(change.key, change.before, domains) if change.before else None
+    after = _describe_spec(change.key, change.after, domains) if change.after else None
     return before, after
 
 
-def _record(key: Key, spec: Document, domains: Mapping[ZoneKey, str]) -> ClaimedRecord:
+def _describe_spec(key: ManifestKey, spec: Document, domains: Mapping[ObjectKey, str]) -> ClaimedRecord:
     """Return a record without the TTL or the values if they have the wrong form. The refusal names the field."""
+    place = place_of(key, spec)
+    placing = {"zoneRef": as_reference(place.zone), "name": place.name, "type": place.type}
+    placed = claims.describe_record(RecordSet.read(_make_document(key, placing)), domains)
+
     ttl = None
     with suppress(ValueError):
         ttl = seconds(spec.get("ttl"))
-    placed = claims.record(_claim(key, spec), domains)
+    has_full_name = key.kind != "RecordSet" and "zoneRef" not in spec
+    set_identifier = members.identifier(spec)
+    child = _shown_values.child_of(spec, key.namespace)
     return replace(
         placed,
-        name=spec["name"] if key[0] != "RecordSet" and "zoneRef" not in spec else placed.name,
+        name=spec["name"] if has_full_name else placed.name,
         ttl=ttl,
-        values=values_of(spec, key[1]),
-        set_identifier=members.identifier(spec),
-        routing=members.routing(spec),
-        from_zone=claims.child_of(spec, key[1]),
+        values=values_of(spec, key.namespace),
+        set_identifier=set_identifier,
+        routing=members.read_routing(set_identifier, spec.get("options")),
+        from_zone=None if child is None else ObjectKey(*child),
+        is_unfit=False,
     )
 
 
 def values_of(spec: Document, namespace: str = "") -> tuple[str, ...]:
     """Return the values of a RecordSet's spec as texts; none if they have the wrong form."""
     with suppress(AttributeError, KeyError, TypeError):
-        return tuple(map(_text, claims.values(spec, namespace)))
+        return tuple(map(_text, _shown_values.values(spec, namespace)))
     return ()
 
 
-def guarded(changes: Iterable[PlannedChange]) -> Iterator[str]:
+def warn_of_mass_deletions(changes: Iterable[PlannedChange]) -> Iterator[str]:
     """Yield a sentence for each Zone that loses unusually many record sets."""
-    counted = (one for one in changes if one.action is PlannedAction.DELETE and not one.is_disposable)
-    counts = Counter(one.place[0] for one in counted if one.place and not one.is_passive)
+    counts = Counter[ObjectKey]()
+    for change in changes:
+        is_counted = change.action is PlannedAction.DELETE and not change.is_disposable and not change.is_passive
+        if is_counted and change.place:
+            counts[change.place.zone] += 1
     for zone, number in counts.items():
         if number > DELETIONS_AT_ONCE:
-            yield f"{number} deletions in Zone {'/'.join(zone)}: its owner may have to confirm them."
+            yield f"{number} deletions in Zone {zone}: its owner may have to confirm them."

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans.changes import PlannedAction, values_of
 from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.presentation import meaning
@@ -26,13 +26,15 @@ def action(before: Document | None, after: Document) -> PlannedAction:
     if before == after:
         return PlannedAction.NONE
     differing = values(before, after)
-    same = not (differing.added or differing.removed or any(fields(before, after)))
-    return PlannedAction.NONE if same else PlannedAction.CHANGE
+    if differing.added or differing.removed or any(fields(before, after)):
+        return PlannedAction.CHANGE
+    return PlannedAction.NONE
 
 
 def values(before: Document, after: Document) -> ValueDifference:
     """Compare the values of two RecordSets."""
-    old, new = _by_meaning(before), _by_meaning(after)
+    old = _by_meaning(before)
+    new = _by_meaning(after)
     return ValueDifference(
         removed=tuple(text for meaning, text in old.items() if meaning not in new),
         added=tuple(text for meaning, text in new.items() if meaning not in old),
@@ -43,7 +45,8 @@ def values(before: Document, after: Document) -> ValueDifference:
 def fields(before: Document, after: Document) -> Iterator[tuple[str, object, object]]:
     """Yield path, old value and new value of each field that differs, except for a RecordSet's values."""
     bodies = {body_field(spec["type"]) for spec in (before, after) if isinstance(spec.get("type"), str)}
-    old, new = ({name: value for name, value in spec.items() if name not in bodies} for spec in (before, after))
+    old = {name: value for name, value in before.items() if name not in bodies}
+    new = {name: value for name, value in after.items() if name not in bodies}
     return _differing("", old, new)
 
 
@@ -58,7 +61,8 @@ def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, objec
     if path in {"protection", "dnssec"} and None in (old, new):  # it counts even if it is empty
         yield path, old, new
     elif isinstance(old, dict | None) and isinstance(new, dict | None):
-        before, after = old or {}, new or {}
+        before = old or {}
+        after = new or {}
         for name in before | after:
             yield from _differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):

@@ -10,13 +10,13 @@ from urllib.parse import quote
 
 import orjson
 
-from kubectl_dns.client.admission import answers
-from kubectl_dns.client.cluster import Cluster, ClusterAnswer, collection
-from kubectl_dns.objects import followers
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.admission import is_webhook_running
+from kubectl_dns.client.cluster import Cluster, ClusterAnswer, Document, collection
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.plans import differences, forms, replies
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
-from kubectl_dns.shared.plans.manifests import RESOURCES, Key, Manifests, spec_of
+from kubectl_dns.shared.plans.manifests import MODELS, RESOURCES, ManifestKey, Manifests, spec_of
 from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, CommandError, RequestError
 
@@ -37,76 +37,88 @@ _INVALID = {HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY}
 
 def has_webhook(cluster: Cluster, new: Manifests) -> bool:
     """Return False if the server stores RecordSets without asking the webhook."""
-    sendable = (key for key, one in new.objects.items() if not any(forms.head_problems(key[0], one)))
-    namespace = next((key[1] for key in sendable if key[0] == "RecordSet"), "")
-    return not namespace or answers(cluster, namespace)
+    for key, document in new.objects.items():
+        if key.kind == "RecordSet" and not any(forms.head_problems(key.kind, document)):
+            return is_webhook_running(cluster, key.namespace)
+    return True
 
 
-def online(cluster: Cluster, new: Manifests, gone: Sequence[Key], *, webhook: bool) -> list[PlannedChange]:
+def online(cluster: Cluster, new: Manifests, gone: Sequence[ManifestKey], *, webhook: bool) -> list[PlannedChange]:
     """Try all manifests on the server, and the deletion of objects that exist."""
     local = threading.local()
     opened: list[Cluster] = []
 
-    def connected(key: Key) -> PlannedChange | None:
+    def try_change(key: ManifestKey) -> PlannedChange | None:
         if not hasattr(local, "cluster"):
             local.cluster = Cluster(cluster.path)
             opened.append(local.cluster)
         if key in new.objects:
-            return _applied(local.cluster, key, new.objects[key], webhook=webhook)
-        return _deleted(local.cluster, key)
+            return _try_manifest(local.cluster, key, new.objects[key], webhook=webhook)
+        return _try_deletion(local.cluster, key)
 
     try:
         with ThreadPoolExecutor(AT_ONCE) as pool:
             keys = [*new.objects, *gone]
-            return [change for change in _counted(pool.map(connected, keys), len(keys)) if change is not None]
+            return [change for change in _show_progress(pool.map(try_change, keys), len(keys)) if change is not None]
     finally:
-        for one in opened:
-            one.close()
+        for connection in opened:
+            connection.close()
 
 
-def _counted(results: Iterable[PlannedChange | None], total: int) -> Iterator[PlannedChange | None]:
+def _show_progress(results: Iterable[PlannedChange | None], total: int) -> Iterator[PlannedChange | None]:
     """Pass the results on, and show progress on standard error if they are slow."""
-    said = time.monotonic()
+    shown_at = time.monotonic()
     for done, result in enumerate(results, 1):
-        if done % PROGRESS_STEP == 0 and time.monotonic() - said >= PROGRESS_SECONDS:
+        if done % PROGRESS_STEP == 0 and time.monotonic() - shown_at >= PROGRESS_SECONDS:
             output.say(f"Checked {done} of {total} objects.")
-            said = time.monotonic()
+            shown_at = time.monotonic()
         yield result
 
 
-def labelled(cluster: Cluster, selector: str) -> list[Key]:
+def labelled(cluster: Cluster, selector: str) -> list[ManifestKey]:
     """Return the RecordSets and Zones that have these labels, in all namespaces. Nobody applies copies."""
+    record_sets = reading.list_objects(cluster, RecordSet, selector=selector)
+    zones = reading.list_objects(cluster, Zone, selector=selector)
     return [
-        (kind, one["metadata"]["namespace"], one["metadata"]["name"])
-        for kind in ("RecordSet", "Zone")
-        for one in cluster.list(RESOURCES[kind], selector=selector)
-        if not followers.original(one)
+        *(ManifestKey("RecordSet", *claim.key) for claim in record_sets if claim.original_key is None),
+        *(ManifestKey("Zone", *zone.key) for zone in zones),
     ]
 
 
-def _applied(cluster: Cluster, key: Key, document: Document, *, webhook: bool, left: int = ATTEMPTS) -> PlannedChange:
+def _try_manifest(
+    cluster: Cluster, key: ManifestKey, document: Document, *, webhook: bool, left: int = ATTEMPTS
+) -> PlannedChange:
     change = PlannedChange(PlannedAction.CREATE, key, None, spec_of(document))
-    if problems := list(forms.head_problems(key[0], document)):
+    if problems := list(forms.head_problems(key.kind, document)):
         return change.refused(*problems)
-    live, path = _live(cluster, key), collection(RESOURCES[key[0]], key[1])
-    method, wanted = "POST", document
-    if live is not None:
-        action = PlannedAction.NONE if live["spec"] == document["spec"] else PlannedAction.CHANGE
-        change = replace(change, action=action, before=live["spec"], stored=live)
-        method, path, wanted = "PUT", f"{path}/{quote(key[2])}", _merged(live, document)
+
+    live = _find_live(cluster, key)
+    if live is None:
+        method = "POST"
+        path = collection(RESOURCES[key.kind], key.namespace)
+        wanted = document
+    else:
+        before = live.document["spec"]
+        action = PlannedAction.NONE if before == document["spec"] else PlannedAction.CHANGE
+        change = replace(change, action=action, before=before, stored=live)
+        method = "PUT"
+        path = _make_path(key)
+        wanted = _merge_manifest(live.document, document)
+
+    is_unchanged = live is not None and wanted == live.document
     try:
-        warnings = () if wanted == live else _tried(key, lambda: cluster.request(method, f"{path}?{TRY}", wanted))
+        warnings = () if is_unchanged else _send(key, lambda: cluster.request(method, f"{path}?{TRY}", wanted))
     except orjson.JSONEncodeError as error:  # such as a number of more than 64 bits
-        return change.refused(*(forms.problems(key[0], document) or [f"it cannot be sent as JSON: {error}"]))
+        return change.refused(*(forms.problems(key.kind, document) or [f"it cannot be sent as JSON: {error}"]))
     except RequestError as error:
         if error.status == HTTPStatus.CONFLICT and left > 1:
-            return _applied(cluster, key, document, webhook=webhook, left=left - 1)
-        return _failed(change, error, forms.problems(key[0], document) if error.status in _INVALID else [])
-    change = replies.previewed(change, warnings, webhook=webhook)
+            return _try_manifest(cluster, key, document, webhook=webhook, left=left - 1)
+        return _describe_failure(change, error, forms.problems(key.kind, document) if error.status in _INVALID else [])
+    change = replies.add_preview(change, warnings, webhook=webhook)
     return replace(change, action=differences.action(change.before, document["spec"]))
 
 
-def _merged(live: Document, document: Document) -> Document:
+def _merge_manifest(live: Document, document: Document) -> Document:
     """Return an object as `kubectl apply` leaves it, with the manifest's typos for the server to find."""
     old = live["metadata"]
     metadata = document["metadata"] | old
@@ -116,33 +128,37 @@ def _merged(live: Document, document: Document) -> Document:
     return {**document, **live, "metadata": metadata, "spec": document["spec"]}
 
 
-def _deleted(cluster: Cluster, key: Key) -> PlannedChange | None:
-    live = _live(cluster, key) if all(key) else None
+def _try_deletion(cluster: Cluster, key: ManifestKey) -> PlannedChange | None:
+    live = _find_live(cluster, key) if all(key) else None
     if live is None:
         return None
-    change = PlannedChange(PlannedAction.DELETE, key, live["spec"], stored=live)
-    path = f"{collection(RESOURCES[key[0]], key[1])}/{quote(key[2])}?dryRun=All"
+    change = PlannedChange(PlannedAction.DELETE, key, live.document["spec"], stored=live)
+    path = f"{_make_path(key)}?dryRun=All"
     try:
-        return change.noted(*_tried(key, lambda: cluster.request("DELETE", path)))
+        return change.noted(*_send(key, lambda: cluster.request("DELETE", path)))
     except RequestError as error:
-        return None if error.status == NOT_FOUND else _failed(change, error, [])
+        return None if error.status == NOT_FOUND else _describe_failure(change, error, [])
 
 
-def _live(cluster: Cluster, key: Key) -> Document | None:
-    return cluster.find(RESOURCES[key[0]], key[1:])
+def _find_live(cluster: Cluster, key: ManifestKey) -> Stored | None:
+    return reading.find_object(cluster, MODELS[key.kind], key.object_key)
 
 
-def _tried(key: Key, call: Callable[[], ClusterAnswer]) -> tuple[str, ...]:
+def _make_path(key: ManifestKey) -> str:
+    return f"{collection(RESOURCES[key.kind], key.namespace)}/{quote(key.name)}"
+
+
+def _send(key: ManifestKey, call: Callable[[], ClusterAnswer]) -> tuple[str, ...]:
     """Return the server's warnings. Raises RequestError if it refuses."""
     try:
         return call().warnings
     except RequestError as error:
         if error.status >= SERVER_FAULT:
-            raise CommandError(f"the server cannot check {'/'.join(key[1:])}: {error.message}", *UNANSWERED) from error
+            raise CommandError(f"the server cannot check {key.object_key}: {error.message}", *UNANSWERED) from error
         raise
 
 
-def _failed(change: PlannedChange, error: RequestError, typos: Sequence[str]) -> PlannedChange:
+def _describe_failure(change: PlannedChange, error: RequestError, typos: Sequence[str]) -> PlannedChange:
     """Return a change that the server refused. For typos, use our own message, which shows the correct form."""
     if error.status == NOT_FOUND:  # the namespace
         return replace(change, verdict=PlanVerdict.UNKNOWN, notes=(error.message,))

@@ -5,50 +5,61 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.shared.diagnosis import dns_queries
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, record
-from kubectl_dns.shared.plans.surroundings import Surroundings
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, record
+from kubectl_dns.shared.plans.context import PlanContext
+from libdnsapi.api.meta import ObjectKey
 
 AT_ONCE = 8
 
 
-def noted(
+def add_answer_notes(
     changes: Sequence[PlannedChange],
-    domains: Mapping[ZoneKey, str],
-    servers: Mapping[ZoneKey, Sequence[str]],
-    around: Surroundings,
+    domains: Mapping[ObjectKey, str],
+    servers: Mapping[ObjectKey, Sequence[str]],
+    context: PlanContext,
 ) -> list[PlannedChange]:
     """Return the changes with a note if the first name server of the Zone answers for a new record set."""
-    known = {one.key for one in changes if one.action is PlannedAction.CREATE and _has_predecessor(one, around)}
+    explained = set()
+    for change in changes:
+        if change.action is PlannedAction.CREATE and _has_predecessor(change, context):
+            explained.add(change.key)
+
+    def check(change: PlannedChange) -> PlannedChange:
+        return change if change.key in explained else _ask_name_server(change, domains, servers)
+
     with ThreadPoolExecutor(AT_ONCE) as pool:
-        return list(pool.map(lambda one: one if one.key in known else _noted(one, domains, servers), changes))
+        return list(pool.map(check, changes))
 
 
-def _has_predecessor(change: PlannedChange, around: Surroundings) -> bool:
+def _has_predecessor(change: PlannedChange, context: PlanContext) -> bool:
     """Return True if the answer comes from a RecordSet: another member of its group, or one that it replaces."""
-    if change.place is None:
+    place = change.place
+    if place is None:
         return False
-    zone, name, type_ = change.place
-    waiting = (one for one in around.waiting(zone) if one["spec"]["name"] == name)
-    stored = (*around.record_sets(zone, name, change.key[1]), *waiting)
-    return any(one["spec"]["type"] == type_ and claims.has_name(one) for one in stored)
+    waiting = [claim for claim in context.waiting(place.zone) if claim.spec.name == place.name]
+    stored = context.record_sets(place.zone, place.name, change.key.namespace)
+    return any(claim.spec.type == place.type and claims.has_name(claim) for claim in (*stored, *waiting))
 
 
-def _noted(
-    change: PlannedChange, domains: Mapping[ZoneKey, str], servers: Mapping[ZoneKey, Sequence[str]]
+def _ask_name_server(
+    change: PlannedChange, domains: Mapping[ObjectKey, str], servers: Mapping[ObjectKey, Sequence[str]]
 ) -> PlannedChange:
-    if change.place is None or change.action is not PlannedAction.CREATE or change.verdict is PlanVerdict.REFUSED:
+    if change.place is None or change.action is not PlannedAction.CREATE or change.is_refused or change.is_passive:
         return change
-    named = () if change.is_passive else servers.get(change.place[0])
+    if change.new_record_set is None or change.new_record_set.spec.adoption is not None:
+        return change
+    zone = change.place.zone
     _, after = record(change, domains)
-    if not named or after is None or change.place[0] not in domains or "adoption" in (change.after or {}):
+    if after is None or zone not in domains or not servers.get(zone):
         return change
-    answer = dns_queries.ask(named[0], after)
+
+    server = servers[zone][0]
+    answer = dns_queries.ask(server, after)
     if not answer.values:
         return change
     message = (
-        f"{named[0]} already answers {', '.join(answer.values)}. Unless this is a wildcard, somebody else's record "
+        f"{server} already answers {', '.join(answer.values)}. Unless this is a wildcard, somebody else's record "
         "exists: take it over with spec.adoption, or delete it at the provider"
     )
     if after.set_identifier:

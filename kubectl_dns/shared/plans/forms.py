@@ -3,10 +3,10 @@
 import re
 from collections.abc import Collection, Iterator, Mapping
 from functools import cache
-from typing import Any, get_args
+from typing import NamedTuple, get_args
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.validation import misread, modelled
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.plans.spelling import closest
 from libdnsapi.api._labels import key_problem, value_problem
 from libdnsapi.api.dns._omitted import OMITTED
@@ -47,6 +47,14 @@ _METADATA = (
 NEEDS_QUOTES = "must be a text; write numbers and words such as `no` in quotes"
 
 
+class _Field(NamedTuple):
+    """One field of a model."""
+
+    is_required: bool
+    model: type[WireModel] | None
+    """The model of its value or of its items."""
+
+
 def problems(kind: str, document: Document) -> list[str]:
     """Return what is wrong with the form of a manifest. `kind` is the kind that it means."""
     return list(head_problems(kind, document)) or body_problems(SPECS[kind], document)
@@ -74,24 +82,35 @@ def head_problems(kind: str, document: Document, api_version: str = API_VERSION)
 
 
 def _frame(model: type[WireModel], document: Document) -> Iterator[str]:
-    for name in (name for name in document if name not in _TOP):
-        parent = "spec" if name in _fields(model) else "metadata" if name in _METADATA else ""
-        yield f"{name}: indent it below {parent}" if parent else _unknown(name, name, _TOP)
+    for name in document:
+        if name in _TOP:
+            continue
+        if name in _fields(model):
+            yield f"{name}: indent it below spec"
+        elif name in _METADATA:
+            yield f"{name}: indent it below metadata"
+        else:
+            yield _unknown(name, name, _TOP)
+
     metadata = document["metadata"]
     yield from (_unknown(f"metadata.{name}", name, _METADATA) for name in metadata if name not in _METADATA)
     for name in ("labels", "annotations"):
-        if not isinstance(found := metadata.get(name, {}), dict):
+        entries = metadata.get(name, {})
+        if not isinstance(entries, dict):
             yield f"metadata.{name}: must be an object, such as {{key: value}}"
-        else:
-            wrong = ((key, _entry_problem(name, str(key), text)) for key, text in found.items())
-            yield from (f"metadata.{name}.{key}: {problem}" for key, problem in wrong if problem)
+            continue
+        for key, text in entries.items():
+            if problem := _entry_problem(name, str(key), text):
+                yield f"metadata.{name}.{key}: {problem}"
 
 
 def _entry_problem(field: str, key: str, text: object) -> str | None:
     """Return why the API server refuses a label or an annotation, or None."""
     if not isinstance(text, str):
         return NEEDS_QUOTES
-    return key_problem(key) or value_problem(text) if field == "labels" else key_problem(key.lower())
+    if field == "labels":
+        return key_problem(key) or value_problem(text)
+    return key_problem(key.lower())
 
 
 def _spec(model: type[WireModel], spec: Document) -> list[str]:
@@ -109,18 +128,20 @@ def _unknown_fields(model: type[WireModel], given: object, path: str) -> Iterato
     if isinstance(given, list):
         for number, item in enumerate(given):
             yield from _unknown_fields(model, item, f"{path}[{number}]")
+    if not isinstance(given, dict):
+        return
     known = _fields(model)
-    for name, value in given.items() if isinstance(given, dict) else ():
+    for name, value in given.items():
         if name not in known:
             yield _misnamed(model, path, name, given)
-        elif inner := known[name][1]:
+        elif inner := known[name].model:
             yield from _unknown_fields(inner, value, f"{path}.{name}")
 
 
-def _misnamed(model: type[WireModel], path: str, name: str, given: Any) -> str:  # noqa: ANN401 — an object
+def _misnamed(model: type[WireModel], path: str, name: str, given: Document) -> str:
     known = _fields(model)
     meant = closest(name, known)
-    if meant and known[meant][0] and meant not in given:
+    if meant and known[meant].is_required and meant not in given:
         return f"{path}.{meant}: is required; rename {name} to {meant}"
     type_ = str(given.get("type"))
     if model is RecordSetSpec and type_ in RecordType.__members__ and RecordType(type_).body not in given:
@@ -141,10 +162,10 @@ def _example(problem: str) -> str:
 
 
 @cache
-def _fields(model: type[WireModel]) -> Mapping[str, tuple[bool, type[WireModel] | None]]:
-    """Return for each field whether it is required, and the model of its value or of its items."""
+def _fields(model: type[WireModel]) -> Mapping[str, _Field]:
+    """Return the fields of a model by their names in a manifest."""
     fields = model.model_fields.items()
-    return {field.alias or name: (field.is_required(), _model_in(field.annotation)) for name, field in fields}
+    return {field.alias or name: _Field(field.is_required(), _model_in(field.annotation)) for name, field in fields}
 
 
 def _model_in(annotation: object) -> type[WireModel] | None:

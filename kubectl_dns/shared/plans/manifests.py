@@ -4,8 +4,10 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import NamedTuple
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import RecordSet, Stored, Zone, ZoneClass
 from kubectl_dns.objects.source_kinds import GATEWAY_API, KINDS
 from kubectl_dns.readers.documents import documents
 from kubectl_dns.readers.expansion import Expansion
@@ -18,9 +20,12 @@ from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._references import OTHER_ZONE
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION, GROUP
 
-RESOURCES = {"RecordSet": "recordsets", "Zone": "zones", "ZoneClass": "zoneclasses"}
+MODELS: Mapping[str, type[Stored]] = {"RecordSet": RecordSet, "Zone": Zone, "ZoneClass": ZoneClass}
+"""The kinds that are planned."""
+RESOURCES = {kind: model.resource.plural for kind, model in MODELS.items()}
 OTHER_KINDS = {
     "Provider": API_VERSION,
     **dict.fromkeys(("DNSProvider", "ClusterDNSProvider"), f"{DNS_PROVIDERS.group}/{DNS_PROVIDERS.version}"),
@@ -28,30 +33,51 @@ OTHER_KINDS = {
 }
 """The `apiVersion` of our other kinds that people write."""
 _CLUSTER_SCOPED = {"Provider", "ClusterDNSProvider", "Namespace"}
+
+
+class ManifestKey(NamedTuple):
+    """The kind, namespace and name of an object."""
+
+    kind: str
+    namespace: str
+    name: str
+
+    @property
+    def object_key(self) -> ObjectKey:
+        """The object's namespace and name."""
+        return ObjectKey(self.namespace, self.name)
+
+
+class InputResource(NamedTuple):
+    """A kind of object that the sources read."""
+
+    group: str
+    plural: str
+
+
 _INPUTS = {
-    (group, kind): (group, plural)
-    for group, kind, plural in (
-        *((kind.group, kind.name, kind.resource) for kind in KINDS if kind.flag),
-        *((one.group, one.kind, one.plural) for one in (DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS)),
-        (GROUP, "Zone", "zones"),
-        (GATEWAY_API, "Gateway", "gateways"),
-        (GATEWAY_API, "ListenerSet", "listenersets"),
-        ("", "Namespace", "namespaces"),
-        ("", "ConfigMap", "configmaps"),
-    )
+    **{(kind.group, kind.name): InputResource(kind.group, kind.resource) for kind in KINDS if kind.flag},
+    **{
+        (resource.group, resource.kind): InputResource(resource.group, resource.plural)
+        for resource in (DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS)
+    },
+    (GROUP, "Zone"): InputResource(GROUP, "zones"),
+    (GATEWAY_API, "Gateway"): InputResource(GATEWAY_API, "gateways"),
+    (GATEWAY_API, "ListenerSet"): InputResource(GATEWAY_API, "listenersets"),
+    ("", "Namespace"): InputResource("", "namespaces"),
+    ("", "ConfigMap"): InputResource("", "configmaps"),
 }
+"""By group and kind."""
 _SOURCE_KINDS = {(kind.group, kind.name) for kind in KINDS if kind.flag and kind.name != stored.KIND}
 """The source objects of other projects."""
 ENDINGS = {".yaml", ".yml", ".json"}
-Key = tuple[str, str, str]
-"""Kind, namespace and name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Unnamed:
     """A manifest without a name of its own."""
 
-    key: Key
+    key: ManifestKey
     spec: Document
     file: str
     problem: str
@@ -61,17 +87,17 @@ class Unnamed:
 class Manifests:
     """Objects by kind, namespace and name; `labels` are those of the namespaces that come with them."""
 
-    objects: Mapping[Key, Document] = field(default_factory=dict)
+    objects: Mapping[ManifestKey, Document] = field(default_factory=dict)
     labels: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     others: int = 0
-    files: Mapping[Key, str] = field(default_factory=dict)
+    files: Mapping[ManifestKey, str] = field(default_factory=dict)
     """The file of each object."""
     unnamed: Sequence[Unnamed] = ()
-    unplanned: Mapping[Key, Document] = field(default_factory=dict)
+    unplanned: Mapping[ManifestKey, Document] = field(default_factory=dict)
     """Those of the `others` that have one of OTHER_KINDS. They are not planned, and checked only without a cluster."""
-    endpoints: Mapping[Key, Document] = field(default_factory=dict)
+    endpoints: Mapping[ManifestKey, Document] = field(default_factory=dict)
     """The DNSEndpoints, except those of other controllers."""
-    inputs: Mapping[tuple[str, str], Mapping[tuple[str, str], Document]] = field(default_factory=dict)
+    inputs: Mapping[InputResource, Mapping[ObjectKey, Document]] = field(default_factory=dict)
     """The source objects and what decides about them, by group and plural, then by namespace and name."""
 
 
@@ -82,46 +108,91 @@ def read(paths: Sequence[str], namespace: str, *, recursive: bool = False) -> Ma
 
 def parsed(texts: Iterable[tuple[str, str]], namespace: str) -> Manifests:
     """Return the manifests in texts, each given with the name of its file."""
-    objects: dict[Key, Document] = {}
-    files: dict[Key, str] = {}
-    labels: dict[str, Mapping[str, str]] = {}
-    unnamed: list[Unnamed] = []
-    unplanned: dict[Key, Document] = {}
-    inputs: dict[tuple[str, str], dict[tuple[str, str], Document]] = {}
-    others = 0
-    for file, one in _documents(texts):
-        metadata = _object(one.get("metadata"))
-        if one.get("kind") == "Namespace":
-            given = _object(metadata.get("labels"))
-            labels[str(metadata.get("name", ""))] = {name: str(value) for name, value in given.items()}
-        own = namespace if metadata.get("namespace", "") == "" else metadata["namespace"]
-        if _group_and_kind(one) in _SOURCE_KINDS and (problem := find_unquoted_name(one)):
-            unnamed.append(Unnamed((one["kind"], str(own), str(metadata.get("name", ""))), {}, file, problem))
-            continue
-        if (resource := _INPUTS.get(_group_and_kind(one))) and isinstance(name := metadata.get("name"), str):
-            home = "" if one["kind"] in _CLUSTER_SCOPED else str(own)
-            document = {**one, "metadata": {**metadata, "namespace": home}}
-            inputs.setdefault(resource, {}).setdefault((home, name), document)
-            files.setdefault((one["kind"], home, name), file)
-        if not (kind := _endpoint_kind(one) or meant_kind(one, RESOURCES)):
-            others += 1
-            if _is_other_kind(one):
-                key = (one["kind"], "" if one["kind"] in _CLUSTER_SCOPED else str(own), str(metadata.get("name", "")))
-                unplanned[key], files[key] = {**one, "metadata": {"name": "", **metadata, "namespace": own}}, file
-            continue
-        key = (kind, str(own), str(metadata.get("name", "")))
-        if not key[2]:
+    sorter = _Sorter(namespace)
+    for file, document in _documents(texts):
+        sorter.add(document, file)
+    return sorter.finish()
+
+
+class _Sorter:
+    """Sorts documents into the fields of `Manifests`."""
+
+    def __init__(self, default_namespace: str) -> None:
+        self._default_namespace = default_namespace
+        self._objects: dict[ManifestKey, Document] = {}
+        self._files: dict[ManifestKey, str] = {}
+        self._labels: dict[str, Mapping[str, str]] = {}
+        self._unnamed: list[Unnamed] = []
+        self._unplanned: dict[ManifestKey, Document] = {}
+        self._inputs: dict[InputResource, dict[ObjectKey, Document]] = {}
+        self._others = 0
+
+    def add(self, document: Document, file: str) -> None:
+        """Add one document. A Zone or DNSEndpoint is both planned and an input of the sources."""
+        metadata = _object(document.get("metadata"))
+        name = str(metadata.get("name", ""))
+        namespace = metadata.get("namespace", "")
+        if namespace == "":
+            namespace = self._default_namespace
+
+        if document.get("kind") == "Namespace":
+            labels = _object(metadata.get("labels"))
+            self._labels[name] = {label: str(value) for label, value in labels.items()}
+
+        if _group_and_kind(document) in _SOURCE_KINDS and (problem := find_unquoted_name(document)):
+            self._unnamed.append(Unnamed(ManifestKey(document["kind"], str(namespace), name), {}, file, problem))
+            return
+        self._add_input(document, str(namespace), file)
+
+        if kind := _endpoint_kind(document) or meant_kind(document, RESOURCES):
+            placed = {**document, "metadata": {**metadata, "namespace": namespace}}
+            self._add_planned(ManifestKey(kind, str(namespace), name), placed, file)
+            return
+
+        self._others += 1
+        if _is_other_kind(document):
+            key = _make_scoped_key(document["kind"], str(namespace), name)
+            self._unplanned[key] = {**document, "metadata": {"name": "", **metadata, "namespace": namespace}}
+            self._files[key] = file
+
+    def finish(self) -> Manifests:
+        """Return all that was added."""
+        objects = {key: document for key, document in self._objects.items() if key.kind != stored.KIND}
+        endpoints = {key: document for key, document in self._objects.items() if key.kind == stored.KIND}
+        return Manifests(
+            objects, self._labels, self._others, self._files, self._unnamed, self._unplanned, endpoints, self._inputs
+        )
+
+    def _add_input(self, document: Document, namespace: str, file: str) -> None:
+        """Keep a document if the sources read its kind. Of two with the same name, the first counts."""
+        resource = _INPUTS.get(_group_and_kind(document))
+        metadata = _object(document.get("metadata"))
+        name = metadata.get("name")
+        if resource is None or not isinstance(name, str):
+            return
+        key = _make_scoped_key(document["kind"], namespace, name)
+        placed = {**document, "metadata": {**metadata, "namespace": key.namespace}}
+        self._inputs.setdefault(resource, {}).setdefault(key.object_key, placed)
+        self._files.setdefault(key, file)
+
+    def _add_planned(self, key: ManifestKey, document: Document, file: str) -> None:
+        spec = spec_of(document)
+        if not key.name:
             problem = "metadata.name: is required; write metadata: {name: NAME}"
-            unnamed.append(Unnamed(key, spec_of(one), file, problem))
-        elif key in objects:
-            is_twin = spec_of(one).get("zoneRef") != spec_of(objects[key]).get("zoneRef")
-            advice = OTHER_ZONE if is_twin else "give each its own name"
-            problem = f"metadata.name: {files[key]} already has {kind} {key[1]}/{key[2]}; {advice}"
-            unnamed.append(Unnamed(key, spec_of(one), file, problem))
+            self._unnamed.append(Unnamed(key, spec, file, problem))
+        elif key in self._objects:
+            is_in_other_zone = spec.get("zoneRef") != spec_of(self._objects[key]).get("zoneRef")
+            advice = OTHER_ZONE if is_in_other_zone else "give each its own name"
+            problem = f"metadata.name: {self._files[key]} already has {key.kind} {key.namespace}/{key.name}; {advice}"
+            self._unnamed.append(Unnamed(key, spec, file, problem))
         else:
-            objects[key], files[key] = {**one, "metadata": {**metadata, "namespace": own}}, file
-    endpoints = {key: objects.pop(key) for key in list(objects) if key[0] == stored.KIND}
-    return Manifests(objects, labels, others, files, unnamed, unplanned, endpoints, inputs)
+            self._objects[key] = document
+            self._files[key] = file
+
+
+def _make_scoped_key(kind: str, namespace: str, name: str) -> ManifestKey:
+    """Return a key, without the namespace if the kind has none."""
+    return ManifestKey(kind, "" if kind in _CLUSTER_SCOPED else namespace, name)
 
 
 def find_unquoted_name(document: Document) -> str:
@@ -133,10 +204,14 @@ def find_unquoted_name(document: Document) -> str:
     return ""
 
 
-def source_keys(found: Manifests) -> list[Key]:
+def source_keys(found: Manifests) -> list[ManifestKey]:
     """Return the keys of the source objects among manifests, also those of other controllers."""
-    kinds = (kind for kind in KINDS if kind.flag)
-    return [(kind.name, *key) for kind in kinds for key in found.inputs.get((kind.group, kind.resource), ())]
+    keys: list[ManifestKey] = []
+    for kind in KINDS:
+        if kind.flag:
+            of_kind = found.inputs.get(InputResource(kind.group, kind.resource), {})
+            keys += [ManifestKey(kind.name, *key) for key in of_kind]
+    return keys
 
 
 def _endpoint_kind(document: Document) -> str:
@@ -162,10 +237,13 @@ def _is_other_kind(document: Document) -> bool:
     return ours is not None and ours.partition("/")[0] == str(document.get("apiVersion")).partition("/")[0]
 
 
-def of(documents: Sequence[Document]) -> Manifests:
+def from_documents(documents: Sequence[Document]) -> Manifests:
     """Return manifests that a command has made."""
-    keys = ((one["kind"], one["metadata"]["namespace"], one["metadata"]["name"]) for one in documents)
-    return Manifests(dict(zip(keys, map(_without_nulls, documents), strict=True)))
+    objects = {}
+    for document in documents:
+        metadata = document["metadata"]
+        objects[ManifestKey(document["kind"], metadata["namespace"], metadata["name"])] = _without_nulls(document)
+    return Manifests(objects)
 
 
 def spec_of(document: Document) -> Document:
@@ -179,7 +257,7 @@ def _documents(texts: Iterable[tuple[str, str]]) -> Iterator[tuple[str, Document
     for name, text in texts:
         with hints(text):
             found = documents(text, name, expansion=expansion)
-        yield from ((name, _without_nulls(one)) for one in _flat(found, name))
+        yield from ((name, _without_nulls(document)) for document in _flat(found, name))
 
 
 def _object(value: object) -> Document:
@@ -225,10 +303,10 @@ def _content(file: Path) -> bytes:
 
 
 def _flat(found: object, name: str) -> Iterator[Document]:
-    if not isinstance(found, list) or not all(isinstance(one, dict) for one in found):
+    if not isinstance(found, list) or not all(isinstance(document, dict) for document in found):
         raise CommandError(f"{name}: `items` of a List must be a list of objects")
-    for one in found:
-        if one.get("kind") == "List":
-            yield from _flat(one.get("items") or [], name)
+    for document in found:
+        if document.get("kind") == "List":
+            yield from _flat(document.get("items") or [], name)
         else:
-            yield one
+            yield document

@@ -5,47 +5,60 @@ from dataclasses import replace
 
 from kubectl_dns.shared.plans import checks, differences
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
-from kubectl_dns.shared.plans.manifests import Key, Manifests, spec_of
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.manifests import MODELS, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.shared.plans.surroundings import Surroundings
 
 
 def compared(new: Manifests, old: Manifests, providers: ProviderContracts | None = None) -> list[PlannedChange]:
     """Return a change for each object, with the verdict of admission."""
     providers = providers or ProviderContracts()
     gone = [
-        PlannedChange(PlannedAction.DELETE, key, spec_of(document), stored=document)
+        PlannedChange(PlannedAction.DELETE, key, spec_of(document), stored=MODELS[key.kind].read(document))
         for key, document in old.objects.items()
         if key not in new.objects
     ]
-    return [*(_change(key, new, old, providers) for key in new.objects), *gone]
+    return [*(_compare_manifest(key, new, old, providers) for key in new.objects), *gone]
 
 
 def rechecked(
-    tried: Sequence[PlannedChange], new: Manifests, providers: ProviderContracts, around: Surroundings, *, webhook: bool
+    tried: Sequence[PlannedChange], new: Manifests, providers: ProviderContracts, context: PlanContext, *, webhook: bool
 ) -> list[PlannedChange]:
     """Check the manifests that the webhook has not seen."""
-    result = list(tried)
-    for number, one in enumerate(tried):
-        is_edit = one.action in {PlannedAction.CREATE, PlannedAction.CHANGE} and not one.is_refused
-        if not is_edit or (webhook and one.verdict is PlanVerdict.ACCEPTED and not one.is_forbidden):
-            continue
-        if one.verdict is PlanVerdict.UNKNOWN and around.has_manifest(one.key[1]):
-            result[number] = one.untried()
-        if problems := checks.problems(one.key[0], new.objects[one.key], one.before, providers):
-            result[number] = result[number].refused(*problems)
-    return result
+    checked = []
+    for change in tried:
+        is_edit = change.action in {PlannedAction.CREATE, PlannedAction.CHANGE} and not change.is_refused
+        is_seen_by_webhook = webhook and change.verdict is PlanVerdict.ACCEPTED and not change.is_forbidden
+        checked.append(_recheck(change, new, providers, context) if is_edit and not is_seen_by_webhook else change)
+    return checked
 
 
-def _change(key: Key, new: Manifests, old: Manifests, providers: ProviderContracts) -> PlannedChange:
-    document, stored = new.objects[key], old.objects.get(key)
-    before, after = stored and spec_of(stored), spec_of(document)
-    action = PlannedAction.CREATE if stored is None else PlannedAction.NONE if before == after else PlannedAction.CHANGE
-    change = PlannedChange(action, key, before, after, stored=stored)
+def _recheck(
+    change: PlannedChange, new: Manifests, providers: ProviderContracts, context: PlanContext
+) -> PlannedChange:
+    key = change.key
+    if change.verdict is PlanVerdict.UNKNOWN and context.has_manifest(key.namespace):
+        # The dry run has only missed the namespace, which comes with these manifests.
+        change = change.untried()
+    problems = checks.problems(key.kind, new.objects[key], change.before, providers)
+    return change.refused(*problems) if problems else change
+
+
+def _compare_manifest(key: ManifestKey, new: Manifests, old: Manifests, providers: ProviderContracts) -> PlannedChange:
+    manifest = new.objects[key]
+    after = spec_of(manifest)
+    old_manifest = old.objects.get(key)
+    if old_manifest is None:
+        change = PlannedChange(PlannedAction.CREATE, key, None, after)
+        problems = checks.problems(key.kind, manifest, None, providers)
+        return change.refused(*problems) if problems else change
+
+    before = spec_of(old_manifest)
+    change = PlannedChange(PlannedAction.NONE if before == after else PlannedAction.CHANGE, key, before, after)
     # An old manifest that is invalid was never stored, so its fields may still be corrected.
-    was_stored = action is not PlannedAction.CHANGE or not checks.problems(key[0], stored or {}, before, providers)
-    if not was_stored:
-        change = replace(change, stored=None)
-    if problems := checks.problems(key[0], document, before if was_stored else None, providers):
+    was_stored = before == after or not checks.problems(key.kind, old_manifest, before, providers)
+    if was_stored:
+        change = replace(change, stored=MODELS[key.kind].read(old_manifest))
+    if problems := checks.problems(key.kind, manifest, before if was_stored else None, providers):
         return change.refused(*problems)
     return replace(change, action=differences.action(before, after)) if was_stored else change

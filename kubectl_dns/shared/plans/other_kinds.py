@@ -5,7 +5,7 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import forms, schema_rules
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.manifests import OTHER_KINDS, Manifests, spec_of
@@ -34,7 +34,8 @@ def refusals(new: Manifests, old: Manifests) -> Iterator[PlannedChange]:
 
 def problems(document: Document, before: Document | None = None) -> list[str]:
     """Return why a server would refuse a manifest. `before` is the spec of the object that it edits."""
-    kind, model = document["kind"], _model(document["kind"])
+    kind = document["kind"]
+    model = _model(kind)
     spec_model = model.model_fields["spec"].annotation
     return (
         list(forms.head_problems(kind, document, OTHER_KINDS[kind]))
@@ -58,4 +59,5 @@ def _model(kind: str) -> Any:  # noqa: ANN401 — the model of any kind
     if kind in _MODELS:
         return _MODELS[kind]
     package = next(f"libdnsapi.api.{row.name}" for row in BUILT_IN if row.identity_kind == kind)
-    return getattr(import_module(next(filter(find_spec, (f"{package}.identity", f"{package}._identity")))), kind)
+    module = next(name for name in (f"{package}.identity", f"{package}._identity") if find_spec(name))
+    return getattr(import_module(module), kind)

@@ -5,25 +5,27 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import members
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.shared.plans.changes import KeyedSpec
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns._record_set_key import RecordSetKey
 
-RecordSet = tuple[Key, Document]
-"""A RecordSet's key and spec."""
 _USES_ZONE = re.compile(r"(?<![.\w])zone\b")
 
 
 class PairRules:
     """The rules of each Provider for two record sets at one name."""
 
-    def __init__(self, providers: ProviderContracts, zones: Mapping[ZoneKey, Document] | None = None) -> None:
-        """Store the Providers. For an unknown one, only the rules of DNS apply."""
+    def __init__(self, providers: ProviderContracts, zones: Mapping[ObjectKey, Document] | None = None) -> None:
+        """Store the Providers. For an unknown one, only the rules of DNS apply.
+
+        The Zones are JSON, because a Provider's rules are CEL expressions.
+        """
         self._providers = providers
         self._zones = zones or {}
 
@@ -32,21 +34,29 @@ class PairRules:
         contract = self._contract(provider_field(spec, "name"))
         return contract is not None and bool(contract.pair_rules)
 
-    def exclude(self, zone_key: ZoneKey, one: RecordSet, other: RecordSet) -> bool:
-        """Return True if two RecordSets cannot share a DNS name, by the rules of the Provider that `other` names."""
-        mine, theirs = (RecordSetKey(str(spec.get("type")), members.identifier(spec)) for _, spec in (one, other))
-        if mine.type == theirs.type and (mine.conflicts_with(theirs) or one[0][1] != other[0][1]):
-            return True  # a group belongs to one namespace
-        contract = self._contract(provider_field(other[1], "name"))
+    def exclude(self, zone_key: ObjectKey, first: KeyedSpec, second: KeyedSpec) -> bool:
+        """Return True if two RecordSets cannot share a DNS name, by the rules of the Provider that `second` names."""
+        first_set = _identify(first.spec)
+        second_set = _identify(second.spec)
+        if first_set.type == second_set.type:
+            # A group belongs to one namespace.
+            is_same_namespace = first.key.namespace == second.key.namespace
+            if first_set.conflicts_with(second_set) or not is_same_namespace:
+                return True
+
+        has_cname_conflict = first_set.cname_excludes(second_set)
+        contract = self._contract(provider_field(second.spec, "name"))
         zone = self._zones.get(zone_key)
         if contract is None or (zone is None and _needs_zone(contract)):
-            return mine.cname_excludes(theirs)
-        first, second = _item(one, contract), _item(other, contract)
-        if mine.cname_excludes(theirs) and not contract.coexistence_allowed(first, second, zone or {}):
+            return has_cname_conflict
+
+        first_item = _make_item(first, contract)
+        second_item = _make_item(second, contract)
+        if has_cname_conflict and not contract.coexistence_allowed(first_item, second_item, zone or {}):
             return True
         # The rules are written for the storage version, and only core converts to it.
-        comparable = all(provider_field(spec, "version") == contract.name for _, spec in (one, other))
-        return comparable and bool(contract.pair_problems(first, second, zone or {}))
+        versions = {provider_field(first.spec, "version"), provider_field(second.spec, "version")}
+        return versions == {contract.name} and bool(contract.pair_problems(first_item, second_item, zone or {}))
 
     def _contract(self, name: str) -> VersionContract | None:
         """Return a Provider's storage version, or None if it has no rules for pairs."""
@@ -55,14 +65,17 @@ class PairRules:
         return storage if storage and storage.declared.zone_unit else None
 
 
+def _identify(spec: Document) -> RecordSetKey:
+    return RecordSetKey(str(spec.get("type")), members.identifier(spec))
+
+
 def _needs_zone(contract: VersionContract) -> bool:
     rules = contract.declared.zone_unit
-    texts = (
-        [*(one.rule for one in rules.validation_rules), *(one.when for one in rules.disable_validations)]
-        if rules
-        else []
-    )
-    return any(_USES_ZONE.search(text) for text in texts)
+    if rules is None:
+        return False
+    expressions = [validation.rule for validation in rules.validation_rules]
+    expressions += [exemption.when for exemption in rules.disable_validations]
+    return any(_USES_ZONE.search(expression) for expression in expressions)
 
 
 def provider_field(spec: Document, name: str) -> str:
@@ -71,7 +84,7 @@ def provider_field(spec: Document, name: str) -> str:
     return str(reference.get(name, "")) if isinstance(reference, Mapping) else ""
 
 
-def _item(record_set: RecordSet, contract: VersionContract) -> dict[str, Any]:
+def _make_item(record_set: KeyedSpec, contract: VersionContract) -> dict[str, Any]:
     """Return the ledger item that the rules expect. An invalid manifest gives only its name and type."""
     key, spec = record_set
     item: dict[str, Any] = {"name": str(spec.get("name")), "type": str(spec.get("type"))}
@@ -79,4 +92,4 @@ def _item(record_set: RecordSet, contract: VersionContract) -> dict[str, Any]:
         content = RecordSetSpec.model_validate(spec).to_json()
         item = {name: value for name, value in content.items() if name not in {"zoneRef", "provider"}}
         item |= contract.with_defaults(Target.RECORD_SET, payload_of(Target.RECORD_SET, content))
-    return {**item, "recordSetNamespace": key[1], "recordSetName": key[2]}
+    return {**item, "recordSetNamespace": key.namespace, "recordSetName": key.name}

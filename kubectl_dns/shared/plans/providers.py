@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from contextlib import suppress
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.generated.built_in import PROVIDERS
-from kubectl_dns.objects.claims import Document
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.contract.cel import default_engine

@@ -4,10 +4,10 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from kubectl_dns.client.cluster import Document, conditions
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview
 from libdnsapi.api.admission_warnings import BELONGS_TO, refusal
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 
 _PREAMBLE = re.compile(r'admission webhook "[^"]*" denied the request:|\S+ "[^"]*" is invalid:')
@@ -29,23 +29,34 @@ def lacks_right(message: str) -> bool:
     return _NO_RIGHT.search(message) is not None
 
 
-def previewed(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) -> PlannedChange:
+def add_preview(change: PlannedChange, warnings: Sequence[str], *, webhook: bool) -> PlannedChange:
     """Return a change that the server accepts, with core's expected verdict.
 
     The webhook predicts it only for new specs.
     """
     if change.place is None:
         return change.noted(*warnings)
-    missing = f"Zone {'/'.join(change.place[0])} does not exist"
-    against = {text: _without_zone(text) if text.startswith(missing) else refusal(text) for text in warnings}
-    found = [reason for reason in against.values() if reason]
-    stored = stored_verdict(change)
-    if change.action is PlannedAction.NONE or (stored and stored.refusals[:1] and missing in stored.refusals[0]):
-        preview = stored
-    else:
-        conflict = next((reason for reason in found if BELONGS_TO in reason), "")
-        preview = Preview(tuple(reason for reason in found if reason != conflict), conflict) if webhook else None
-    return replace(change, preview=preview).noted(*(text for text, reason in against.items() if not reason))
+
+    missing_zone = f"Zone {change.place.zone} does not exist"
+    objections = []
+    remarks = []
+    for warning in dict.fromkeys(warnings):
+        objection = _without_zone(warning) if warning.startswith(missing_zone) else refusal(warning)
+        if objection:
+            objections.append(objection)
+        else:
+            remarks.append(warning)
+
+    preview = stored_verdict(change)
+    first_refusal = preview.refusals[0] if preview and preview.refusals else ""
+    if change.action is not PlannedAction.NONE and missing_zone not in first_refusal:
+        preview = _make_preview(objections) if webhook else None
+    return replace(change, preview=preview).noted(*remarks)
+
+
+def _make_preview(objections: Sequence[str]) -> Preview:
+    conflict = next((objection for objection in objections if BELONGS_TO in objection), "")
+    return Preview(tuple(objection for objection in objections if objection != conflict), conflict)
 
 
 def _without_zone(warning: str) -> str:
@@ -55,20 +66,23 @@ def _without_zone(warning: str) -> str:
 
 def stored_verdict(change: PlannedChange) -> Preview | None:
     """Return core's verdict on the stored spec, or None while it has none."""
-    stored = change.stored or {}
-    accepted = conditions(stored).get(ConditionType.ACCEPTED)
-    if accepted is None or accepted.get("observedGeneration") != stored["metadata"].get("generation"):
+    stored = change.stored_record_set
+    if stored is None:
         return None
-    if accepted["reason"] == Reason.RECORD_SET_CONFLICT:
-        return Preview(conflict=accepted["message"])
-    if waits_for_child(stored) or accepted["reason"] == Reason.QUOTA_EXCEEDED:
+    accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
+    if accepted is None or (accepted.observed_generation or 0) != stored.metadata.generation:
+        return None
+    if accepted.reason == Reason.RECORD_SET_CONFLICT:
+        return Preview(conflict=accepted.message)
+    if waits_for_child(stored) or accepted.reason == Reason.QUOTA_EXCEEDED:
         return Preview()  # the plan may bring that Zone, or make room
-    if accepted["status"] == ConditionStatus.FALSE or accepted["reason"] == Reason.ZONE_NOT_RESOLVED:
-        return Preview((accepted["message"],))
-    return Preview() if accepted["status"] == ConditionStatus.TRUE else None
+    if accepted.is_false or accepted.reason == Reason.ZONE_NOT_RESOLVED:
+        return Preview((accepted.message,))
+    return Preview() if accepted.is_true else None
 
 
-def waits_for_child(stored: Document) -> bool:
+def waits_for_child(stored: RecordSet) -> bool:
     """Return True if a RecordSet has found its own Zone, but gets no values from the one in `fromZone`."""
-    is_unresolved = conditions(stored).get(ConditionType.ACCEPTED, {}).get("reason") == Reason.ZONE_NOT_RESOLVED
-    return is_unresolved and "zone" in stored["status"]
+    accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
+    is_unresolved = accepted is not None and accepted.reason == Reason.ZONE_NOT_RESOLVED
+    return is_unresolved and stored.status.zone is not None

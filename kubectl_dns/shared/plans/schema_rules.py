@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import cache
 from typing import Any
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.meta import WireModel
 from libdnsapi.api.schema import CLAIM_RULES
 from libdnsapi.contract.cel import default_engine
@@ -26,23 +26,34 @@ def _problems(schema: Document, definitions: Document, path: str, value: Any, ol
     referred = [definitions[schema["$ref"].rpartition("/")[2]]] if "$ref" in schema else []
     for other in (*referred, *schema.get("anyOf", ())):
         yield from _problems(other, definitions, path, value, old)
-    broken = (rule for name in _RULES for rule in schema.get(name, ()) if _is_broken(rule["rule"], value, old))
-    yield from (f"{path}{rule.get('fieldPath', '')}: {rule['message']}" for rule in broken)
+    yield from _find_broken_rules(schema, path, value, old)
     if isinstance(value, list) and "items" in schema:
         yield from _repeats(schema, path, value)
         for position, item in enumerate(value):
             yield from _problems(schema["items"], definitions, f"{path}[{position}]", item, None)
-    for name, inner in value.items() if isinstance(value, dict) else ():
+    if not isinstance(value, dict):
+        return
+    for name, inner in value.items():
         field = schema.get("properties", {}).get(name, schema.get("additionalProperties"))
         if isinstance(field, dict):
             before = old.get(name) if isinstance(old, dict) else None
             yield from _problems(field, definitions, f"{path}.{name}", inner, before)
 
 
+def _find_broken_rules(schema: Document, path: str, value: object, old: object) -> Iterator[str]:
+    for extension in _RULES:
+        for rule in schema.get(extension, ()):
+            if _is_broken(rule["rule"], value, old):
+                yield f"{path}{rule.get('fieldPath', '')}: {rule['message']}"
+
+
 def _repeats(schema: Document, path: str, items: list[Any]) -> Iterator[str]:
     """Yield a problem for each repeated item of a list that is a set or a map."""
-    keys, seen = schema.get("x-kubernetes-list-map-keys"), set[str]()
-    for position, item in enumerate(items if keys or schema.get("x-kubernetes-list-type") == "set" else ()):
+    keys = schema.get("x-kubernetes-list-map-keys")
+    if not keys and schema.get("x-kubernetes-list-type") != "set":
+        return
+    seen = set()
+    for position, item in enumerate(items):
         identity = repr([item.get(key) for key in keys] if keys else item)
         if identity in seen:
             yield f"{path}[{position}]: is listed twice"
@@ -54,9 +65,9 @@ def _is_broken(expression: str, value: Any, old: Any) -> bool:  # noqa: ANN401 â
     if old is None and "oldSelf" in expression:
         return False
     program = _compiled(expression)
-    return not isinstance(program, CelProblem) and program.evaluate({"self": value, "oldSelf": old}) == CelValue(
-        value=False
-    )
+    if isinstance(program, CelProblem):
+        return False
+    return program.evaluate({"self": value, "oldSelf": old}) == CelValue(value=False)
 
 
 @cache

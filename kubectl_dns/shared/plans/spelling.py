@@ -3,7 +3,7 @@
 import difflib
 from collections.abc import Collection
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.names import GROUP
 
@@ -21,9 +21,19 @@ def closest(text: str, known: Collection[str], cutoff: float = 0.66) -> str:
 
 def meant_kind(document: Document, kinds: Collection[str]) -> str:
     """Return which of our kinds a manifest means, or "". A misspelt kind must not count as another project's."""
-    kind, group = str(document.get("kind")), str(document.get("apiVersion", "")).rpartition("/")
-    spec = document.get("spec")
-    by_fields = next((one for field, one in _TELLING_FIELDS.items() if isinstance(spec, dict) and field in spec), "")
-    if is_subdomain(group[0], GROUP) or closest(group[0] or group[2], [GROUP], 0.85):
-        return kind if kind in kinds else closest(kind, kinds, 0.8) or by_fields
-    return kind if not group[0] and kind == by_fields else ""
+    kind = str(document.get("kind"))
+    group, _, version = str(document.get("apiVersion", "")).rpartition("/")
+    by_fields = _guess_kind(document.get("spec"))
+    # In an apiVersion without a slash, what looks like the version may be our group.
+    if is_subdomain(group, GROUP) or closest(group or version, [GROUP], 0.85):
+        if kind in kinds:
+            return kind
+        return closest(kind, kinds, 0.8) or by_fields
+    return kind if not group and kind == by_fields else ""
+
+
+def _guess_kind(spec: object) -> str:
+    """Return the kind that the fields of a spec suggest, or ""."""
+    if not isinstance(spec, dict):
+        return ""
+    return next((kind for field, kind in _TELLING_FIELDS.items() if field in spec), "")

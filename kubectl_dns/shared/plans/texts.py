@@ -3,15 +3,18 @@
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.shared.plans import differences
-from kubectl_dns.shared.plans.changes import ADOPT, Adoption, PlannedAction, PlannedChange, PlanVerdict, record
+from kubectl_dns.shared.plans.changes import ADOPT, Adoption, Place, PlannedAction, PlannedChange, PlanVerdict, record
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.terminal.output import count
+from libdnsapi.api.meta import ObjectKey
 
 SIGNS: Mapping[str, str] = {"create": "+", ADOPT: "=", "change": "~", "delete": "-", "none": " "}
 _COUNTED = ("create", ADOPT, "change", "delete")
-Domains = Mapping[ZoneKey, str]
+_NO_PLACE = Place(ObjectKey("", ""), "", "")
+Domains = Mapping[ObjectKey, str]
 
 
 class RepeatedDomain(str):
@@ -64,15 +67,23 @@ def _count_actions(changes: Sequence[PlannedChange]) -> Counter[str]:
     return actions
 
 
-def told(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
+def select_reportable(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
     """Return the changes, refusals and warnings, sorted by object."""
-    shown = (one for one in changes if one.action is not PlannedAction.NONE or one.is_refused or one.needs_care)
-    return sorted(shown, key=lambda one: (one.key[0] != "Zone", one.place or ((), "", ""), one.key))
+    return sorted(filter(_is_reportable, changes), key=_rank_change)
+
+
+def _is_reportable(change: PlannedChange) -> bool:
+    return change.action is not PlannedAction.NONE or change.is_refused or change.needs_care
+
+
+def _rank_change(change: PlannedChange) -> tuple[bool, Place, ManifestKey]:
+    """Put Zones first, then the other kinds that are no record sets, then the record sets by Zone and name."""
+    return change.key.kind != "Zone", change.place or _NO_PLACE, change.key
 
 
 def lines(changes: Sequence[PlannedChange], domains: Domains) -> Iterator[str]:
     """Yield a line for each change, with its notes below."""
-    for change in told(changes):
+    for change in select_reportable(changes):
         yield f"  {_choose_sign(change)} {described(change, domains)}"
         yield from (f"      {note}" for note in change.notes)
 
@@ -87,86 +98,127 @@ def _choose_sign(change: PlannedChange) -> str:
 
 def as_json(change: PlannedChange, domains: Domains) -> Document:
     """Return the fields that scripts read."""
-    before, after = record(change, domains) if change.place else (None, None)
-    either = after or before
-    differing = differences.values(change.before or {}, change.after or {}) if change.place else None
-    adoption = (change.after or {}).get("adoption")
-    adopts = change.action is PlannedAction.CREATE and isinstance(adoption, dict) and adoption.get("enabled")
-    return {
-        "action": ADOPT if adopts else change.shown_action,
+    key = change.key
+    fields: Document = {
+        "action": ADOPT if _asks_to_adopt(change) else change.shown_action,
         "verdict": change.verdict.value,
-        "kind": change.key[0],
-        "object": {"namespace": change.key[1], "name": change.key[2]},
-        **({"entry": change.entry or None} if change.key[0] == "DNSEndpoint" else {}),
-        **({"assumed": change.is_assumed, "addressKnown": not change.lacks_address} if change.of_source else {}),
-        "zone": as_reference(either.zone) if either and (either.zone[1] or change.key[0] == "RecordSet") else None,
-        "name": either and either.name,
-        "type": either and either.type,
-        "setIdentifier": (either and either.set_identifier) or None,
-        "before": before and _state(before),
-        "after": after and _state(after),
-        "added": differing and differing.added,
-        "removed": differing and differing.removed,
-        "notes": change.notes,
-        **({"notCopied": change.not_copied} if change.not_copied else {}),
-        **({"adoption": change.adoption.name.lower()} if change.shown_action == ADOPT and change.adoption else {}),
-        **({"passive": True} if change.is_passive else {}),
-        "file": change.file or None,
+        "kind": key.kind,
+        "object": as_reference(key.object_key),
     }
+    if key.kind == "DNSEndpoint":
+        fields["entry"] = change.entry or None
+    if change.of_source:
+        fields["assumed"] = change.is_assumed
+        fields["addressKnown"] = not change.lacks_address
+    fields |= _make_record_fields(change, domains)
+    fields["notes"] = change.notes
+    if change.not_copied:
+        fields["notCopied"] = change.not_copied
+    if change.shown_action == ADOPT and change.adoption:
+        fields["adoption"] = change.adoption.name.lower()
+    if change.is_passive:
+        fields["passive"] = True
+    fields["file"] = change.file or None
+    return fields
 
 
-def _state(one: ClaimedRecord) -> Document:
-    return {"ttl": one.ttl, "values": one.values, **({"routing": one.routing} if one.routing else {})}
+def _asks_to_adopt(change: PlannedChange) -> bool:
+    """Return True for a new object of any kind with `adoption.enabled`. Its manifest may be invalid."""
+    adoption = (change.after or {}).get("adoption")
+    return change.action is PlannedAction.CREATE and isinstance(adoption, dict) and bool(adoption.get("enabled"))
 
 
-def described(one: PlannedChange, domains: Domains) -> str:
+def _make_record_fields(change: PlannedChange, domains: Domains) -> Document:
+    """Return the fields about a change's record set. Other kinds have them too, as null."""
+    fields: Document = dict.fromkeys(("zone", "name", "type", "setIdentifier", "before", "after", "added", "removed"))
+    if change.place is None:
+        return fields
+
+    before, after = record(change, domains)
+    if latest := after or before:
+        # A source object's record set may have no Zone.
+        if latest.zone.name or change.key.kind == "RecordSet":
+            fields["zone"] = as_reference(latest.zone)
+        fields["name"] = latest.name
+        fields["type"] = latest.type
+        fields["setIdentifier"] = latest.set_identifier or None
+    if before is not None:
+        fields["before"] = _make_state_fields(before)
+    if after is not None:
+        fields["after"] = _make_state_fields(after)
+    differing = differences.values(change.before or {}, change.after or {})
+    fields["added"] = differing.added
+    fields["removed"] = differing.removed
+    return fields
+
+
+def _make_state_fields(state: ClaimedRecord) -> Document:
+    fields: Document = {"ttl": state.ttl, "values": state.values}
+    if state.routing:
+        fields["routing"] = state.routing
+    return fields
+
+
+def described(change: PlannedChange, domains: Domains) -> str:
     """Return a change in one line; a refused one with its file."""
-    if one.adoption is Adoption.EQUAL and one.shown_action == ADOPT:
-        return f"{_what(one, domains)}  to adopt; no answer changes"
-    place = f"  in {one.file}" if one.file and one.verdict is PlanVerdict.REFUSED else ""
-    return f"{_what(one, domains)}{place}"
+    line = _describe_object(change, domains)
+    if change.adoption is Adoption.EQUAL and change.shown_action == ADOPT:
+        return f"{line}  to adopt; no answer changes"
+    if change.file and change.is_refused:
+        return f"{line}  in {change.file}"
+    return line
 
 
-def _what(one: PlannedChange, domains: Domains) -> str:
-    owner = "/".join(one.key[1:]).removeprefix("/")
-    before, after = record(one, domains) if one.place else (None, None)
-    named = after or before
-    if named is None:
-        edits = _edits(one) if one.before and one.after else []
-        return f"{one.key[0]} {owner}  {', '.join(edits)}".rstrip()
-    if before and after and one.shown_action == PlannedAction.CHANGE:
-        content = ", ".join([*_edited_values(one, before, after), *_edits(one)])
+def _describe_object(change: PlannedChange, domains: Domains) -> str:
+    key = change.key
+    before, after = record(change, domains) if change.place else (None, None)
+    latest = after or before
+    if latest is None:
+        edits = _list_edited_fields(change) if change.before and change.after else []
+        return f"{key.kind} {key.object_key}  {', '.join(edits)}".rstrip()
+
+    owner = f"{key.kind} {key.object_key}" if change.of_source else str(key.object_key)
+    if isinstance(domains.get(latest.zone), RepeatedDomain):
+        owner += f", Zone {latest.zone}"
+    if change.lacks_address:
+        return f"{latest.name}  address not known yet  ({owner})"
+
+    if before and after and change.shown_action == PlannedAction.CHANGE:
+        content = ", ".join([*_list_edited_values(change, before, after), *_list_edited_fields(change)])
     else:
-        content = _content(named, one.after or one.before or {})
-    zone = f", Zone {'/'.join(named.zone)}" if isinstance(domains.get(named.zone), RepeatedDomain) else ""
-    if one.of_source:
-        owner = f"{one.key[0]} {owner}"
-    if one.lacks_address:
-        return f"{named.name}  address not known yet  ({owner}{zone})"
-    return f"{named.name} {named.title}  {content}  ({owner}{zone})"
+        content = _describe_content(latest, (change.after or change.before or {}).get("options"))
+    return f"{latest.name} {latest.title}  {content}  ({owner})"
 
 
-def _content(one: ClaimedRecord, spec: Document) -> str:
-    options = spec.get("options")
-    others = {name: value for name, value in options.items() if name != "alias"} if isinstance(options, dict) else {}
-    parts = [*one.values, *(f"options.{name} {differences.shown(value)}" for name, value in others.items())]
-    return f"{one.ttl or ''} {', '.join(parts)}".strip()
+def _describe_content(state: ClaimedRecord, options: object = None) -> str:
+    """Return the TTL, the values and the options. An alias is among the values already."""
+    parts = list(state.values)
+    if isinstance(options, dict):
+        parts += [f"options.{name} {differences.shown(value)}" for name, value in options.items() if name != "alias"]
+    return f"{state.ttl or ''} {', '.join(parts)}".strip()
 
 
-def _edited_values(one: PlannedChange, before: ClaimedRecord, after: ClaimedRecord) -> list[str]:
+def _list_edited_values(change: PlannedChange, before: ClaimedRecord, after: ClaimedRecord) -> list[str]:
     """Return `old -> new` if no value stays. Otherwise, return the TTL and the values that differ."""
-    found = differences.values(one.before or {}, one.after or {})
-    if not found.unchanged:
-        return [f"{_content(before, {})} -> {_content(after, {})}"]
-    parts = [*(f"-{text}" for text in found.removed), *(f"+{text}" for text in found.added)]
-    parts += [f"{count(found.unchanged, 'value')} unchanged"] if parts else []
-    return [f"TTL {before.ttl or 'unset'} -> {after.ttl or 'unset'}", *parts] if before.ttl != after.ttl else parts
+    differing = differences.values(change.before or {}, change.after or {})
+    if not differing.unchanged:
+        return [f"{_describe_content(before)} -> {_describe_content(after)}"]
+    parts = []
+    if before.ttl != after.ttl:
+        parts.append(f"TTL {before.ttl or 'unset'} -> {after.ttl or 'unset'}")
+    parts += [f"-{text}" for text in differing.removed]
+    parts += [f"+{text}" for text in differing.added]
+    if differing.removed or differing.added:
+        parts.append(f"{count(differing.unchanged, 'value')} unchanged")
+    return parts
 
 
-def _edits(one: PlannedChange) -> list[str]:
-    """Return the fields that differ, except for those that `_edited_values` shows."""
-    before, after, in_values = one.before or {}, one.after or {}, {"ttl", "options.alias.dnsName"}
-    if one.place and not differences.values(before, after).unchanged:  # a value has only the end of this id
+def _list_edited_fields(change: PlannedChange) -> list[str]:
+    """Return the fields that differ, except for those that `_list_edited_values` shows."""
+    before = change.before or {}
+    after = change.after or {}
+    in_values = {"ttl", "options.alias.dnsName"}
+    if change.place and not differences.values(before, after).unchanged:  # a value has only the end of this id
         in_values.add("options.alias.resourceID")
     return [
         f"{path} {differences.shown(old)} -> {differences.shown(new)}"
