@@ -37,6 +37,11 @@ class Unmanaged:
     """The provider's content, if no RecordSet can say exactly that. `spec` is then approximate."""
 
     @property
+    def relative_name(self) -> str:
+        """The name as a RecordSet's `spec.name` has it."""
+        return str(self.spec["name"])
+
+    @property
     def is_usable(self) -> bool:
         """True if `spec` gives the same answers. A text can differ in how it is split into strings."""
         return not self.text or ("txt" in self.spec and not self.record.set_identifier)

@@ -4,9 +4,9 @@ from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import FIELD_MANAGER
 from kubectl_dns.commands.plan.existing_content import Mismatch, compare_content
-from kubectl_dns.objects import claims, sharing, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import sharing, zone_facts
 from kubectl_dns.objects.inventory import Unmanaged
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
@@ -40,7 +40,7 @@ class AdoptionWish:
 class ZoneTerms:
     """A Zone as it is after the plan."""
 
-    zone: Document
+    zone: Zone
     is_shared: bool
 
     @property
@@ -50,18 +50,18 @@ class ZoneTerms:
 
     def collect_facts(self, change: PlannedChange) -> AdoptionFacts:
         """Return the facts of an adoption that do not depend on the existing record."""
-        wish = read_wish(change.after)
+        wish = read_wish(change.new_record_set)
         return AdoptionFacts(
             is_asked=wish.is_asked,
             overwrites=wish.overwrites,
             is_shared=self.is_shared,
             may_adopt_in_shared_zone=not self.is_closed,
-            may_adopt_in_protected_zone=not sharing.needs_permission(self.zone, change.key[1]),
+            may_adopt_in_protected_zone=not sharing.needs_permission(self.zone, change.key.namespace),
         )
 
     def advise_permission(self) -> str:
         """Return the step that lets RecordSets adopt in a shared or protected Zone."""
-        namespace, name = claims.key_of(self.zone)
+        namespace, name = self.zone.key
         words = ("zone", name, "--namespace", namespace, f"{ALLOW_ADOPTION_ANNOTATION}=true", "--overwrite")
         command = spell_kubectl("annotate", *words, f"--field-manager={FIELD_MANAGER}")
         if self.is_shared:
@@ -72,18 +72,19 @@ class ZoneTerms:
         """Return the step that works for any object and any content, also for an Ingress."""
         if self.is_closed:
             return self.advise_permission()
-        namespace = self.zone["metadata"]["namespace"]
+        namespace = self.zone.metadata.namespace
         command = spell_dns("restore", namespace=namespace, replace_other_types=replaces_other_types)
         who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
         return f"{who} can take the name over: {command}"
 
 
-def read_wish(spec: Document | None) -> AdoptionWish:
+def read_wish(claim: RecordSet | None) -> AdoptionWish:
     """Return what a RecordSet's spec asks of an adoption."""
-    adoption = (spec or {}).get("adoption")
-    if not isinstance(adoption, dict):
+    if claim is None or claim.spec.adoption is None:
         return AdoptionWish()
-    record_ids = len(adoption.get("recordIDs") or ())
+    adoption = claim.spec.adoption
+    listed_ids = adoption.get("recordIDs")
+    record_ids = len(listed_ids) if isinstance(listed_ids, list) else 0
     return AdoptionWish(
         is_asked=adoption.get("enabled", bool(record_ids)) is True,
         creates_missing=adoption.get("whenMissing") == "Create",
@@ -101,11 +102,11 @@ def describe_record(existing: Unmanaged) -> str:
 
 def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms) -> PlannedChange:
     """Judge a RecordSet whose name, type and set identifier an unmanaged record has."""
-    spec = change.after or {}
-    wish = read_wish(spec)
-    mismatch = compare_content(existing.spec, spec)
+    claim = change.new_record_set
+    wish = read_wish(claim)
+    mismatch = compare_content(existing.spec, change.after or {})
     # Such values come later, from a load balancer or a child Zone.
-    lacks_values = change.lacks_address or claims.child_of(spec, change.key[1]) is not None
+    lacks_values = change.lacks_address or (claim is not None and claim.child_key is not None)
     facts = replace(
         terms.collect_facts(change),
         is_same=lacks_values or (mismatch.is_equal and existing.is_usable),
@@ -113,17 +114,28 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
     )
     change = _without_warning(change)
     has = describe_record(existing)
+    obstacle = find_obstacle(facts)
+    if obstacle is None:
+        return _mark_adoption(change, existing, facts, lacks_values=lacks_values)
 
-    if obstacle := find_obstacle(facts):
-        if change.of_source and not lacks_values and mismatch.has_same_answers and existing.is_usable:
-            stays = "It gives the same answer, but will not follow this object."
-            return replace(change, is_answered=True).warned(f"{has} {stays}", terms.advise_takeover(change))
-        advice = _advise(obstacle, facts, change, existing, terms)
-        if change.lacks_address:
-            return doubt_address(change, has, advice)
-        cause = _explain_obstacle(obstacle, facts, existing, mismatch)
-        return change.refused(f"{has} {cause}".rstrip(), advice)
+    gives_same_answer = not lacks_values and mismatch.has_same_answers and existing.is_usable
+    if change.of_source and gives_same_answer:
+        stays = "It gives the same answer, but will not follow this object."
+        return replace(change, is_answered=True).warned(f"{has} {stays}", terms.advise_takeover(change))
 
+    advice = _advise(obstacle, facts, change, existing, terms)
+    if change.lacks_address:
+        return doubt_address(change, has, advice)
+    cause = _explain_obstacle(obstacle, facts, existing, mismatch)
+    return change.refused(f"{has} {cause}".rstrip(), advice)
+
+
+def _mark_adoption(
+    change: PlannedChange, existing: Unmanaged, facts: AdoptionFacts, *, lacks_values: bool
+) -> PlannedChange:
+    """Say what happens to a record that nothing keeps a RecordSet from adopting."""
+    wish = read_wish(change.new_record_set)
+    has = describe_record(existing)
     if wish.needs_marker:  # the list of unmanaged records has no markers
         change = change.noted("Cannot tell whether a marker of ExternalDNS names the owner. Without one, it fails.")
     if lacks_values:
@@ -131,12 +143,14 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
         return replace(change, adoption=Adoption.UNCHECKED).warned(f"{has} If its values differ, it is {result}.")
     if not facts.is_same:
         return replace(change, adoption=Adoption.OVERWRITES).warned(f"{has} It is taken over and overwritten.")
+
+    change = replace(change, adoption=Adoption.EQUAL)
     if wish.record_ids:
-        return replace(change, adoption=Adoption.EQUAL).noted("Cannot tell whether spec.adoption has the right ids.")
+        return change.noted("Cannot tell whether spec.adoption has the right ids.")
     if existing.text:
         doubt = f"The values are equal, but their form at the provider cannot be compared: {existing.text[:_SHOWN]}"
-        return replace(change, adoption=Adoption.EQUAL).noted(doubt)
-    return replace(change, adoption=Adoption.EQUAL)
+        return change.noted(doubt)
+    return change
 
 
 def doubt_address(change: PlannedChange, has: str, advice: str) -> PlannedChange:
@@ -148,12 +162,12 @@ def doubt_address(change: PlannedChange, has: str, advice: str) -> PlannedChange
 def judge_missing(change: PlannedChange) -> PlannedChange:
     """Judge a RecordSet whose record the provider is known not to have. Creating one needs no permission."""
     change = _without_warning(change)
-    return change.refused(NOTHING_TO_ADOPT) if read_wish(change.after).needs_record else change
+    return change.refused(NOTHING_TO_ADOPT) if read_wish(change.new_record_set).needs_record else change
 
 
 def judge_unseen(change: PlannedChange, terms: ZoneTerms | None) -> PlannedChange:
     """Judge a RecordSet whose record the provider may have. `terms` is None if the Zone cannot be read either."""
-    wish = read_wish(change.after)
+    wish = read_wish(change.new_record_set)
     if not wish.needs_record:
         return change
     if terms is not None and find_obstacle(terms.collect_facts(change)):

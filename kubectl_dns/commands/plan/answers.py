@@ -7,11 +7,11 @@ from functools import cache, partial
 from kubectl_dns.commands.plan.unmanaged import ProviderRecords
 from kubectl_dns.objects import availability, claims
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.shared.diagnosis.lookup import Prediction, PublishedZone
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, record
+from kubectl_dns.shared.plans.context import Absent
 from kubectl_dns.shared.plans.evaluation import Planned
-from kubectl_dns.shared.plans.surroundings import Absent
+from libdnsapi.api.meta import ObjectKey
 
 
 class FutureAnswers:
@@ -19,10 +19,11 @@ class FutureAnswers:
 
     def __init__(self, planned: Planned, provider_records: ProviderRecords) -> None:
         """Take a plan whose changes have their verdicts. Those of source objects must still be RecordSets."""
-        self._changes, _, self._domains = planned
+        self._changes = planned.changes
+        self._domains = planned.domains
         self._provider_records = provider_records
-        self._around = provider_records.around
-        self._namespaces = {change.key[1] for change in self._changes if change.place}
+        self._context = provider_records.context
+        self._namespaces = {change.key.namespace for change in self._changes if change.place}
         self._read_places = cache(self._list_places)
         self._read_zone = cache(self._index_zone)
         self._read_present_zone = cache(partial(self._index_zone, is_applied=False))
@@ -31,7 +32,7 @@ class FutureAnswers:
         """Return the closest public and private Zones of a name, of those that a namespace knows."""
         return availability.places_of(name, self._read_places(namespace))
 
-    def is_private(self, zone: ZoneKey, namespace: str) -> bool:
+    def is_private(self, zone: ObjectKey, namespace: str) -> bool:
         """Return True if a Zone is known to be private."""
         return any(place.private for place in self._read_places(namespace) if place.zone == zone)
 
@@ -45,45 +46,45 @@ class FutureAnswers:
 
     def knows_all_of(self, place: Place) -> bool:
         """Return True if the user can see every record of a Zone. Ask `predict` first."""
-        if not self._around.sees_all:
+        if not self._context.sees_all:
             return False
-        if self._around.stored(("Zone", *place.zone)) is Absent.MISSING:
-            return "adoption" not in (self._around.zone(place.zone) or {}).get("spec", {})
+        if self._context.stored_zone(place.zone) is Absent.MISSING:
+            new_zone = self._context.zone(place.zone)
+            return new_zone is None or new_zone.spec.adoption is None
         inventory = self._provider_records.read_inventory(place.zone)
         return inventory is not None and not inventory.doubt
 
     def _list_places(self, namespace: str) -> Sequence[Place]:
         stored = availability.read_places(self._provider_records.cluster, [], namespace)
-        new_keys = [change.key[1:] for change in self._changes if _creates_zone(change)]
-        new_zones = [zone for key in new_keys if (zone := self._around.zone(key))]
+        new_keys = [change.key.object_key for change in self._changes if _creates_zone(change)]
+        new_zones = [zone for key in new_keys if (zone := self._context.zone(key))]
         return [*stored, *availability.places(new_zones, ())]
 
-    def _index_zone(self, zone: ZoneKey, namespace: str, *, is_applied: bool = True) -> PublishedZone:
+    def _index_zone(self, zone: ObjectKey, namespace: str, *, is_applied: bool = True) -> PublishedZone:
         place = next(place for place in self._read_places(namespace) if place.zone == zone)
         domains = {**self._domains, zone: place.domain}
         records = {}
-        for claim in self._around.all_record_sets(self._namespaces | {namespace}):
-            if _stays_in(claim, zone):
-                records[claims.key_of(claim)] = claims.record(claim, domains)
+        for claim in self._context.all_record_sets(self._namespaces | {namespace}):
+            if claim.zone_key == zone and not claim.metadata.deleting:
+                records[claim.key] = claims.describe_record(claim, domains)
+
         for change in self._changes if is_applied else ():
-            if change.place is None or change.place[0] != zone or not _changes_answer(change):
+            if change.place is None or change.place.zone != zone or not _changes_answer(change):
                 continue
             _, after = record(change, domains)
-            records.pop(change.key[1:], None)
+            records.pop(change.key.object_key, None)
             if after is not None:
-                records[change.key[1:]] = replace(after, is_published=True)
+                records[change.key.object_key] = replace(after, is_published=True)
+
         inventory = self._provider_records.read_inventory(zone)
         return PublishedZone(place, [*records.values(), *(inventory.records if inventory else ())])
 
 
 def _creates_zone(change: PlannedChange) -> bool:
-    return change.key[0] == "Zone" and change.action is PlannedAction.CREATE and not change.is_refused
-
-
-def _stays_in(claim: Document, zone: ZoneKey) -> bool:
-    return claims.zone_of(claim) == zone and "deletionTimestamp" not in claim["metadata"]
+    return change.key.kind == "Zone" and change.action is PlannedAction.CREATE and not change.is_refused
 
 
 def _changes_answer(change: PlannedChange) -> bool:
-    is_preview = change.after is not None and claims.is_preview({"spec": change.after})
-    return change.action is not PlannedAction.NONE and not (change.is_refused or change.is_answered or is_preview)
+    if change.action is PlannedAction.NONE or change.is_refused or change.is_answered:
+        return False
+    return change.new_record_set is None or not claims.is_preview(change.new_record_set)

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns.commands.plan import markdown, pipelines, planning
+from kubectl_dns.inputs import options
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
-from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.shared.plans import manifests, texts
-from kubectl_dns.shared.plans.changes import PlannedChange
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 
@@ -39,7 +39,7 @@ LIMIT = 65000
 @click.option("--exit-code", is_flag=True, help="Exit with 3 if anything changes.")
 @click.option("--name", default="default", show_default=True, help="Name to show in the first line of the Markdown.")
 @click.option("--limit", default=LIMIT, show_default=True, help="Maximum length of the Markdown, in characters.")
-@output_option("text", "markdown", "json", "yaml")
+@options.output("text", "markdown", "json", "yaml")
 @connected
 def command(  # noqa: PLR0913 — one argument an option
     connection: ConnectionOptions,
@@ -84,28 +84,31 @@ def command(  # noqa: PLR0913 — one argument an option
             plan = planning.online(cluster, new, before, prune, ask=ask)
     _print(plan, shape, name, limit)
     output.say(plan.summary)
-    return _code(plan.changes, exit_code=exit_code)
+    return _choose_exit_code(plan.changes, exit_code=exit_code)
 
 
 def _print(plan: planning.Plan, shape: str, name: str, limit: int) -> None:
-    found, notes, domains = plan.changes, plan.notes, plan.domains
     if shape == "json":
-        listed = [texts.as_json(one, domains) for one in found]
-        output.document("Plan", {"summary": texts.totals(found), "changes": listed, "notes": notes})
+        listed = [texts.as_json(change, plan.domains) for change in plan.changes]
+        output.document("Plan", {"summary": texts.totals(plan.changes), "changes": listed, "notes": plan.notes})
     elif shape == "markdown":
-        comment = markdown.comment(found, domains, notes, name, limit, changes_pipeline=plan.changes_pipeline)
+        comment = markdown.comment(
+            plan.changes, plan.domains, plan.notes, name, limit, changes_pipeline=plan.changes_pipeline
+        )
         click.echo(comment, nl=False)
     else:
-        for line in texts.lines(found, domains):
+        for line in texts.lines(plan.changes, plan.domains):
             output.line(line[:2], output.Sign(line[2]), line[3:])
-        for note in notes:
+        for note in plan.notes:
             output.paragraph(note)
 
 
-def _code(found: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:
-    verdicts = {str(one.verdict) for one in found}
-    if "refused" in verdicts:
+def _choose_exit_code(changes: Sequence[PlannedChange], *, exit_code: bool) -> ExitCode:
+    verdicts = {change.verdict for change in changes}
+    if PlanVerdict.REFUSED in verdicts:
         return ExitCode.NO
-    if "unknown" in verdicts:
+    if PlanVerdict.UNKNOWN in verdicts:
         return ExitCode.UNKNOWN
-    return ExitCode.CHANGES if exit_code and any(one.action != "none" for one in found) else ExitCode.DONE
+    if exit_code and any(change.action is not PlannedAction.NONE for change in changes):
+        return ExitCode.CHANGES
+    return ExitCode.DONE

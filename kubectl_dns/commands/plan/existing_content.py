@@ -6,10 +6,11 @@ both agree.
 
 from dataclasses import dataclass
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.shared.plans.pairs import provider_field
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.dns._adoption_rule import accepts_adjusted_ttl
 from libdnsapi.dns.presentation import split_tag
 
 _NOTES = ("options.ttl", "options.comment", "options.tags")
@@ -64,7 +65,8 @@ def _accepts_other_ttl(spec: Document) -> bool:
     if not any(row.keeps_ttls and row.group == provider for row in BUILT_IN):
         return False
     adoption = spec.get("adoption") or {}
-    return adoption.get("keepTTL") is True or adoption.get("whenDifferent") != "Overwrite"
+    overwrites = adoption.get("whenDifferent") == "Overwrite"
+    return accepts_adjusted_ttl(keeps_ttl=adoption.get("keepTTL") is True, overwrites=overwrites)
 
 
 def _with_plain_alias(spec: Document) -> Document:

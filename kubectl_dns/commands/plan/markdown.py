@@ -7,8 +7,8 @@ links after they have resolved them.
 import re
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange, PlanVerdict
-from kubectl_dns.shared.plans.texts import Domains, described, summary, told
+from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange
+from kubectl_dns.shared.plans.texts import Domains, described, select_reportable, summary
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.printable import printable
 
@@ -32,13 +32,16 @@ def comment(
 ) -> str:
     """Return the comment, which a bot finds by its first line; only that line where nothing changes."""
     marker = f"<!-- dnsapi plan: {printable(name).replace('<', '&lt;').replace('>', '&gt;')} -->"
-    if not (told(changes) or changes_pipeline):
+    if not (select_reportable(changes) or changes_pipeline):
         return f"{marker}\n"
     pieces = list(_pieces(changes, domains, notes))
     whole = marker + "".join(text for text, _ in pieces) + "\n"
     if len(whole) <= limit:
         return whole
-    kept, end, room = [marker], "", limit - len(marker) - len(CUT)
+
+    kept = [marker]
+    end = ""
+    room = limit - len(marker) - len(CUT)
     for text, closing in pieces:
         room -= len(text)
         if room < len(closing):
@@ -52,9 +55,9 @@ def _pieces(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[
     """Yield the parts after which the comment may be cut, each with the text that must then close it."""
     yield f"\n\n**DNS:** {summary(changes)}", ""
     yield from ((f"\n\n{_code(note)}", "") for note in notes)
-    shown = told(changes)
-    yield from _list("Refused", [one for one in shown if one.verdict is PlanVerdict.REFUSED], domains)
-    yield from _list("May be refused", [one for one in shown if one.may_be_refused], domains)
+    shown = select_reportable(changes)
+    yield from _list("Refused", [change for change in shown if change.is_refused], domains)
+    yield from _list("May be refused", [change for change in shown if change.may_be_refused], domains)
     accepted = [change for change in shown if not (change.is_refused or change.may_be_refused)]
     for action, title in _TITLES.items():
         yield from _list(title, [change for change in accepted if change.shown_action == action], domains)
@@ -66,14 +69,14 @@ def _list(title: str, changes: Sequence[PlannedChange], domains: Domains) -> Ite
     closing = _END if len(changes) > FOLDED else ""
     head = f"<details><summary>{title}: {count(len(changes), 'object')}</summary>" if closing else f"**{title}**"
     yield f"\n\n{head}\n", closing
-    for one in changes:
-        yield f"\n- {_code(described(one, domains))}", closing
-        yield from ((f"\n  - {_code(note)}", closing) for note in one.notes)
+    for change in changes:
+        yield f"\n- {_code(described(change, domains))}", closing
+        yield from ((f"\n  - {_code(note)}", closing) for note in change.notes)
     yield closing, ""
 
 
 def _code(text: str) -> str:
-    """Return a code span of one line that shows the text (CommonMark, section 6.1)."""
+    """Return a code span of change line that shows the text (CommonMark, section 6.1)."""
     shown = _MANY_BACKTICKS.sub(lambda run: "\\x60" * len(run[0]), printable(text)).strip() or " "
     fence = "`" * (max(map(len, re.findall("`+", shown)), default=0) + 1)
     return f"`{shown}`" if fence == "`" else f"{fence} {shown} {fence}"

@@ -2,8 +2,9 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns.commands.plan.source_changes import Draft
+from kubectl_dns.commands.plan.drafts import Draft
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
+from libdnsapi.api.meta import ObjectKey
 
 
 def keep_old_answers(drafts: Sequence[Draft], lines: Sequence[PlannedChange]) -> list[PlannedChange]:
@@ -11,23 +12,30 @@ def keep_old_answers(drafts: Sequence[Draft], lines: Sequence[PlannedChange]) ->
 
     `lines` are the drafts with their verdicts, in the same order.
     """
-    replaced: set[tuple[str, str]] = set()
-    for draft, line in zip(drafts, lines, strict=True):
-        if line.action is not PlannedAction.NONE and not line.is_refused:
-            # Another line of the same object edits or replaces the old record after all.
-            replaced.update(old.owner for old in draft.old_answers)
-
-    staying: set[tuple[str, str]] = set()
+    replaced = _find_replaced(drafts, lines)
+    staying: set[ObjectKey] = set()
     noted = []
     for draft, line in zip(drafts, lines, strict=True):
-        olds = [old for old in draft.old_answers if line.is_refused and old.owner not in replaced]
-        staying.update(old.owner for old in olds)
-        shown = "; ".join(f"{old.title} {old.shown}" for old in olds)
-        noted.append(line.noted(f"The old answer stays: {shown}.") if olds else line)
+        old_answers = [old for old in draft.old_answers if old.owner not in replaced]
+        if line.is_refused and old_answers:
+            staying.update(old.owner for old in old_answers)
+            shown = "; ".join(f"{old.title} {old.shown}" for old in old_answers)
+            noted.append(line.noted(f"The old answer stays: {shown}."))
+        else:
+            noted.append(line)
 
     kept = []
     for draft, line in zip(drafts, noted, strict=True):
-        is_held_back = line.action is PlannedAction.DELETE and draft.record_set and draft.record_set[1:] in staying
-        if not is_held_back:
+        is_staying = draft.record_set is not None and draft.record_set.object_key in staying
+        if not (line.action is PlannedAction.DELETE and is_staying):
             kept.append(line)
     return kept
+
+
+def _find_replaced(drafts: Sequence[Draft], lines: Sequence[PlannedChange]) -> set[ObjectKey]:
+    """Return the RecordSets of the old records that an accepted line of their object edits or replaces."""
+    replaced: set[ObjectKey] = set()
+    for draft, line in zip(drafts, lines, strict=True):
+        if line.action is not PlannedAction.NONE and not line.is_refused:
+            replaced.update(old.owner for old in draft.old_answers)
+    return replaced

@@ -1,75 +1,104 @@
 """Judges a source object whose name another RecordSet has. Several namespaces may serve paths of one host."""
 
+from collections import defaultdict
 from dataclasses import replace
 
 from kubectl_dns.commands.plan.existing_content import compare_content
-from kubectl_dns.objects import claims, members, problems
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import claims, origins, problems, reading
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
-from kubectl_dns.shared.plans.changes import PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.changes import Place, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
-from kubectl_dns.shared.plans.manifests import Key
-from kubectl_dns.shared.plans.surroundings import Surroundings
-from libdnsapi.api.externaldns._generated import is_generated
+from libdnsapi.api.meta import ObjectKey
 
 SHARED = "{} gives the same answer already. If it goes, this object gets the name."
 CANNOT_TELL = "Cannot tell whether that one has the same values. If it has, the host works for both."
 
 
-def judge_shared_hosts(planned: Planned, around: Surroundings) -> Planned:
+def judge_shared_hosts(planned: Planned, context: PlanContext) -> Planned:
     """Take back the refusal of each source object that gets the answer it asks for, or may get it."""
-    changes, notes, domains = planned
-    at_name: dict[object, list[PlannedChange]] = {}
-    for change in changes:
+    at_name = defaultdict[RecordPlace, list[PlannedChange]](list)
+    for change in planned.changes:
         if change.place:
-            at_name.setdefault(change.place[:2], []).append(change)
+            at_name[change.place.without_type].append(change)
+
     judged = []
-    for change in changes:
-        is_candidate = change.of_source and change.lacks_name and not members.identifier(change.after or {})
-        judged.append(_judge(change, at_name[change.place[:2]], around) if is_candidate and change.place else change)
-    return judged, notes, domains
+    for change in planned.changes:
+        if change.place and _may_share_host(change):
+            judged.append(_judge_host(change, change.place, at_name[change.place.without_type], context))
+        else:
+            judged.append(change)
+    return planned._replace(changes=judged)
 
 
-def _judge(change: PlannedChange, at_name: list[PlannedChange], around: Surroundings) -> PlannedChange:
-    assert change.place is not None and change.after is not None  # noqa: S101, PT018 — it asks for a record
-    zone, name, type_ = change.place
-    stored = {("RecordSet", *claims.key_of(claim)): claim for claim in around.record_sets(zone, name, change.key[1])}
+def _may_share_host(change: PlannedChange) -> bool:
+    """Return True for a source object's simple record set whose name another RecordSet has."""
+    if not (change.of_source and change.lacks_name):
+        return False
+    return change.new_record_set is not None and not change.new_record_set.spec.set_identifier
+
+
+def _judge_host(
+    change: PlannedChange, place: Place, at_name: list[PlannedChange], context: PlanContext
+) -> PlannedChange:
+    stored = reading.index_by_key(context.record_sets(place.zone, place.name, change.key.namespace))
     owners = _find_owners(stored, at_name)
-    owners.pop(change.key, None)
+    owners.pop(change.key.object_key, None)
+    for owner in owners.values():
+        if _gives_same_answer(owner, change, place):
+            return _accept(change, f"RecordSet {owner.key}")
 
-    for key, spec in owners.items():
-        is_same_set = spec["type"] == type_ and not members.identifier(spec)
-        if is_same_set and not change.lacks_address and compare_content(spec, change.after).has_same_answers:
-            return _accept(change, f"RecordSet {'/'.join(key[1:])}")
+    is_address = place.type in ADDRESS_TYPES
+    if change.lacks_address and is_address:
+        return _doubt(change)
 
-    rivals = [key for key, spec in owners.items() if spec["type"] in (*ADDRESS_TYPES, type_) or type_ == "CNAME"]
-    by_hand = [key for key in rivals if key in stored and not is_generated(stored[key])]
-    if change.lacks_address and type_ in ADDRESS_TYPES:
-        return replace(change, verdict=PlanVerdict.UNKNOWN).noted(CANNOT_TELL)
-    if by_hand and len(rivals) == 1:
-        return change.noted(f"To give the name to this object, delete RecordSet {'/'.join(by_hand[0][1:])}.")
-    if rivals or around.sees_all:
+    rivals = [key for key, owner in owners.items() if _is_in_the_way(owner, place)]
+    if len(rivals) == 1 and rivals[0] in stored and not origins.is_generated(stored[rivals[0]]):
+        return change.noted(f"To give the name to this object, delete RecordSet {rivals[0]}.")
+    if rivals or context.sees_all:
         return change
 
-    is_unedited = change.stored is not None and change.before == change.after
-    if is_unedited and problems.has_shared_answer(change.stored or {}):
+    # The owner may be in a namespace that the user cannot list.
+    if _is_known_to_share(change):
         return _accept(change, "Another namespace")
-    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(CANNOT_TELL) if type_ in ADDRESS_TYPES else change
+    return _doubt(change) if is_address else change
 
 
-def _find_owners(stored: dict[Key, Document], at_name: list[PlannedChange]) -> dict[Key, Document]:
-    """Return the specs of the RecordSets that publish a record at a name after the plan."""
+def _is_known_to_share(change: PlannedChange) -> bool:
+    """Return True if the status of an unedited RecordSet says that its name's owner gives the same answer."""
+    stored = change.stored_record_set
+    return stored is not None and change.before == change.after and problems.has_shared_answer(stored)
+
+
+def _find_owners(stored: dict[ObjectKey, RecordSet], at_name: list[PlannedChange]) -> dict[ObjectKey, RecordSet]:
+    """Return the RecordSets that publish a record at a name after the plan."""
     owners = {}
     for key, claim in stored.items():
-        if claims.record(claim, {}).is_published and "deletionTimestamp" not in claim["metadata"]:
-            owners[key] = claim["spec"]
+        if claims.describe_record(claim, {}).is_published and not claim.metadata.deleting:
+            owners[key] = claim
     for change in at_name:
         if change.is_refused or change.lacks_address or change.is_answered:
             continue
-        owners.pop(change.key, None)
-        if change.after is not None:
-            owners[change.key] = change.after
+        owners.pop(change.key.object_key, None)
+        if change.new_record_set is not None:
+            owners[change.key.object_key] = change.new_record_set
     return owners
+
+
+def _gives_same_answer(owner: RecordSet, change: PlannedChange, place: Place) -> bool:
+    if change.lacks_address or owner.spec.type != place.type or owner.spec.set_identifier:
+        return False
+    return compare_content(claims.spec_document(owner), change.after or {}).has_same_answers
+
+
+def _is_in_the_way(owner: RecordSet, place: Place) -> bool:
+    return place.type == "CNAME" or owner.spec.type in (*ADDRESS_TYPES, place.type)
+
+
+def _doubt(change: PlannedChange) -> PlannedChange:
+    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(CANNOT_TELL)
 
 
 def _accept(change: PlannedChange, owner: str) -> PlannedChange:

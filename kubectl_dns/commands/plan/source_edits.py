@@ -4,11 +4,10 @@ from collections.abc import Collection, Iterator
 
 from pydantic import ValidationError
 
-from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Cluster, Document, collection
 from kubectl_dns.objects.source_kinds import BY_NAME, GATEWAY_API, items
 from kubectl_dns.shared.plans import dry_run, forms, replies
-from kubectl_dns.shared.plans.manifests import Key, Manifests, spec_of
+from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.plans.spelling import closest
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
@@ -22,17 +21,18 @@ _ACCEPTED = [{"type": "Accepted", "status": "True"}]
 
 
 def make_edits(
-    reader: ClusterReader, given: Manifests, gone: Collection[Key] = (), left_out: Collection[Key] = ()
+    reader: ClusterReader, given: Manifests, gone: Collection[ManifestKey] = (), left_out: Collection[ManifestKey] = ()
 ) -> Edits:
     """Return the manifests as stored objects, and the deleted source objects. `left_out` ones stay as they are."""
-    edits: dict[tuple[str, str], dict[ObjectKey, Document | None]] = {}
+    edits = dict[tuple[str, str], dict[ObjectKey, Document | None]]()
     for resource, documents in given.inputs.items():
         for key, document in documents.items():
-            if (document["kind"], *key) not in left_out:
-                found = reader.named_object(*resource, key)
-                edits.setdefault(resource, {})[ObjectKey(*key)] = _as_applied(document, found[0] if found else {})
-    for kind, namespace, name in gone:
-        edits.setdefault((BY_NAME[kind].group, BY_NAME[kind].resource), {})[ObjectKey(namespace, name)] = None
+            if ManifestKey(document["kind"], *key) not in left_out:
+                found = reader.named_object(resource.group, resource.plural, key)
+                edits.setdefault(resource, {})[key] = _as_applied(document, found[0] if found else {})
+    for deleted in gone:
+        kind = BY_NAME[deleted.kind]
+        edits.setdefault(InputResource(kind.group, kind.resource), {})[deleted.object_key] = None
     return edits
 
 
@@ -62,19 +62,19 @@ def _is_unjudged(spec: Document, live: Document) -> bool:
     return spec.get("hostnames") != spec_of(live).get("hostnames")
 
 
-def check_endpoint(cluster: Cluster | None, key: Key, document: Document, live: Document | None) -> list[str]:
+def check_endpoint(cluster: Cluster | None, key: ManifestKey, document: Document, live: Document | None) -> list[str]:
     """Return why a DNSEndpoint would not be stored or read. ExternalDNS's CRD is stricter than ours."""
-    if problems := list(forms.head_problems(key[0], document, stored.API_VERSION)) or _check_form(document):
+    if problems := list(forms.head_problems(key.kind, document, stored.API_VERSION)) or _check_form(document):
         return problems
     if cluster is None:
         return []
-    path = collection(stored.RESOURCE, key[1], stored.API_VERSION)
+    path = collection(stored.RESOURCE, key.namespace, stored.API_VERSION)
     try:
         if live is None:
             cluster.request("POST", f"{path}?{dry_run.TRY}", document)
         elif live.get("spec") != document["spec"]:
             patch = [{"op": "add", "path": "/spec", "value": document["spec"]}]
-            cluster.request("PATCH", f"{path}/{key[2]}?{dry_run.TRY}", patch, "application/json-patch+json")
+            cluster.request("PATCH", f"{path}/{key.name}?{dry_run.TRY}", patch, "application/json-patch+json")
     except TypeError as error:  # such as a number of more than 64 bits
         return [f"it cannot be sent as JSON: {error}"]
     except RequestError as error:

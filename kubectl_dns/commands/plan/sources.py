@@ -1,29 +1,32 @@
 """Plans source objects. The RecordSets that the sources would write are judged with the plan's other changes."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.plan.answers import FutureAnswers
+from kubectl_dns.commands.plan.drafts import Draft
 from kubectl_dns.commands.plan.old_answers import keep_old_answers
-from kubectl_dns.commands.plan.source_changes import NO_ZONE, Comparison, Draft
+from kubectl_dns.commands.plan.source_changes import NO_ZONE, Comparison
 from kubectl_dns.commands.plan.source_edits import check_endpoint, make_edits
-from kubectl_dns.objects import availability, claims
+from kubectl_dns.objects import availability, reading
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.diagnosis.lookup import Origin
 from kubectl_dns.shared.plans import forms, manifests
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.evaluation import Planned
-from kubectl_dns.shared.plans.manifests import Key, Manifests
+from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.shared.sources.forecasts import Forecaster
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import VERSION
 
 NO_PIPELINES = (
@@ -48,16 +51,21 @@ class SourcePlan:
 
     def __init__(self, cluster: Cluster | None, new: Manifests, old: Manifests, prune: str = "") -> None:
         """Compare the source objects with the cluster or, without one, with the old manifests."""
-        self._cluster, self._new, self._old = cluster, new, old
+        self._cluster = cluster
+        self._new = new
+        self._old = old
         self._drafts: list[Draft] = []
-        self._domains: dict[claims.ZoneKey, str] = {}
+        self._domains: dict[ObjectKey, str] = {}
         self._is_assumed = False
         given = list(dict.fromkeys([*new.endpoints, *manifests.source_keys(new)]))
-        earlier = [*manifests.source_keys(old), *(_labelled(cluster, prune) if cluster and prune else ())]
+        earlier = [*manifests.source_keys(old), *(_list_labelled(cluster, prune) if cluster and prune else ())]
         gone = sorted(set(earlier).difference(given))
-        left_out = self._check_endpoints([key for key in (*given, *gone) if key[0] == stored.KIND])
-        if keys := [key for key in (*given, *gone) if key not in left_out]:
-            self._compare(keys, gone, left_out)
+        left_out = self._check_endpoints([key for key in (*given, *gone) if key.kind == stored.KIND])
+        keys = [key for key in (*given, *gone) if key not in left_out]
+        if keys and cluster is not None:
+            self._compare_online(cluster, keys, gone, left_out)
+        elif keys:
+            self._compare_offline(keys, gone, left_out)
         self._given = given
 
     @property
@@ -73,103 +81,157 @@ class SourcePlan:
 
     def with_record_sets(self, new: Manifests) -> Manifests:
         """Return the manifests with the RecordSets that the sources would write."""
-        written = {one.record_set: one.manifest for one in self._drafts if one.record_set and one.manifest}
+        written = {draft.record_set: draft.manifest for draft in self._drafts if draft.record_set and draft.manifest}
         return replace(new, objects={**new.objects, **written})
 
     @property
-    def gone(self) -> list[Key]:
+    def gone(self) -> list[ManifestKey]:
         """The RecordSets that the sources would delete."""
-        return [one.record_set for one in self._drafts if one.record_set and not one.manifest]
+        return [draft.record_set for draft in self._drafts if draft.record_set and not draft.manifest]
 
     def mark_record_sets(self, planned: Planned) -> Planned:
         """Mark the changes of the sources' RecordSets. Their authors need other advice, and may lack an address."""
-        changes, notes, domains = planned
         drafts = {draft.record_set: draft.change for draft in self._drafts}
         marked = []
-        for change in changes:
+        for change in planned.changes:
             draft = drafts.get(change.key)
             marked.append(replace(change, of_source=True, lacks_address=draft.lacks_address) if draft else change)
-        return marked, notes, domains
+        return planned._replace(changes=marked)
 
-    def merged(
-        self, found: Sequence[PlannedChange], notes: Sequence[str], domains: Mapping[claims.ZoneKey, str]
-    ) -> tuple[list[PlannedChange], list[str], Mapping[claims.ZoneKey, str]]:
+    def merge_lines(self, planned: Planned) -> Planned:
         """Return a judged plan in which the source objects replace their RecordSets."""
-        found = [replace(one, notes=tuple(map(self._with_sources, one.notes))) for one in found]
-        judged, ours = {one.key: one for one in found}, {one.record_set for one in self._drafts}
-        lines = [one.judged(judged.get(one.record_set) if one.record_set else None) for one in self._drafts]
+        changes = [replace(change, notes=tuple(map(self._name_sources, change.notes))) for change in planned.changes]
+        by_key = {change.key: change for change in changes}
+        lines = []
+        for draft in self._drafts:
+            lines.append(draft.take_verdict(by_key.get(draft.record_set) if draft.record_set else None))
         lines = keep_old_answers(self._drafts, lines)
-        lines = [replace(one, of_source=True, is_assumed=self._is_assumed) for one in lines]
-        is_told = self._is_assumed and any(one.action is not PlannedAction.NONE for one in lines)
-        others = [one for one in found if one.key not in ours]
-        return [*others, *lines], [*notes, *[NO_PIPELINES] * is_told], {**self._domains, **domains}
+        lines = [replace(line, of_source=True, is_assumed=self._is_assumed) for line in lines]
 
-    def _with_sources(self, note: str) -> str:
+        notes = list(planned.notes)
+        if self._is_assumed and any(line.action is not PlannedAction.NONE for line in lines):
+            notes.append(NO_PIPELINES)
+        replaced = {draft.record_set for draft in self._drafts}
+        others = [change for change in changes if change.key not in replaced]
+        return Planned([*others, *lines], notes, {**self._domains, **planned.domains})
+
+    def _name_sources(self, note: str) -> str:
         """Name the source object in place of a RecordSet that only this plan has."""
-        for one in self._drafts if "RecordSet " in note else ():
-            if one.record_set and one.change.before is None and one.record_set[2] in note:
-                source = f"{one.change.key[0]} {'/'.join(one.change.key[1:])}"
-                entry = f"{one.change.entry} of {source}" if one.change.entry else source
-                note = note.replace(f"RecordSet {'/'.join(one.record_set[1:])}", entry)
+        if "RecordSet " not in note:
+            return note
+        for draft in self._drafts:
+            change = draft.change
+            if draft.record_set and change.before is None and draft.record_set.name in note:
+                source = f"{change.key.kind} {change.key.object_key}"
+                entry = f"{change.entry} of {source}" if change.entry else source
+                note = note.replace(f"RecordSet {draft.record_set.object_key}", entry)
         return note
 
-    def _check_endpoints(self, keys: Sequence[Key]) -> set[Key]:
+    def _check_endpoints(self, keys: Sequence[ManifestKey]) -> set[ManifestKey]:
         """Add a line for each DNSEndpoint that cannot be read or stored, and return these."""
-        left_out: set[Key] = set()
-        for namespace in dict.fromkeys(key[1] for key in keys):
-            own = [key for key in keys if key[1] == namespace]
+        by_namespace: dict[str, list[ManifestKey]] = {}
+        for key in keys:
+            by_namespace.setdefault(key.namespace, []).append(key)
+
+        left_out: set[ManifestKey] = set()
+        for namespace, own in by_namespace.items():
             try:
-                listed = stored.listed(self._cluster, namespace) if self._cluster else []
+                live = _read_endpoints(self._cluster, namespace) if self._cluster else {}
             except RequestError as error:
                 if error.status not in {FORBIDDEN, NOT_FOUND}:
                     raise
-                shown = (
-                    self._new.endpoints if error.status == NOT_FOUND else {**self._old.endpoints, **self._new.endpoints}
-                )
-                self._drafts += [Draft(_unread(key, error)) for key in own if key in shown]
+                self._add_unread(own, error)
                 left_out.update(own)
                 continue
-            live = {(stored.KIND, *claims.key_of(one)): one for one in listed}
-            for key in (key for key in own if key in self._new.endpoints):
-                if problems := check_endpoint(self._cluster, key, self._new.endpoints[key], live.get(key)):
+            for key in own:
+                manifest = self._new.endpoints.get(key)
+                if manifest is None:
+                    continue
+                if problems := check_endpoint(self._cluster, key, manifest, live.get(key)):
                     self._drafts.append(Draft(PlannedChange(PlannedAction.CREATE, key).refused(*problems)))
                     left_out.add(key)
         return left_out
 
-    def _compare(self, keys: Sequence[Key], gone: Sequence[Key], left_out: set[Key]) -> None:
-        cluster, new = self._cluster, self._new
-        has_pipelines = any(key[0].endswith("DNSProvider") for key in new.unplanned)
-        if cluster is None and not has_pipelines:  # nothing says that other kinds are meant for dnsapi
-            keys = [key for key in keys if key[0] == stored.KIND]
-        reader = _NoCluster() if cluster is None else SourceReader(cluster)
-        record_sets = claims.readable(cluster, "recordsets", sorted({key[1] for key in keys})) if cluster else []
-        zones = [one for key, one in new.objects.items() if key[0] == "Zone" and not forms.problems("Zone", one)]
-        sources = [SourceKey(*key) for key in keys]
-        names: set[str] = set()
+    def _add_unread(self, keys: Sequence[ManifestKey], error: RequestError) -> None:
+        """Add the lines of DNSEndpoints that cannot be listed. Without their CRD, there is none to delete."""
+        for key in keys:
+            may_be_deleted = error.status != NOT_FOUND and key in self._old.endpoints
+            if key in self._new.endpoints or may_be_deleted:
+                self._drafts.append(Draft(_describe_unread(key, error)))
+
+    def _compare_online(
+        self, cluster: Cluster, keys: Sequence[ManifestKey], gone: Sequence[ManifestKey], left_out: set[ManifestKey]
+    ) -> None:
+        """Compare what the sources make of the stored objects with what they would make of the edited ones."""
+        reader = SourceReader(cluster)
+        record_sets = reading.list_readable(cluster, RecordSet, sorted({key.namespace for key in keys}))
+        new_places = _list_new_places(self._new)
 
         def find_places(namespace: str) -> list[Place]:
-            known = availability.read_places(cluster, record_sets, namespace) if cluster else [*_stand_ins(names)]
-            given = availability.places(zones, ())
-            return [*given, *(place for place in known if place.zone not in {one.zone for one in given})]
+            return _merge_places(new_places, availability.read_places(cluster, record_sets, namespace))
 
-        before, after = (
-            Forecaster(reader, record_sets, find_places, edits, allows_routing=cluster is None)
-            for edits in (None if cluster else make_edits(reader, self._old), make_edits(reader, new, gone, left_out))
-        )
-        for forecaster in (before, after) if cluster is None else ():
+        edits = make_edits(reader, self._new, gone, left_out)
+        before = Forecaster(reader, record_sets, find_places)
+        after = Forecaster(reader, record_sets, find_places, edits)
+        self._add_drafts(before, after, keys, record_sets, find_places)
+
+    def _compare_offline(
+        self, keys: Sequence[ManifestKey], gone: Sequence[ManifestKey], left_out: set[ManifestKey]
+    ) -> None:
+        """Compare what the sources would make of the old manifests and of the new ones."""
+        has_pipelines = any(key.kind.endswith("DNSProvider") for key in self._new.unplanned)
+        if not has_pipelines:  # nothing says that other kinds are meant for dnsapi
+            keys = [key for key in keys if key.kind == stored.KIND]
+        reader = _NoCluster()
+        new_places = _list_new_places(self._new)
+        names: set[str] = set()
+
+        def find_places(_: str) -> list[Place]:
+            return _merge_places(new_places, _make_stand_ins(names))
+
+        before = Forecaster(reader, [], find_places, make_edits(reader, self._old), allows_routing=True)
+        after = Forecaster(reader, [], find_places, make_edits(reader, self._new, gone, left_out), allows_routing=True)
+        # The stand-in Zones depend on the names, so these are collected before any forecast.
+        for forecaster in (before, after):
             forecaster.objects.evaluate("")
             names.update(*(evaluation.names for evaluation in forecaster.objects.evaluations))
-        comparison = Comparison(before, after, sources, new, record_sets if cluster else None, cache(find_places))
+        self._add_drafts(before, after, keys, None, find_places)
+
+    def _add_drafts(
+        self,
+        before: Forecaster,
+        after: Forecaster,
+        keys: Sequence[ManifestKey],
+        record_sets: Sequence[RecordSet] | None,
+        find_places: Callable[[str], Sequence[Place]],
+    ) -> None:
+        sources = [SourceKey(*key) for key in keys]
+        comparison = Comparison(before, after, sources, self._new, record_sets, cache(find_places))
         self._drafts += comparison.drafts()
         self._domains = comparison.domains
         self._is_assumed = bool(self._drafts) and after.is_assumed
 
 
+def _list_new_places(new: Manifests) -> list[Place]:
+    """Return the Zones among manifests that have the right form."""
+    zones = []
+    for key, manifest in new.objects.items():
+        if key.kind == "Zone" and not forms.problems("Zone", manifest):
+            zones.append(Zone.read(manifest))
+    return availability.places(zones, ())
+
+
+def _merge_places(new: Sequence[Place], known: Iterable[Place]) -> list[Place]:
+    """Return the Zones of the manifests, and then the other known ones."""
+    new_keys = {place.zone for place in new}
+    return [*new, *(place for place in known if place.zone not in new_keys)]
+
+
 def _judge_overlooked(draft: Draft, answers: FutureAnswers) -> Draft | None:
     change = draft.change
     name = (change.after or {})["name"]
-    places = answers.find_places(name, change.key[1])
-    if any(answers.predict(place, change.key[1], name).origin is not Origin.NONE for place in places):
+    places = answers.find_places(name, change.key.namespace)
+    if any(answers.predict(place, change.key.namespace, name).origin is not Origin.NONE for place in places):
         return None
     if change.is_refused and all(map(answers.knows_all_of, places)):
         return draft
@@ -177,23 +239,28 @@ def _judge_overlooked(draft: Draft, answers: FutureAnswers) -> Draft | None:
     return replace(draft, change=replace(doubtful, needs_care=True))
 
 
-def _stand_ins(names: set[str]) -> Iterator[Place]:
+def _make_stand_ins(names: set[str]) -> Iterator[Place]:
     """Yield a Zone of the default provider for each top-level domain. Without a cluster, any name may have a Zone."""
     for domain in sorted({name.rpartition(".")[2] for name in names}):
-        yield Place(domain, (NO_ZONE, domain), {"name": BUILT_IN[0].group, "version": VERSION})
+        yield Place(domain, ObjectKey(NO_ZONE, domain), ProviderRef(name=BUILT_IN[0].group, version=VERSION))
 
 
-def _labelled(cluster: Cluster, selector: str) -> list[Key]:
+def _read_endpoints(cluster: Cluster, namespace: str, selector: str = "") -> dict[ManifestKey, Document]:
+    """Return the stored DNSEndpoints as JSON, because their CRD may let anything be stored."""
+    listed = stored.listed(cluster, namespace, selector)
+    return {ManifestKey(stored.KIND, *Stored.read(document).key): document for document in listed}
+
+
+def _list_labelled(cluster: Cluster, selector: str) -> list[ManifestKey]:
     try:
-        found = stored.listed(cluster, "", selector)
+        return list(_read_endpoints(cluster, "", selector))
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:  # roles have no rights on them while they are off
             raise
         return []
-    return [(stored.KIND, *claims.key_of(one)) for one in found]
 
 
-def _unread(key: Key, error: RequestError) -> PlannedChange:
+def _describe_unread(key: ManifestKey, error: RequestError) -> PlannedChange:
     change = PlannedChange(PlannedAction.CREATE, key)
     if error.status == NOT_FOUND:
         return change.refused(error.message)

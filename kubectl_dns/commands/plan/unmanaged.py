@@ -3,22 +3,24 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.plan import adoptions
 from kubectl_dns.commands.plan.adoptions import ZoneTerms
-from kubectl_dns.objects import availability, claims, inventory, ledgers, members, sharing
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import availability, claims, inventory, ledgers, sharing
 from kubectl_dns.objects.inventory import Inventory, Unmanaged
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
 from kubectl_dns.shared.diagnosis.lookup import Origin, PublishedZone
-from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.changes import Adoption, KeyedSpec, PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api.dns.zoneunit import REJECTED_KEY
+from libdnsapi.api.dns._marks import has_mark
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
 from libdnsapi.dns.names import fqdn
@@ -32,32 +34,39 @@ _KEPT_OUT = {
 """The reasons of a stored RecordSet that has no record because of what the provider has or lacks."""
 
 
+class _Identity(NamedTuple):
+    """What tells a record set from the others of its Zone."""
+
+    name: str
+    type: str
+    set_identifier: str
+
+
 class ProviderRecords:
     """What a plan knows of the unmanaged records. It reads each Zone's once."""
 
-    def __init__(self, cluster: Cluster, around: Surroundings) -> None:
+    def __init__(self, cluster: Cluster, context: PlanContext) -> None:
         """Read nothing yet."""
         self.cluster = cluster
-        self.around = around
-        self._inventories: dict[ZoneKey, Inventory | None] = {}
+        self.context = context
+        self._inventories: dict[ObjectKey, Inventory | None] = {}
 
-    def read_inventory(self, key: ZoneKey) -> Inventory | None:
+    def read_inventory(self, key: ObjectKey) -> Inventory | None:
         """Return the unmanaged records of a Zone, or None if the Zone does not exist or may not be read."""
         if key not in self._inventories:
-            zone = self.around.stored(("Zone", *key)) if self.around.zone(key) else Absent.UNKNOWN
-            self._inventories[key] = None if isinstance(zone, Absent) else inventory.read(self.cluster, zone)
+            zone = self.context.stored_zone(key) if self.context.zone(key) else Absent.UNKNOWN
+            self._inventories[key] = None if isinstance(zone, Absent) else inventory.read_inventory(self.cluster, zone)
         return self._inventories[key]
 
 
 def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
     """Mark adoptions, refuse the RecordSets that will get no record, and warn of those that a delegation hides."""
-    changes, notes, domains = planned
-    by_zone: dict[ZoneKey, list[PlannedChange]] = {}
-    for change in changes:
+    by_zone: dict[ObjectKey, list[PlannedChange]] = {}
+    for change in planned.changes:
         if change.place:
-            by_zone.setdefault(change.place[0], []).append(change)
+            by_zone.setdefault(change.place.zone, []).append(change)
 
-    judged: dict[tuple[str, str, str], PlannedChange] = {}
+    judged = {}
     doubts: list[str] = []
     closed = []
     for key, own in by_zone.items():
@@ -65,62 +74,71 @@ def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
         if not asking:
             continue
         zone = _Zone(key, own, records)
-        judged |= {change.key: zone.judge(change) for change in asking}
+        for change in asking:
+            judged[change.key] = zone.judge(change)
         doubts += zone.describe_doubts([judged[change.key] for change in asking])
-        if key in domains and zone.is_forbidden:
-            closed.append("/".join(key))
+        if key in planned.domains and zone.is_forbidden:
+            closed.append(str(key))
     if closed:
         names = ", ".join(sorted(closed))
         doubts.append(f"Not compared with unmanaged records, which only the Zone's owner sees: {names}.")
-    return [judged.get(change.key, change) for change in changes], [*notes, *doubts], domains
+    changes = [judged.get(change.key, change) for change in planned.changes]
+    return Planned(changes, [*planned.notes, *doubts], planned.domains)
 
 
 def mark_offline_adoptions(planned: Planned) -> Planned:
     """Mark the new RecordSets that can only adopt. Without a cluster, nobody knows whether they succeed."""
-    changes, notes, domains = planned
-    freed = {change.place for change in changes if change.action is PlannedAction.DELETE}
+    freed = {change.place for change in planned.changes if change.action is PlannedAction.DELETE}
     marked = []
-    for change in changes:
+    for change in planned.changes:
         is_new = change.action is PlannedAction.CREATE and change.place not in freed
-        adopts = is_new and _asks_for_record(change) and adoptions.read_wish(change.after).needs_record
+        adopts = is_new and _asks_for_record(change) and adoptions.read_wish(change.new_record_set).needs_record
         marked.append(replace(change, adoption=Adoption.UNCHECKED) if adopts else change)
-    return marked, notes, domains
+    return planned._replace(changes=marked)
 
 
 def _asks_for_record(change: PlannedChange) -> bool:
-    if change.place is None or change.after is None or change.is_refused or change.is_passive:
+    if change.is_refused or change.is_passive:
         return False
-    if claims.is_preview({"spec": change.after}):
+    if change.new_record_set is None or claims.is_preview(change.new_record_set):
         return False
-    if change.stored is None:
+    stored = change.stored_record_set
+    if stored is None:
         return change.action is PlannedAction.CREATE
     # A stored RecordSet lacks its name while it is a preview, or core refuses it.
-    is_admitted_now = change.action is PlannedAction.CHANGE and not claims.has_name(change.stored)
+    is_admitted_now = change.action is PlannedAction.CHANGE and not claims.has_name(stored)
     return is_admitted_now or bool(_read_conflict(change))
 
 
 def _read_conflict(change: PlannedChange) -> str:
     """Return the message of a stored RecordSet that the provider's records keep out, or ""."""
-    summary = summarise(change.stored or {})
+    if change.stored is None:
+        return ""
+    summary = summarise(change.stored.document)
     return summary.message if summary.reason in _KEPT_OUT else ""
 
 
 class _Zone:
     """One Zone, with all changes that the plan has in it."""
 
-    def __init__(self, key: ZoneKey, changes: Sequence[PlannedChange], records: ProviderRecords) -> None:
+    def __init__(self, key: ObjectKey, changes: Sequence[PlannedChange], records: ProviderRecords) -> None:
         self._key = key
         self._cluster = records.cluster
-        self._stored = records.around.stored(("Zone", *key))
-        self._zone = records.around.zone(key)
+        self._stored = records.context.stored_zone(key)
+        self._zone = records.context.zone(key)
         self._inventory = records.read_inventory(key)
-        self._pairs = PairRules(ProviderContracts(records.around.provider), {key: self._zone} if self._zone else {})
-        self._freed = {_identify(change.before or {}) for change in changes if change.action is PlannedAction.DELETE}
-        edited = (change for change in changes if change.action is not PlannedAction.NONE)
-        self._edited_names = {change.place[1] for change in edited if change.place}
+        zones = {key: self._zone.document} if self._zone else {}
+        self._pairs = PairRules(ProviderContracts(records.context.provider), zones)
+        self._freed: set[_Identity] = set()
+        self._edited_names: set[str] = set()
+        for change in changes:
+            if change.action is PlannedAction.DELETE and change.old_record_set:
+                self._freed.add(_identify(change.old_record_set))
+            if change.action is not PlannedAction.NONE and change.place:
+                self._edited_names.add(change.place.name)
         self._by_name: dict[str, list[Unmanaged]] = {}
         for item in self._inventory.items if self._inventory else ():
-            self._by_name.setdefault(item.spec["name"], []).append(item)
+            self._by_name.setdefault(item.relative_name, []).append(item)
 
     @property
     def is_forbidden(self) -> bool:
@@ -129,37 +147,40 @@ class _Zone:
 
     def judge(self, change: PlannedChange) -> PlannedChange:
         """Return a RecordSet's change with what the provider's records mean for it."""
-        spec = change.after or {}
-        at_name = self._by_name.get(spec.get("name", ""), [])
-        if other := next((other for other in at_name if self._excludes(change, other)), None):
-            return self._refuse_excluded(change, other)
-        existing = next((other for other in at_name if _identify(other.spec) == _identify(spec)), None)
-        if existing is not None and not self._is_owned(spec):
+        if change.new_record_set is None:
+            return change
+        wanted = _identify(change.new_record_set)
+        at_name = self._by_name.get(wanted.name, [])
+        for other in at_name:
+            if self._excludes(change, wanted, other):
+                return self._refuse_excluded(change, wanted, other)
+
+        existing = next((other for other in at_name if _identify_unmanaged(other) == wanted), None)
+        if existing is not None and not self._is_owned(wanted):
             change = adoptions.judge_existing(change, existing, self._terms)
         else:
-            change = self._judge_without_record(change)
-        return change if change.is_refused else self._warn_of_delegation(change)
+            change = self._judge_without_record(change, wanted)
+        return change if change.is_refused else self._warn_of_delegation(change, wanted)
 
     def describe_doubts(self, judged: Sequence[PlannedChange]) -> Iterator[str]:
         """Yield what limits the verdicts on these changes."""
-        name = "/".join(self._key)
+        name = str(self._key)
         has_unchecked = any(change.adoption is Adoption.UNCHECKED for change in judged)
         if isinstance(self._stored, Absent) or self._inventory is None:
-            if not self.is_forbidden and self._zone and "adoption" in self._zone["spec"]:
+            if not self.is_forbidden and self._zone and self._zone.spec.adoption is not None:
                 yield f"Not compared with the provider's records: Zone {name} does not exist yet. Apply it first."
-        elif self._inventory.doubt and (has_unchecked or inventory.count(self._stored)):
+        elif self._inventory.doubt and (has_unchecked or self._stored.status.unmanaged_record_sets):
             yield f"Not compared: {self._inventory.doubt}"
         elif any(change.is_refused for change in judged):
             yield f"If the provider's records have changed since the last comparison: {spell_dns('reconcile', name)}"
 
-    def _judge_without_record(self, change: PlannedChange) -> PlannedChange:
+    def _judge_without_record(self, change: PlannedChange, wanted: _Identity) -> PlannedChange:
         """Judge a RecordSet for which the list of unmanaged records has nothing."""
-        spec = change.after or {}
         conflict = _read_conflict(change)
         if conflict and change.action is PlannedAction.NONE:
             # Another change at its name may end the conflict, such as that of a group's other member.
-            return change if spec["name"] in self._edited_names else self._repeat_conflict(change, conflict)
-        if not adoptions.read_wish(spec).is_asked or self._is_owned(spec):
+            return change if wanted.name in self._edited_names else self._repeat_conflict(change, conflict)
+        if not adoptions.read_wish(change.new_record_set).is_asked or self._is_owned(wanted):
             is_open = conflict and not self._knows_all
             return change.warned(f"Today it is not published: {conflict}") if is_open else change
         if self._knows_all:
@@ -175,19 +196,20 @@ class _Zone:
             return replace(change, verdict=PlanVerdict.UNKNOWN).warned(conflict)
         return change.refused(conflict)
 
-    def _has_new_annotations(self, zone: Document) -> bool:
-        return not isinstance(self._stored, Absent) and ledgers.annotations(zone) != ledgers.annotations(self._stored)
+    def _has_new_annotations(self, zone: Zone) -> bool:
+        return not isinstance(self._stored, Absent) and zone.metadata.annotations != self._stored.metadata.annotations
 
-    def _excludes(self, change: PlannedChange, other: Unmanaged) -> bool:
+    def _excludes(self, change: PlannedChange, wanted: _Identity, other: Unmanaged) -> bool:
         """Return True if an unmanaged record of another type or set identifier cannot share the name."""
-        spec = change.after or {}
-        if other.record.type == spec["type"]:
-            return bool(other.record.set_identifier) != bool(members.identifier(spec))
-        return self._pairs.exclude(self._key, (change.key, other.spec), (change.key, spec))
+        if other.record.type == wanted.type:
+            return bool(other.record.set_identifier) != bool(wanted.set_identifier)
+        return self._pairs.exclude(
+            self._key, KeyedSpec(change.key, other.spec), KeyedSpec(change.key, change.after or {})
+        )
 
-    def _refuse_excluded(self, change: PlannedChange, other: Unmanaged) -> PlannedChange:
+    def _refuse_excluded(self, change: PlannedChange, wanted: _Identity, other: Unmanaged) -> PlannedChange:
         has = adoptions.describe_record(other)
-        types = {other.record.type, (change.after or {})["type"]}
+        types = {other.record.type, wanted.type}
         if len(types) == 1:
             return change.refused(f"{has} A type has either members or one simple record set.")
         if change.of_source and types.issubset(ADDRESS_TYPES):
@@ -196,18 +218,17 @@ class _Zone:
         rule = "A CNAME must be alone at its name" if "CNAME" in types else "The two types cannot share a name there"
         return change.refused(f"{has} {rule}: delete that record, or use another name.")
 
-    def _warn_of_delegation(self, change: PlannedChange) -> PlannedChange:
-        if not self._by_name or self._zone is None or change.place is None:
+    def _warn_of_delegation(self, change: PlannedChange, wanted: _Identity) -> PlannedChange:
+        if not self._by_name or self._zone is None:
             return change
-        _, name, type_ = change.place
-        found = self._published.predict(fqdn(name, self._zone["spec"]["domainName"]), type_)
+        found = self._published.predict(fqdn(wanted.name, self._zone.spec.domain_name), wanted.type)
         if found.origin is not Origin.DELEGATION:
             return change
         return change.warned(f"Resolvers do not see it here: an unmanaged record delegates {found.records[0].name}.")
 
-    def _is_owned(self, spec: Document) -> bool:
+    def _is_owned(self, wanted: _Identity) -> bool:
         """Return True if a RecordSet has or had this record. Core's rules then decide who gets it next."""
-        return _identify(spec) in self._freed or _identify(spec) in self._marked
+        return wanted in self._freed or wanted in self._marked
 
     @property
     def _knows_all(self) -> bool:
@@ -215,22 +236,22 @@ class _Zone:
 
     @cached_property
     def _ledger(self) -> ledgers.Ledger | None:
-        return None if self._inventory is None else ledgers.readable(self._cluster, self._key)
+        return None if self._inventory is None else ledgers.find_readable(self._cluster, self._key)
 
     @cached_property
-    def _marked(self) -> set[tuple[str, str, str]]:
+    def _marked(self) -> set[_Identity]:
         marked = set()
-        for item, entry in self._ledger.pairs() if self._ledger else ():
-            state = (entry.get("provider") or {}).get("state") or {}
-            if state.keys() - {REJECTED_KEY}:
-                marked.add(_identify(item))
+        for row in self._ledger.rows() if self._ledger else ():
+            if has_mark(row.entry):
+                marked.add(_Identity(row.item.name, str(row.item.type), row.item.set_identifier or ""))
         return marked
 
     @cached_property
     def _terms(self) -> ZoneTerms:
         assert self._zone is not None  # noqa: S101 — only a readable Zone has unmanaged records
-        status = self._ledger.unit.get("status", {}).get("zone", {}) if self._ledger else {}
-        return ZoneTerms(self._zone, bool(status.get("shared")) or sharing.is_shared(self._cluster, self._zone))
+        status = self._ledger.unit.status.zone if self._ledger else None
+        is_reported_shared = status is not None and bool(status.shared)
+        return ZoneTerms(self._zone, is_reported_shared or sharing.is_shared(self._cluster, self._zone))
 
     @cached_property
     def _published(self) -> PublishedZone:
@@ -238,6 +259,9 @@ class _Zone:
         return PublishedZone(availability.places([self._zone], ())[0], self._inventory.records)
 
 
-def _identify(spec: Document) -> tuple[str, str, str]:
-    """Return the name, type and set identifier of a spec or a ledger item."""
-    return str(spec.get("name")), str(spec.get("type")), members.identifier(spec)
+def _identify(claim: RecordSet) -> _Identity:
+    return _Identity(claim.spec.name, str(claim.spec.type), claim.spec.set_identifier or "")
+
+
+def _identify_unmanaged(unmanaged: Unmanaged) -> _Identity:
+    return _Identity(unmanaged.relative_name, unmanaged.record.type, unmanaged.record.set_identifier)

@@ -4,48 +4,63 @@ from collections import defaultdict
 
 from kubectl_dns.commands.plan.answers import FutureAnswers
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
-from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, items
-from kubectl_dns.shared.diagnosis.lookup import Origin
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, record
+from kubectl_dns.objects.rivals import RecordPlace
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
+from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, record
 from kubectl_dns.shared.plans.evaluation import Planned
+from kubectl_dns.shared.plans.pairs import provider_field
 from libdnsapi.api._domains import APEX
 from libdnsapi.api._providers import wildcards_cover_empty_names
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
 
 
 def warn_of_lost_hosts(planned: Planned) -> Planned:
     """Add a warning to each RecordSet that keeps a wildcard of the same plan from answering for its host."""
-    changes, notes, domains = planned
-    places = {one.key: one.place for one in changes if one.place and one.after and not one.is_refused}
-    new = {places[one.key][:2] for one in changes if one.key in places and one.action is PlannedAction.CREATE}
-    types: dict[tuple[str, str], dict[str, set[str]]] = defaultdict(lambda: defaultdict(set))
-    for zone, name, type_ in places.values():
-        types[zone][name].add(type_)
+    places = {}
+    created = set()
+    types = defaultdict[ObjectKey, dict[str, set[str]]](lambda: defaultdict(set))
+    for change in planned.changes:
+        if change.place and change.after and not change.is_refused:
+            places[change.key] = change.place
+            types[change.place.zone][change.place.name].add(change.place.type)
+            if change.action is PlannedAction.CREATE:
+                created.add(change.place.without_type)
+
     judged = []
-    for change in changes:
-        warnings = []
-        if (place := places.get(change.key)) and (host := host_of(place[1])) != APEX:
-            covers = wildcards_cover_empty_names("".join(map(str, items(change.after, "provider", "name"))))
-            wildcard = find_ended_wildcard(host, types[place[0]].__getitem__, covers_empty_names=covers)
-            if (place[0], wildcard) in new:
-                warnings.append(f"The wildcard {wildcard} will not answer for {host}, so that needs its own address.")
-        judged.append(change.warned(*warnings))
-    return judged, notes, domains
+    for change in planned.changes:
+        place = places.get(change.key)
+        judged.append(_warn_of_lost_host(change, place, types[place.zone], created) if place else change)
+    return planned._replace(changes=judged)
+
+
+def _warn_of_lost_host(
+    change: PlannedChange, place: Place, types: dict[str, set[str]], created: set[RecordPlace]
+) -> PlannedChange:
+    """`types` has the record types that the plan has at each name of the Zone."""
+    host = host_of(place.name)
+    if host == APEX:
+        return change
+    covers = wildcards_cover_empty_names(provider_field(change.after or {}, "name"))
+    wildcard = find_ended_wildcard(host, types.__getitem__, covers_empty_names=covers)
+    if RecordPlace(place.zone, wildcard) not in created:
+        return change
+    return change.warned(f"The wildcard {wildcard} will not answer for {host}, so that needs its own address.")
 
 
 def tell_of_taken_hosts(planned: Planned, answers: FutureAnswers) -> Planned:
     """Add a note to each new record that changes what a published wildcard answers for its name."""
-    changes, notes, domains = planned
     judged = []
-    for change in changes:
+    for change in planned.changes:
         is_new = change.action is PlannedAction.CREATE and not (change.is_refused or change.is_passive)
-        new_record = record(change, domains)[1] if is_new and change.place else None
+        _, new_record = record(change, planned.domains) if is_new and change.place else (None, None)
         judged.append(_compare_with_wildcard(change, new_record, answers) if new_record else change)
-    return judged, notes, domains
+    return planned._replace(changes=judged)
 
 
 def _compare_with_wildcard(change: PlannedChange, new: ClaimedRecord, answers: FutureAnswers) -> PlannedChange:
-    namespace = change.key[1]
+    namespace = change.key.namespace
     places = [place for place in answers.find_places(new.name, namespace) if place.zone == new.zone]
     if not places:
         return change
@@ -55,8 +70,8 @@ def _compare_with_wildcard(change: PlannedChange, new: ClaimedRecord, answers: F
         return change
 
     wildcard = today.records[0]
-    old_values = {value for found in today.records for value in found.values}
-    new_values = {value for found in future.records for value in found.values}
+    old_values = _collect_values(today)
+    new_values = _collect_values(future)
     shown = ", ".join(sorted(old_values))
     fact = f"Today the wildcard {wildcard.name} ({wildcard.origin}) answers for this name with {shown}."
     if new.type in ADDRESS_TYPES and new_values != old_values:
@@ -64,3 +79,7 @@ def _compare_with_wildcard(change: PlannedChange, new: ClaimedRecord, answers: F
     if future.origin is Origin.NONE and wildcard.unclaimed == UNMANAGED:
         return change.warned(f"{fact} This record ends that, so the name needs its own address.")
     return change
+
+
+def _collect_values(prediction: Prediction) -> set[str]:
+    return set[str]().union(*(answer.values for answer in prediction.records))

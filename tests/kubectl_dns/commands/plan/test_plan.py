@@ -7,21 +7,24 @@ from typing import Any
 import pytest
 import yaml
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan import markdown
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, owners, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, Preview
-from kubectl_dns.shared.plans.manifests import Manifests
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
+from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.shared.plans.surroundings import Surroundings
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.admission_warnings import refusal
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.name_server import serving
 
-ZONE_KEY = ("team-a", "example-com")
+ZONE_KEY = ObjectKey("team-a", "example-com")
 DOMAINS = {ZONE_KEY: "example.com"}
 HOLDER = changed(RECORD_SET, metadata__finalizers=[RECORDSET_FINALIZER])
 
@@ -29,8 +32,8 @@ HOLDER = changed(RECORD_SET, metadata__finalizers=[RECORDSET_FINALIZER])
 def change(action: PlannedAction, name: str = "www", namespace: str = "team-a", /, **spec: object) -> PlannedChange:
     content: Document = {**RECORD_SET["spec"], "zoneRef": {"namespace": "team-a", "name": "example-com"}, **spec}
     specs = {"before": content if action is PlannedAction.DELETE else None, "after": content}
-    specs |= {"after": None, "stored": HOLDER} if action is PlannedAction.DELETE else {}
-    return PlannedChange(action, ("RecordSet", namespace, name), **specs)
+    specs |= {"after": None, "stored": RecordSet.read(HOLDER)} if action is PlannedAction.DELETE else {}
+    return PlannedChange(action, ManifestKey("RecordSet", namespace, name), **specs)
 
 
 def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www") -> PlannedChange:
@@ -39,7 +42,11 @@ def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www
 
 
 def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedChange]:  # noqa: ANN401 — a fake
-    return owners.judged(found, PairRules(ProviderContracts()), Surroundings(Manifests(), Manifests(), cluster))
+    context = PlanContext(Manifests(), Manifests(), cluster)
+    providers = ProviderContracts()
+    draft = PlanDraft(index_changes(found), context, providers, PairRules(providers), {})
+    owners.refuse_conflicts(draft)
+    return draft.list_changes()
 
 
 def written(folder: Path, *documents: Document) -> str:
@@ -57,7 +64,7 @@ def test_manifests_are_compared_and_checked_without_a_cluster(tmp_path: Path) ->
     old = manifests.read([written(tmp_path / "old", RECORD_SET, api, gone)], "default")
     edited = changed(RECORD_SET, spec__ttl=60)
     new = manifests.read([written(tmp_path / "new", edited, api, bad, deployment)], "default")
-    found = {one.key[2]: one for one in offline.compared(new, old)}
+    found = {one.key.name: one for one in offline.compared(new, old)}
 
     assert {name: (one.action, one.verdict) for name, one in found.items()} == {
         "www": (PlannedAction.CHANGE, PlanVerdict.ACCEPTED),
@@ -109,7 +116,7 @@ def test_the_provider_decides_which_types_share_a_name(
 def test_a_name_that_moves_to_another_namespace_is_not_refused(policy: str, said: str) -> None:
     stored = changed(HOLDER, metadata__annotations={DELETION_POLICY_ANNOTATION: policy})
     moved = taken(change(PlannedAction.CREATE, "mine", "team-b"))
-    _, judged = together([replace(change(PlannedAction.DELETE), stored=stored), moved])
+    _, judged = together([replace(change(PlannedAction.DELETE), stored=RecordSet.read(stored)), moved])
 
     assert judged.verdict is PlanVerdict.ACCEPTED
     assert "moves here from team-a/www" in judged.notes[0]
@@ -150,8 +157,8 @@ def test_a_new_type_that_is_not_refused_keeps_its_verdict_and_notes(verdict: Pla
 def test_many_deletions_may_have_to_be_confirmed() -> None:
     gone = [change(PlannedAction.DELETE, f"x{number}") for number in range(101)]
 
-    assert list(changes.guarded(gone[1:])) == []
-    assert list(changes.guarded(gone)) == [
+    assert list(changes.warn_of_mass_deletions(gone[1:])) == []
+    assert list(changes.warn_of_mass_deletions(gone)) == [
         "101 deletions in Zone team-a/example-com: its owner may have to confirm them."
     ]
 
@@ -176,8 +183,8 @@ def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
     new, free = change(PlannedAction.CREATE), change(PlannedAction.CREATE, "free", name="free")
     adopted = change(PlannedAction.CREATE, "old", adoption={"enabled": True})
     with serving({("www.example.com", "A"): ["203.0.113.9"]}) as server:
-        found = existing_records.noted(
-            [new, free, adopted], DOMAINS, {ZONE_KEY: [server]}, Surroundings(Manifests(), Manifests())
+        found = existing_records.add_answer_notes(
+            [new, free, adopted], DOMAINS, {ZONE_KEY: [server]}, PlanContext(Manifests(), Manifests())
         )
 
     assert "already answers 203.0.113.9" in found[0].notes[0]

@@ -2,9 +2,10 @@
 
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import owners
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.changes import KeyedSpec, PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
@@ -21,9 +22,9 @@ BODIES: Document = {
 }
 
 
-def record_set(type_: str, **spec: object) -> tuple[tuple[str, str, str], Document]:
+def record_set(type_: str, **spec: object) -> KeyedSpec:
     content = {"zoneRef": {"name": "example-com"}, "provider": OUTSIDE, "name": "www", "type": type_, "ttl": 60}
-    return ("RecordSet", "team-a", type_.lower()), content | BODIES[type_] | spec
+    return KeyedSpec(ManifestKey("RecordSet", "team-a", type_.lower()), content | BODIES[type_] | spec)
 
 
 def provider(**rules: object) -> Document:
@@ -83,7 +84,7 @@ class Stored:
     def get(self, *_: str) -> Document:
         raise RequestError("forbidden", 403)
 
-    def list(self, _: str, namespace: str = "", **__: object) -> list[Document]:
+    def list(self, _resource: str, namespace: str = "", *_: str, **__: object) -> list[Document]:
         if self.only and namespace != self.only:
             raise RequestError("no", FORBIDDEN)
         return [one for one in self.record_sets if namespace in ("", one["metadata"]["namespace"])]

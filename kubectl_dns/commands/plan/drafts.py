@@ -1,0 +1,57 @@
+"""A line of a plan for a source object, while its RecordSet has no verdict yet."""
+
+from dataclasses import dataclass, replace
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.manifests import ManifestKey
+
+_COMES_BACK = "To get the RecordSet back, undo this change of the {}."
+_IF_READ = "If a pipeline reads this object, it gets no record:"
+_TLS_ONLY = "This wildcard gets no record. Only spec.tls has it, so the hosts of the rules work without it."
+
+
+@dataclass(frozen=True, slots=True)
+class Draft:
+    """A source object's change, and the RecordSet whose verdict it shares. Without `manifest`, that one is deleted."""
+
+    change: PlannedChange
+    record_set: ManifestKey | None = None
+    manifest: Document | None = None
+    may_be_unread: bool = False
+    """True if nothing shows that the sources read the object. It may be meant for another controller."""
+    is_overlooked: bool = False
+    """True if no pipeline takes the name. That is a problem only if nothing else answers for it."""
+    is_optional: bool = False
+    """True for a wildcard that only names a certificate."""
+    old_answers: tuple[ClaimedRecord, ...] = ()
+    """The records that the object has at this name today, and that this request would edit or replace."""
+
+    def take_verdict(self, judged: PlannedChange | None) -> PlannedChange:
+        """Return the change with the verdict and the notes of its RecordSet."""
+        change = self.change if judged is None else self._copy_verdict(judged)
+        if self.is_optional and change.is_refused:
+            return replace(change.untried(), action=PlannedAction.NONE).warned(_TLS_ONLY)
+        if self.may_be_unread and change.verdict is not PlanVerdict.ACCEPTED:
+            unread = replace(change.untried(), action=PlannedAction.NONE, may_be_refused=True, adoption=None)
+            return unread.warned(_IF_READ, *change.notes)
+        return change
+
+    def _copy_verdict(self, judged: PlannedChange) -> PlannedChange:
+        change = replace(
+            self.change,
+            verdict=judged.verdict,
+            needs_care=self.change.needs_care or judged.needs_care,
+            is_disposable=judged.is_disposable,
+            is_passive=judged.is_passive,
+            adoption=judged.adoption,
+        )
+        if judged.is_answered:
+            change = replace(change, action=PlannedAction.NONE, is_answered=True)
+
+        notes = [f"{change.entry}: {note}" if change.entry else note for note in judged.notes]
+        is_deleted = self.manifest is None
+        if is_deleted and judged.notes and not judged.is_passive:
+            notes.append(_COMES_BACK.format(change.key.kind))
+        return change.noted(*notes)
