@@ -1,14 +1,19 @@
 """A plan compares a manifest with an unmanaged record as the provider's controller does."""
 
 from itertools import product
+from random import Random
 
 import pytest
 
 from azure_controller.dialect import DIALECT as AZURE
+from bridge_controller.dialect import DIALECT as BRIDGE
 from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
+from google_controller.dialect import DIALECT as GOOGLE
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan.adoptions import read_wish
 from kubectl_dns.commands.plan.existing_content import compare_content
+from kubectl_dns.objects import models
+from libdnsapi.api.dns._adoption import CommonAdoption
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordSet
@@ -86,8 +91,57 @@ def test_another_ttl_is_equal_only_where_providers_adjust_it(provider: str, adop
 @pytest.mark.parametrize("more", [{"enabled": True}, {"enabled": False}, {"enabled": True, "whenMissing": "Create"}])
 def test_a_plan_reads_an_adoption_as_the_dialect_does(ids: Document, more: Document) -> None:
     for adoption in filter(None, (ids, ids | more)):
-        wish = read_wish({"adoption": adoption})
+        wish = read_wish(models.RecordSet.read({"spec": {"adoption": adoption}}))
         read = CLOUDFLARE.adoption(adoption)
 
         assert (wish.is_asked, wish.creates_missing) == (read.enabled, read.creates_missing)
         assert wish.record_ids == len(read.handles)
+
+
+DIALECTS = {"route53": ROUTE53, "cloudflare": CLOUDFLARE, "azure": AZURE, "google": GOOGLE, "bridge": BRIDGE}
+
+
+def choose_content(chance: Random, provider: str) -> Document:
+    if provider in CONTENTS and chance.random() < 0.3:
+        return chance.choice(CONTENTS[provider])
+    addresses = chance.sample(["192.0.2.1", "192.0.2.2", "192.0.2.3"], chance.randint(2, 3))
+    content: Document = {"ttl": chance.choice((300, 300, 600)), "a": {"addresses": addresses}}
+    if provider == "cloudflare" and chance.random() < 0.5:
+        tags = chance.sample(["team:a", "Tier:1"], chance.randint(1, 2))
+        content["options"] = chance.choice(({"tags": tags}, {"proxied": False}, {"comment": "old"}))
+    return content
+
+
+@pytest.mark.parametrize("provider", DIALECTS)
+def test_random_contents_are_equal_for_both_or_for_neither(provider: str) -> None:
+    dialect = DIALECTS[provider]
+    results = set()
+    for seed in range(200):
+        chance = Random(seed)  # noqa: S311 — repeatable, and no secret
+        observed = publish(choose_content(chance, provider), dialect)
+        wanted = choose_content(chance, provider)
+        listed = content_of(observed, "example.com", dialect) | {"type": "A"}
+
+        is_equal = compare_content(listed, wanted | {"type": "A"}).is_equal
+
+        assert is_equal == dialect.matches(publish(wanted, dialect), observed), seed
+        results.add(is_equal)
+    assert results == {True, False}
+
+
+@pytest.mark.parametrize("provider", DIALECTS)
+def test_random_adoptions_mean_the_same_to_both(provider: str) -> None:
+    for seed in range(50):
+        chance = Random(seed)  # noqa: S311 — repeatable, and no secret
+        own: Document = {"enabled": chance.choice((True, False))}
+        own |= chance.choice(({}, {"whenMissing": "Create"}, {"whenMissing": "Fail"}))
+        common: Document = chance.choice(({}, {"whenDifferent": "Overwrite"}, {"whenDifferent": "Fail"}))
+        common |= chance.choice(({}, {"marker": {"txtOwnerId": "old"}}))
+
+        wish = read_wish(models.RecordSet.read({"spec": {"adoption": own | common}}))
+
+        read = DIALECTS[provider].adoption(own)
+        read_common = CommonAdoption.model_validate(common)
+        assert (wish.is_asked, wish.creates_missing) == (read.enabled, read.creates_missing), seed
+        assert wish.overwrites == (read_common.when_different == "Overwrite"), seed
+        assert wish.needs_marker == (read_common.marker is not None), seed
