@@ -74,7 +74,12 @@ def targets_of(owner: str, type_: str, values: Iterable[str], aliases: Iterable[
 def _list_needed_types(owner: str, type_: str) -> frozenset[str]:
     if type_ != "CNAME":
         return _HOST
-    return _SERVICE if "_" in owner else _HOST_OR_POINTER
+    return _SERVICE if is_service_name(owner) else _HOST_OR_POINTER
+
+
+def is_service_name(owner: str) -> bool:
+    """Return True for a name with an underscore. A CNAME there need not lead to a host (RFC 8552)."""
+    return "_" in owner
 
 
 def is_computed(type_: str) -> bool:

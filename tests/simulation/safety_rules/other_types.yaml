@@ -25,7 +25,7 @@
   story: test_another_type_that_a_record_set_wants_stays
 - rule: Another type goes only if it is A, AAAA or CNAME
   function: engine.plan.names.other_types:_can_go
-  old: other.key.type not in {*_FAMILIES, "CNAME"}
+  old: not is_removable_type(other.key.type)
   new: 'False'
   provider: rfc2136
   story: test_a_text_keeps_a_cname_out

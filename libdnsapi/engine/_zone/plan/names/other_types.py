@@ -11,6 +11,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoptable import FOUND_LENGTH, MOST_OWNERS, OWNER_LENGTH, Adoptable, OtherType, adoption_token
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.dns._other_types import is_removable_type
 from libdnsapi.engine._zone.model.changes import Affected
 from libdnsapi.engine._zone.model.descriptions import in_full
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
@@ -83,7 +84,7 @@ def _can_go(other: RecordSet, state: RecordState) -> bool:
     """Return True for an address or CNAME that excludes the item's record set, or is its other address family."""
     item = state.item
     # Other types, such as TXT and MX, serve other purposes, which our record does not replace.
-    if other.key.type not in {*_FAMILIES, "CNAME"}:
+    if not is_removable_type(other.key.type):
         return False
     # The rules of adoption never take these over either.
     if other.foreign or is_empty(other):
