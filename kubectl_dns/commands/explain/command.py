@@ -54,12 +54,17 @@ def command(  # noqa: PLR0913 — one argument an option
 
 
 def _print_json(found: Diagnosis) -> None:
-    records = [report.as_json(*one) for one in found.records]
-    first = next((one for one in records if not one["live"]), records[0] if records else {})
-    head = {"name": found.name, "unreadKinds": found.unread_kinds}
-    lists = {"records": records, "requests": [report.request_as_json(one) for one in found.requests]}
-    lists |= {
-        "unmanaged": [one.as_json() for one in found.unmanaged],
-        "otherAnswers": [one.as_json() for one in found.others],
+    records = [report.as_json(explanation, heard) for explanation, heard in found.records]
+    # The top level repeats the first record that is not live, or else the first one.
+    not_live = [record for record in records if not record["live"]]
+    first = next(iter(not_live or records), {})
+    fields = {
+        "name": found.name,
+        "unreadKinds": found.unread_kinds,
+        "records": records,
+        "requests": [report.request_as_json(request) for request in found.requests],
+        "unmanaged": [record.as_json() for record in found.unmanaged],
+        "otherAnswers": [answer.as_json() for answer in found.others],
+        "offer": " ".join(found.offers) or None,
     }
-    output.document("Explanation", {**first, **head, **lists, "offer": " ".join(found.offers) or None})
+    output.document("Explanation", first | fields)

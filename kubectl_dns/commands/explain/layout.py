@@ -16,7 +16,7 @@ from kubectl_dns.terminal.errors import ExitCode
 
 @dataclass(frozen=True, slots=True)
 class _Section:
-    """What is said of one record set, or of one name without a RecordSet."""
+    """What is shown of one record set, or of one name without a RecordSet."""
 
     headline: str
     steps: Sequence[Step]
@@ -79,14 +79,14 @@ def _show_whole(sections: Sequence[_Section]) -> None:
 
 def _show_folded(sections: Sequence[_Section]) -> None:
     """Leave out the steps that passed, and say the rest once. The sections that need attention come last."""
-    said: set[Step] = set()
+    shown: set[Step] = set()
     actions: list[Action] = []
     for section in sorted(sections, key=lambda section: section.needs_attention):
         output.paragraph(section.headline)
         steps = [step for step in section.steps if step.result is not ExplanationResult.OK]
-        _show_steps(step for step in steps if step.stops or step not in said)
+        _show_steps(step for step in steps if step.stops or step not in shown)
         _show_rivals(section.rivals)
-        said.update(steps)
+        shown.update(steps)
         actions += section.actions
     _show_actions(dict.fromkeys(actions))
 
@@ -110,12 +110,14 @@ def _show_rivals(rivals: Sequence[ClaimedRecord]) -> None:
         output.line("  Also requested by")
     for rival in rivals:
         member = f"[{rival.set_identifier}] " if rival.set_identifier else ""
-        output.line("  ", output.Sign(f"{rival.summary.state:<10}"), f"{'/'.join(rival.owner)}  {member}{rival.shown}")
+        output.line("  ", output.Sign(f"{rival.summary.state:<10}"), f"{rival.owner}  {member}{rival.shown}")
 
 
 def _conclude(sections: Sequence[_Section], code: ExitCode) -> str:
     """Return the last line for a diagnosis that has no advice."""
-    results = {step.result for section in sections for step in section.steps}
+    results: set[ExplanationResult] = set()
+    for section in sections:
+        results.update(step.result for step in section.steps)
     if ExplanationResult.FAIL in results:
         return "Not live. The line with FAIL has the cause."
     if ExplanationResult.WAIT in results:

@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import TYPE_CHECKING
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.explain.sources.unserved import Unserved
 from kubectl_dns.commands.explain.subjects import known_part
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult
 from kubectl_dns.shared.diagnosis.results import HEADLINES, Result
 from libdnsapi.api.states import State
@@ -18,33 +18,33 @@ if TYPE_CHECKING:
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "warn": "warn", "info": "info", "unknown": "?"}
 
 
-def as_json(one: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
+def as_json(explanation: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
     """Return the fields that scripts read."""
-    stopped = one.stopped
+    stopped = explanation.stopped
     return {
-        **_record(one.record),
-        "sources": [asdict(source) for source in one.sources],
-        "visibility": one.visibility or None,
-        "live": stopped is None and one.excuse in (None, Result.OTHER_RECORD),
-        "blocked": one.blocked,
+        **_record(explanation.record),
+        "sources": [asdict(source) for source in explanation.sources],
+        "visibility": explanation.visibility or None,
+        "live": stopped is None and explanation.excuse in (None, Result.OTHER_RECORD),
+        "blocked": explanation.blocked,
         "stoppedAt": stopped and stopped.id,
-        "steps": [asdict(step) for step in one.steps],
+        "steps": [asdict(step) for step in explanation.steps],
         "answers": [asdict(answer) for answer in heard],
-        "actions": [asdict(action) for action in one.actions],
-        "claims": [_record(other) for other in (one.record, *one.others)],
-        "others": [_record(other) for other in one.others],
+        "actions": [asdict(action) for action in explanation.actions],
+        "claims": [_record(other) for other in (explanation.record, *explanation.others)],
+        "others": [_record(other) for other in explanation.others],
     }
 
 
-def request_as_json(one: Unserved) -> Document:
+def request_as_json(request: Unserved) -> Document:
     """Return the fields that scripts read of a name without a RecordSet."""
     return {
-        "name": one.name or None,
-        "type": one.type or None,
-        "source": asdict(one.source),
-        "stoppedAt": one.stopped and one.stopped.id,
-        "steps": [asdict(step) for step in one.steps],
-        "actions": [asdict(action) for action in one.actions],
+        "name": request.name or None,
+        "type": request.type or None,
+        "source": asdict(request.source),
+        "stoppedAt": request.stopped and request.stopped.id,
+        "steps": [asdict(step) for step in request.steps],
+        "actions": [asdict(action) for action in request.actions],
     }
 
 
@@ -52,43 +52,51 @@ def _record(record: ClaimedRecord) -> Document:
     return record.as_json() | {"name": known_part(record.name), "nameIsRelative": not record.has_full_name}
 
 
-def request_headline(one: Unserved) -> str:
+def request_headline(request: Unserved) -> str:
     """Say in one line what has become of an object's request for a name."""
-    title = f"{one.name} {one.type}".strip()
-    if not one.name:
-        return f"{one.source} has no RecordSet."
-    if one.result is not None:
-        return f"{title} {HEADLINES[one.result]}. {one.source} asks for it."
-    if one.idle:
-        return f"{title} is not needed now. {one.source} asks for it at each renewal."
-    if one.source.kind == "RecordSet":
-        return f"{title} is not live. {one.source} was meant for it."
-    has_unseen_answer = any(step.id == "answer" and step.result is ExplanationResult.UNKNOWN for step in one.steps)
-    if has_unseen_answer and not one.stopped:
-        return f"{title} has no RecordSet, but another record may answer. {one.source} asks for it."
-    return f"{title} {'is not live (no RecordSet)' if one.stopped else 'may be live'}. {one.source} asks for it."
+    title = f"{request.name} {request.type}".strip()
+    if not request.name:
+        return f"{request.source} has no RecordSet."
+    if request.result is not None:
+        return f"{title} {HEADLINES[request.result]}. {request.source} asks for it."
+    if request.idle:
+        return f"{title} is not needed now. {request.source} asks for it at each renewal."
+    if request.source.kind == "RecordSet":
+        return f"{title} is not live. {request.source} was meant for it."
+    has_unseen_answer = any(step.id == "answer" and step.result is ExplanationResult.UNKNOWN for step in request.steps)
+    if has_unseen_answer and not request.stopped:
+        return f"{title} has no RecordSet, but another record may answer. {request.source} asks for it."
+    return (
+        f"{title} {'is not live (no RecordSet)' if request.stopped else 'may be live'}. {request.source} asks for it."
+    )
 
 
-def headline(one: Explanation, *, with_zone: bool) -> str:
+def headline(explanation: Explanation, *, with_zone: bool) -> str:
     """Say in one line whether a record set is live, and who asks for it."""
-    record, stopped = one.record, one.stopped
-    word = "" if record.summary.state is State.LIVE else f" ({record.summary.state})"
-    state = "is live" if stopped is None else f"is not live{word}"
-    if stopped is None and record.has_no_ds:
-        state = "needs no record now"
-    if stopped is None and (record.problem or one.source_actions):
-        state = "is published, but needs attention"
-    if one.excuse is not None and not one.is_known_to_fail:
-        state = HEADLINES[one.excuse] if stopped is None else "may answer from an unmanaged record"
-    if record.summary.state is State.PASSIVE:
-        state = "is not published by this cluster (Passive)"
-    elif one.blocked:
-        state = f"{'answers' if one.answered else 'may still answer'}, but changes are blocked"
-    if record.deleted:
-        state = "is being deleted, and may still answer"
-    where = " ".join(filter(None, [" in", one.visibility.lower(), "Zone", "/".join(record.zone)])) if with_zone else ""
-    owner = one.sources[0] if one.sources and not record.deleted else f"RecordSet {'/'.join(record.owner)}"
-    origin = f"It is left over from {owner}" if record.unclaimed else f"{owner} asks for it"
+    record = explanation.record
+    where = ""
     if not record.has_full_name:
-        where = f" in Zone {'/'.join(record.zone)}"
-    return f"{known_part(record.name)} {record.title}{where} {state}. {origin}."
+        where = f" in Zone {record.zone}"
+    elif with_zone:
+        where = " ".join(filter(None, [" in", explanation.visibility.lower(), "Zone", str(record.zone)]))
+
+    owner = explanation.sources[0] if explanation.sources and not record.deleted else f"RecordSet {record.owner}"
+    origin = f"It is left over from {owner}" if record.unclaimed else f"{owner} asks for it"
+    return f"{known_part(record.name)} {record.title}{where} {_describe_state(explanation)}. {origin}."
+
+
+def _describe_state(explanation: Explanation) -> str:
+    record = explanation.record
+    if record.deleted:
+        return "is being deleted, and may still answer"
+    if record.summary.state is State.PASSIVE:
+        return "is not published by this cluster (Passive)"
+    if explanation.blocked:
+        return f"{'answers' if explanation.answered else 'may still answer'}, but changes are blocked"
+    if explanation.excuse is not None and not explanation.is_known_to_fail:
+        return "may answer from an unmanaged record" if explanation.stopped else HEADLINES[explanation.excuse]
+    if explanation.stopped:
+        return "is not live" if record.summary.state is State.LIVE else f"is not live ({record.summary.state})"
+    if record.problem or explanation.source_actions:
+        return "is published, but needs attention"
+    return "needs no record now" if record.has_no_ds else "is live"

@@ -1,7 +1,8 @@
 """Finds what an argument of `explain` is about: RecordSets, and the requests of source objects."""
 
 import ipaddress
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Container, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -9,14 +10,13 @@ from kubectl_dns.commands.explain.sources import gateways, served
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.objects.source_kinds import CERTIFICATE, GATEWAY, KINDS, Request, Source, SourceName, token_name
-from kubectl_dns.shared.diagnosis.groups import Group, Pair, groups
-from kubectl_dns.shared.diagnosis.sources import acme as certificates
-from kubectl_dns.shared.diagnosis.sources import marks
-from kubectl_dns.shared.diagnosis.surroundings import Surroundings
-from kubectl_dns.shared.sources.reading import SourceReader
+from kubectl_dns.shared.diagnosis.groups import Group, groups
+from kubectl_dns.shared.diagnosis.record_index import Pair
+from kubectl_dns.shared.diagnosis.sources import acme, marks
+from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,16 +31,18 @@ class Subject:
     """True if the argument names a RecordSet or a source object."""
     certificates: Sequence[SourceName] = ()
     """The Certificates for this name that are not issued. They ask for another name, that of their token."""
-    named: ZoneKey | None = None
+    named: ObjectKey | None = None
     """The RecordSet that the argument means. It is explained even if another one has its name."""
 
     @property
     def unserved(self) -> list[Request]:
         """The requests that have no RecordSet."""
-        named = _by_name(self.found)
-        return [
-            one for one in self.requests if not any(served.serves(each, one) for _, each in named.get(one.name, ()))
-        ]
+        by_name = _group_by_name(self.found)
+        unserved = []
+        for request in self.requests:
+            if not any(served.serves(record, request) for _, record in by_name.get(request.name, ())):
+                unserved.append(request)
+        return unserved
 
     def has_own_record(self, request: Request) -> bool:
         """Return True if a RecordSet at a request's name was made for it."""
@@ -48,60 +50,77 @@ class Subject:
 
     def without_foreign_records(self, requests: Sequence[Request]) -> "Subject":
         """Leave out these requests, and the RecordSets that others have in their place."""
-        found = [pair for pair in self.found if not any(served.serves(pair[1], request) for request in requests)]
+        found = []
+        for pair in self.found:
+            if not any(served.serves(pair.record, request) for request in requests):
+                found.append(pair)
         return replace(self, found=found, requests=[request for request in self.requests if request not in requests])
 
     @property
     def groups(self) -> list[Group]:
         """The RecordSets by name, Zone and type."""
-        parts = _by_name(self.found).values() if self.is_object else [self.found]
-        return [group for part in parts for group in groups(part, self.named)]
+        if not self.is_object:
+            return groups(self.found, self.named)
+        found = []
+        for at_name in _group_by_name(self.found).values():
+            found += groups(at_name, self.named)
+        return found
 
 
-def named_source(text: str, namespace: str, pairs: Sequence[Pair], reader: SourceReader) -> Source | None:
+def find_named_source(text: str, view: View) -> Source | None:
     """Return the object of an argument such as `ingress/shop`. A RecordSet in a namespace `ingress` has priority."""
     before, slash, after = text.partition("/")
     kinds = [kind for kind in (*KINDS, GATEWAY) if slash and kind.is_called(before)]
-    if not kinds or any(record.owner == (before, after) for _, record in pairs):
+    if not kinds or _find_owned(ObjectKey(before, after), view):
         return None
+
     # Istio and the Gateway API both have Gateways.
-    key = claims.named(after, namespace)
+    reader = view.around.reader
+    key = claims.parse_key(after, view.namespace)
     for kind in kinds[:-1]:
         if reader.named_object(kind.group, kind.resource, key):
-            return reader.named(kind, after, namespace)
+            return reader.named(kind, after, view.namespace)
     served_kinds = [kind for kind in kinds if reader.serves(kind)]
-    return reader.named((served_kinds or kinds)[-1], after, namespace)
+    return reader.named((served_kinds or kinds)[-1], after, view.namespace)
 
 
-def of_gateway(gateway: Source, type_: str, pairs: Sequence[Pair]) -> Subject:
+def find_by_gateway(gateway: Source, type_: str, view: View) -> Subject:
     """Return the RecordSets at the names that a Gateway of the Gateway API mentions. Other objects ask for them."""
     names = gateways.list_names(gateway)
-    found = _once([pair for pair in pairs if pair[1].name in names and type_ in ("", pair[1].type)])
+    found = _drop_copies(_keep_type(_find_at_names(names, view), type_))
     return Subject(next(iter(names), ""), found, (), is_object=True)
 
 
-def of_source(source: Source, type_: str, pairs: Sequence[Pair], around: Surroundings) -> Subject:
+def find_by_source(source: Source, type_: str, view: View) -> Subject:
     """Return an object's RecordSets, and for its other names those that exist instead."""
-    every = around.requests([source])
-    requests = [one for one in every if not type_ or one.fits(type_)]
-    found = [pair for pair in pairs if source.key in marks.contributors(pair[0]) and type_ in ("", pair[1].type)]
-    replacement = _find_replacement(requests, found)
-    names = {one.name for one in requests}
-    near = [pair for pair in pairs if pair[1].name in names and source.key not in marks.contributors(pair[0])]
-    left = Subject("", found, requests).unserved
-    found += [pair for pair in near if any(one.name == pair[1].name and one.fits(pair[1].type) for one in left)]
-    found = _once(found)
+    all_requests = view.around.requests([source])
+    requests = [request for request in all_requests if not type_ or request.fits(type_)]
+    own = _keep_type(view.keep_chosen(view.index.find_made_for(source.key)), type_)
+    foreign = _find_foreign(source, Subject("", own, requests).unserved, view)
+    found = _drop_copies([*own, *foreign])
+
     if not found and not requests:
-        if every:
+        if all_requests:
             raise CommandError(f"{source.key} asks for no {type_} record")
-        requests = [Request(source, "")]
-    name = requests[0].name if requests else found[0][1].name
-    return Subject(name, found, requests, is_object=True, named=replacement)
+        return Subject("", found, [Request(source, "")], is_object=True)
+    name = requests[0].name if requests else found[0].record.name
+    return Subject(name, found, requests, is_object=True, named=_find_replacement(requests, own))
 
 
-def _find_replacement(requests: Sequence[Request], own: Sequence[Pair]) -> ZoneKey | None:
+def _find_foreign(source: Source, unserved: Sequence[Request], view: View) -> list[Pair]:
+    """Return the RecordSets that were not made for an object, but have a name and type that it asks for."""
+    foreign = []
+    for pair in _find_at_names({request.name for request in unserved}, view):
+        claim, record = pair
+        is_asked_for = any(request.name == record.name and request.fits(record.type) for request in unserved)
+        if is_asked_for and source.key not in marks.contributors(claim):
+            foreign.append(pair)
+    return foreign
+
+
+def _find_replacement(requests: Sequence[Request], own: Sequence[Pair]) -> ObjectKey | None:
     """Return the RecordSet that an object asks for, if its RecordSet with an earlier set identifier has the name."""
-    own_by_name = _by_name(own)
+    own_by_name = _group_by_name(own)
     for request in requests:
         if request.outcome is None:
             continue
@@ -113,44 +132,61 @@ def _find_replacement(requests: Sequence[Request], own: Sequence[Pair]) -> ZoneK
     return None
 
 
-def of_name(
-    text: str, type_: str, namespace: str, pairs: Sequence[Pair], around: Surroundings, *, whole: bool
-) -> Subject:
-    """Return the RecordSets and requests at a name. `whole` says that the user may read all namespaces."""
-    wanted, named = full_name(text, namespace, pairs)
-    own = named.zone if named else None
-    found = [(c, one) for c, one in pairs if _is(one, wanted) and type_ in ("", one.type) and own in (None, one.zone)]
-    found = _once(found)
-    home = next((record.owner[0] for claim, record in found if marks.contributors(claim)), namespace)
+def find_by_name(text: str, type_: str, view: View) -> Subject:
+    """Return the RecordSets and requests at a name."""
+    name, named = resolve_name(text, view)
+    found = _keep_type(_find_possibly_at(name, view), type_)
+    if named:
+        found = [pair for pair in found if pair.record.zone == named.zone]
+    found = _drop_copies(found)
+
+    asking = _list_requests(name, found, view)
+    requests = []
+    certificates = []
+    for request in asking:
+        is_token = request.source.kind is CERTIFICATE and request.name == token_name(name)
+        if is_token and not acme.is_issued(request):
+            certificates.append(request.source.key)
+        if request.name == name and (not type_ or request.fits(type_)):
+            requests.append(request)
+    if named is None:
+        return Subject(name, found, requests, certificates=certificates)
+
+    of_found = []
+    for request in requests:
+        if any(served.serves(record, request) for _, record in found):
+            of_found.append(request)
+    return Subject(name, found, of_found, is_object=True, certificates=certificates, named=named.owner)
+
+
+def _list_requests(name: str, found: Sequence[Pair], view: View) -> list[Request]:
+    """Return the requests of the objects that may ask for a name. Only for a new name are all namespaces searched."""
+    home = next((record.owner.namespace for claim, record in found if marks.contributors(claim)), view.namespace)
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
-    asking = around.requests(around.sources(home, everywhere=whole and is_new), wanted)
-    tokens = (one for one in asking if one.source.kind is CERTIFICATE and one.name == token_name(wanted))
-    pending = [one.source.key for one in tokens if not certificates.is_issued(one)]
-    requests = [one for one in asking if one.name == wanted and (not type_ or one.fits(type_))]
-    if own is not None:
-        requests = [one for one in requests if any(served.serves(record, one) for _, record in found)]
-    return Subject(wanted, found, requests, own is not None, pending, named.owner if named else None)
+    sources = view.around.sources(home, everywhere=view.whole and is_new)
+    return view.around.requests(sources, name)
 
 
-def full_name(name: str, namespace: str, pairs: Sequence[Pair]) -> tuple[str, ClaimedRecord | None]:
+def resolve_name(text: str, view: View) -> tuple[str, ClaimedRecord | None]:
     """Return the full name that is asked for, and the RecordSet if one is named."""
     with suppress(ValueError):
-        return ipaddress.ip_address(name).reverse_pointer, None
-    rest = typed_names.without_kind("recordsets", name)
-    owner = claims.named(rest, namespace)
-    found = next((record for _, record in pairs if record.owner == owner), None)
-    if rest == name:
-        wanted = typed_names.dns_name(name)
+        return ipaddress.ip_address(text).reverse_pointer, None
+    rest = typed_names.without_kind("recordsets", text)
+    owner = claims.parse_key(rest, view.namespace)
+    record = _find_owned(owner, view)
+
+    if rest == text:
+        name = typed_names.dns_name(text)
         # A name with dots is a DNS name first, even with a slash (RFC 2317).
-        if found is None:
-            is_object = "/" in name and "." not in name
+        if "." in text:
+            is_object = "/" in text and record is not None and not _find_possibly_at(name, view)
         else:
-            is_object = "." not in name or ("/" in name and not any(_is(one, wanted) for _, one in pairs))
+            is_object = "/" in text or record is not None
         if not is_object:
-            return wanted, None
-    if found is None:
-        raise CommandError(f"there is no RecordSet {'/'.join(owner)} that you may read")
-    return found.name, found
+            return name, None
+    if record is None:
+        raise CommandError(f"there is no RecordSet {owner.namespace}/{owner.name} that you may read")
+    return record.name, record
 
 
 def known_part(name: str) -> str:
@@ -158,23 +194,46 @@ def known_part(name: str) -> str:
     return name.partition(".[")[0]
 
 
-def _once(pairs: Sequence[Pair]) -> list[Pair]:
+def _find_owned(owner: ObjectKey, view: View) -> ClaimedRecord | None:
+    owned = view.keep_chosen(view.index.find_owned(owner))
+    return owned[0].record if owned else None
+
+
+def _find_at_names(names: Container[str], view: View) -> list[Pair]:
+    return view.keep_chosen(view.index.find_named(lambda name: name in names))
+
+
+def _find_possibly_at(wanted: str, view: View) -> list[Pair]:
+    """Return the records with this full name. If a record's domain is unknown, compare its relative name."""
+
+    def may_be_wanted(name: str) -> bool:
+        lacks_domain = name.endswith("]")
+        return name == wanted or (lacks_domain and wanted.startswith(f"{known_part(name)}."))
+
+    return view.keep_chosen(view.index.find_named(may_be_wanted))
+
+
+def _keep_type(pairs: Sequence[Pair], type_: str) -> list[Pair]:
+    return [pair for pair in pairs if type_ in ("", pair.record.type)]
+
+
+def _drop_copies(pairs: Sequence[Pair]) -> list[Pair]:
     """Leave out the copies of names that another Zone explains."""
-    written = {(one.name, one.zone) for _, one in pairs if not one.is_copy}
-    return [
-        (claim, one)
-        for claim, one in pairs
-        if not (one.is_copy and any(name == one.name and zone != one.zone for name, zone in written))
-    ]
+    written_in = defaultdict[str, set[ObjectKey]](set)
+    for _, record in pairs:
+        if not record.is_copy:
+            written_in[record.name].add(record.zone)
+
+    kept = []
+    for pair in pairs:
+        other_zones = written_in[pair.record.name] - {pair.record.zone}
+        if not (pair.record.is_copy and other_zones):
+            kept.append(pair)
+    return kept
 
 
-def _by_name(pairs: Sequence[Pair]) -> dict[str, list[Pair]]:
+def _group_by_name(pairs: Sequence[Pair]) -> dict[str, list[Pair]]:
     found: dict[str, list[Pair]] = {}
-    for pair in sorted(pairs, key=lambda pair: pair[1].name):
-        found.setdefault(pair[1].name, []).append(pair)
+    for pair in sorted(pairs, key=lambda pair: pair.record.name):
+        found.setdefault(pair.record.name, []).append(pair)
     return found
-
-
-def _is(record: ClaimedRecord, wanted: str) -> bool:
-    """Return True if a record has this full name. If the record's domain is unknown, compare its relative name."""
-    return record.name == wanted or (not record.has_full_name and wanted.startswith(f"{known_part(record.name)}."))

@@ -9,10 +9,9 @@ from libdnsapi.dns import _rdata, presentation
 def is_right(group: Sequence[ClaimedRecord], values: Sequence[str]) -> bool:
     """Return True if these are the values of a record set, or of any member of a group."""
     if "multiValueAnswer" in group[0].routing:  # one answer has the values of several members
-        return bool(values) and _meanings(group[0].type, values) <= {
-            meaning for one in group for meaning in _meanings(one.type, one.values)
-        }
-    return any(_has(one, values) for one in group)
+        offered = set[object]().union(*(_meanings(member.type, member.values) for member in group))
+        return bool(values) and _meanings(group[0].type, values) <= offered
+    return any(_has(member, values) for member in group)
 
 
 def excuse(record: ClaimedRecord, values: Sequence[str]) -> str:
@@ -33,5 +32,5 @@ def _has(record: ClaimedRecord, values: Sequence[str]) -> bool:
 
 def _meanings(type_: str, values: Sequence[str]) -> set[object]:
     if _rdata.is_generic(type_):
-        return {presentation.meaning(type_, [one]) or one for one in values}
-    return {one if one.startswith('"') else one.lower() for one in values}
+        return {presentation.meaning(type_, [value]) or value for value in values}
+    return {value if value.startswith('"') else value.lower() for value in values}

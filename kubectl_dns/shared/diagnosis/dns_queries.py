@@ -17,12 +17,13 @@ from dns.rdtypes.txtbase import TXTBase
 from kubectl_dns.objects import availability, followers, zone_facts
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.answers import excuse, is_right
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
 from libdnsapi.dns import _generic, _quoting, _rdata
+from libdnsapi.dns._targets import is_service_name
 
 SECONDS = 2.0
 """How long one server has to answer."""
@@ -56,7 +57,7 @@ class NameAnswer:
 
 def follow(
     record: ClaimedRecord,
-    zone: Document | None,
+    zone: Zone | None,
     servers: Sequence[str],
     *,
     live: bool,
@@ -67,18 +68,29 @@ def follow(
     The resolver is queried last, and only if all else is right and the record is `live`. Otherwise it would cache a
     negative answer. `siblings` are the other members of the group.
     """
-    named, private = servers or zone_facts.name_servers(zone), zone_facts.is_private(zone)
-    heard = [ask(server, record, recursive=private) for server in named]
-    steps = [delegation(zone["spec"]["domainName"], named)] if zone is not None and named and not servers else []
-    steps += [step(record, heard, siblings)] if heard else []
-    if zone is not None and heard and steps[-1].result is ExplanationResult.OK:
-        target = follow_cname(record, availability.places([zone], []), named, is_private=private)
-        steps += [target] if target is not None and target.stops else []
-    if not servers and zone_facts.hides_name_servers(zone):
+    asked = servers or zone_facts.name_servers(zone)
+    is_private = zone_facts.is_private(zone)
+    heard = [ask(server, record, recursive=is_private) for server in asked]
+
+    steps = []
+    if zone is not None and asked and not servers:
+        steps.append(delegation(zone.spec.domain_name, asked))
+    if heard:
+        answer = step(record, heard, siblings)
+        steps.append(answer)
+        if zone is not None and answer.result is ExplanationResult.OK:
+            target = follow_cname(record, availability.places([zone], []), asked, is_private=is_private)
+            if target is not None and target.stops:
+                steps.append(target)
+    if servers:
+        return steps, heard
+
+    if zone_facts.hides_name_servers(zone):
         words = "the Zone's provider reports no name servers; name one with --name-server"
         steps.append(Step("answer", ExplanationResult.INFO, words))
-    if live and not servers and record.has_full_name and not any(one.stops for one in steps):
-        steps.append(caches(record, siblings=siblings, private=private))
+    is_all_right = live and not any(earlier.stops for earlier in steps)
+    if is_all_right and record.has_full_name:
+        steps.append(caches(record, siblings=siblings, private=is_private))
     return steps, heard
 
 
@@ -99,8 +111,8 @@ def _ask_for_type(server: str, name: str, type_: str, *, recursive: bool) -> Dns
         return reply
     wanted = dns.rdatatype.from_text(type_)
     # A parent zone answers for a delegation with a referral (RFC 1034, 4.3.2).
-    referral = (one for one in reply.authority if one.name == reply.question[0].name and type_ == "NS")
-    found = next((one for one in (*reply.answer, *referral) if one.rdtype == wanted), None)
+    referral = (rrset for rrset in reply.authority if rrset.name == reply.question[0].name and type_ == "NS")
+    found = next((rrset for rrset in (*reply.answer, *referral) if rrset.rdtype == wanted), None)
     if found is None:
         return DnsAnswer(server)
     return DnsAnswer(server, tuple(sorted(map(_text, found))), found.ttl)
@@ -113,7 +125,7 @@ def look_up(servers: Sequence[str], name: str, type_: str, *, recursive: bool = 
             if isinstance(reply := _query(server, name, asked, recursive=recursive), DnsAnswer):
                 break
             referral = [] if reply.flags & dns.flags.AA else reply.authority
-            found = (one for one in (*reply.answer, *referral) if one.rdtype != dns.rdatatype.SOA)
+            found = (rrset for rrset in (*reply.answer, *referral) if rrset.rdtype != dns.rdatatype.SOA)
             if first := next(found, None):
                 return NameAnswer(server, first.rdtype.name, tuple(sorted(map(_text, first))), not reply.answer)
         else:
@@ -129,7 +141,7 @@ def follow_cname(
     Each name is asked at `servers`, or else at its Zone's own.
     """
     # A name with an underscore leads to no host, and its target may be empty for long (RFC 8552).
-    if record.type != "CNAME" or "_" in record.name:
+    if record.type != "CNAME" or is_service_name(record.name):
         return None
     visible = [place for place in places if is_private or not place.private]
     name = record.target
@@ -199,18 +211,20 @@ def delegation(domain: str, servers: Sequence[str], resolver: dns.resolver.Resol
         return Step("delegation", ExplanationResult.FAIL, f"{domain} is not delegated yet: {remedy}")
     except (OSError, dns.exception.DNSException):
         return Step("delegation", ExplanationResult.UNKNOWN, "no resolver answered")
-    found = {_text(one) for one in answer}
+    found = set(map(_text, answer))
     if found & wanted:
         return Step("delegation", ExplanationResult.OK, f"{domain} is delegated to the Zone's name servers")
     return Step("delegation", ExplanationResult.FAIL, f"{domain} is delegated to {', '.join(sorted(found))}: {remedy}")
 
 
-def with_partners(found: Step, zone: Document, zones: Iterable[Document]) -> Step:
+def with_partners(found: Step, zone: Zone, zones: Iterable[Zone]) -> Step:
     """Excuse a failed delegation that leads to the Zone's leader or follower, as for a standby or during a move."""
-    if found.id == "delegation" and found.stops and (servers := followers.partner_servers(zone, zones)):
-        domain = zone["spec"]["domainName"]
-        if delegation(domain, servers).result is ExplanationResult.OK:
-            return Step(found.id, ExplanationResult.INFO, f"{domain} is delegated to this Zone's leader or follower")
+    if found.id != "delegation" or not found.stops:
+        return found
+    domain = zone.spec.domain_name
+    servers = followers.partner_servers(zone, zones)
+    if servers and delegation(domain, servers).result is ExplanationResult.OK:
+        return Step(found.id, ExplanationResult.INFO, f"{domain} is delegated to this Zone's leader or follower")
     return found
 
 
@@ -254,10 +268,12 @@ def _resolved(resolver: dns.resolver.Resolver, record: ClaimedRecord) -> DnsAnsw
     type_ = "A" if record.is_flattened else record.type
     try:
         resolved = resolver.resolve(f"{record.name}.", type_, raise_on_no_answer=False, lifetime=SECONDS)
-        values, chain = tuple(sorted(map(_text, resolved.rrset or ()))), resolved.chaining_result
+        values = tuple(sorted(map(_text, resolved.rrset or ())))
+        chain = resolved.chaining_result
     except dns.resolver.NXDOMAIN as error:
         (response,) = error.kwargs["responses"].values()
-        values, chain = (), response.resolve_chaining()
+        values = ()
+        chain = response.resolve_chaining()
     ttl = None if chain.minimum_ttl == dns.ttl.MAX_TTL else chain.minimum_ttl
     return DnsAnswer("this machine's resolver", values, ttl)
 

@@ -2,13 +2,19 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from kubectl_dns.objects import claims, problems
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.diagnosis.record_index import Pair
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
-Pair = tuple[Document, ClaimedRecord]
+
+class _GroupKey(NamedTuple):
+    zone: ObjectKey
+    type: str
 
 
 @dataclass(slots=True)
@@ -21,12 +27,12 @@ class Group:
     @property
     def first(self) -> ClaimedRecord:
         """Among the RecordSets that own this name and type, the one whose state is closest to Live."""
-        return next(iter(self.owners.values()))[1]
+        return next(iter(self.owners.values())).record
 
-    def add(self, claim: Document, record: ClaimedRecord) -> None:
+    def add(self, claim: RecordSet, record: ClaimedRecord) -> None:
         """Add a RecordSet with a lower priority than all earlier ones."""
         if not self.owners or self._is_sibling(record):
-            self.owners[record.set_identifier] = claim, record
+            self.owners[record.set_identifier] = Pair(claim, record)
         else:
             self.others.append(record)
 
@@ -35,23 +41,31 @@ class Group:
 
         RecordSets whose set identifier has no owner count for the first owner.
         """
-        return [one for one in self.others if self.owners.get(one.set_identifier, (None, self.first))[1] is owner]
+        waiting = []
+        for record in self.others:
+            sibling = self.owners.get(record.set_identifier)
+            awaited = sibling.record if sibling else self.first
+            if awaited is owner:
+                waiting.append(record)
+        return waiting
 
     def _is_sibling(self, record: ClaimedRecord) -> bool:
         is_new_member = record.set_identifier not in {"", *self.owners} and "" not in self.owners
-        return is_new_member and (record.zone, record.owner[0]) == (self.first.zone, self.first.owner[0])
+        is_of_same_team = record.zone == self.first.zone and record.owner.namespace == self.first.owner.namespace
+        return is_new_member and is_of_same_team
 
 
-def groups(found: Sequence[Pair], named: ZoneKey | None = None) -> list[Group]:
+def groups(found: Sequence[Pair], named: ObjectKey | None = None) -> list[Group]:
     """Return the RecordSets by Zone and type. The owner of the name comes first, then the one closest to Live.
 
     The RecordSet `named` comes before all, so that it is explained even if another one has its name.
     """
-    made: dict[tuple[ZoneKey, str], Group] = {}
-    for claim, record in sorted(found, key=lambda pair: (pair[1].owner != named, _rank(pair))):
-        key = record.zone, record.type
-        if not record.has_full_name:  # it only may have this name, so it must not decide the result
-            key = next((other for other in (key, *made) if other in made and other[1] == record.type), key)
+    made: dict[_GroupKey, Group] = {}
+    for claim, record in sorted(found, key=lambda pair: (pair.record.owner != named, _rank(pair))):
+        key = _GroupKey(record.zone, record.type)
+        if not record.has_full_name and key not in made:
+            # It only may have this name, so it must not decide the result.
+            key = next((other for other in made if other.type == record.type), key)
         made.setdefault(key, Group()).add(claim, record)
     return [made[key] for key in sorted(made)]
 
@@ -61,4 +75,4 @@ def _rank(pair: Pair) -> tuple[bool, bool, bool, int, str]:
     # A RecordSet that shares the answer of a deleted owner takes its record over, so that deletion is no loss.
     is_answered = record.summary.state is State.LIVE or problems.has_shared_answer(claim)
     closeness = list(State).index(record.summary.state)
-    return not record.has_full_name, not is_answered, not claims.accepted(claim), closeness, record.title
+    return not record.has_full_name, not is_answered, not claims.is_accepted(claim), closeness, record.title

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
@@ -14,6 +14,9 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_wildcard
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import visibility
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.record_index import RecordIndex
 
 _NOBODY = ObjectKey("", "")
 
@@ -50,20 +53,25 @@ class _Member(NamedTuple):
 class PublishedZone:
     """The record sets that one zone is known to have."""
 
-    def __init__(self, place: Place, records: Iterable[ClaimedRecord]) -> None:
-        """Index the published ones among these records."""
-        self.domain, self._place = place.domain, place
+    def __init__(self, place: Place, records: Iterable[ClaimedRecord], index: "RecordIndex | None" = None) -> None:
+        """Use the published ones among these records, and those of `index`, which are read when a name needs them."""
+        self.domain = place.domain
+        self._place = place
+        self._index = index
         self._records: dict[str, list[ClaimedRecord]] = {}
+        for record in filter(self._is_published, records):
+            self._records.setdefault(place.relative(record.name), []).append(record)
+
+        indexed = index.names if index else ()
+        self._full_names = {place.relative(name): name for name in indexed if is_subdomain(name, place.domain)}
         self._order = NameOrder()
-        for record in records:
-            if record.is_published and record.zone == place.zone and is_subdomain(record.name, place.domain):
-                self._records.setdefault(place.relative(record.name), []).append(record)
-        for name in self._records.keys() - {APEX}:
+        for name in {*self._records, *self._full_names} - {APEX}:
             self._order.add(name)
 
     def predict(self, name: str, type_: str = "") -> Prediction:
         """Return the answer for a full name and a type. Without a type, any address or CNAME counts."""
-        relative, wanted = self._place.relative(name), {type_, "CNAME"} if type_ else ADDRESS_TYPES
+        relative = self._place.relative(name)
+        wanted = {type_, "CNAME"} if type_ else ADDRESS_TYPES
         asked = _Member(_NOBODY, relative, RecordType(type_) if type_ in set(RecordType) else RecordType.A)
         if (cut := visibility(asked, self).hidden_by) is not None:
             return Prediction(Origin.DELEGATION, self._of_types(cut.name, {"NS"}))
@@ -79,20 +87,34 @@ class PublishedZone:
     def _find_blocker(self, name: str, wanted: Iterable[str]) -> Prediction:
         """Return no answer, with the nearest wildcard of these types and the record that keeps it from answering."""
         path = (name, *ancestors(name))
-        for top, above in zip(path, (*(f"*.{above}" for above in path[1:]), "*"), strict=True):
-            if (ended := self._of_types(above, wanted)) and self._exists(top):
+        wildcards = [*(f"*.{above}" for above in ancestors(name)), "*"]
+        for top, wildcard in zip(path, wildcards, strict=True):
+            ended = self._of_types(wildcard, wanted)
+            if ended and self._exists(top):
                 nearest = next(filter(self._exists, path))
-                blocker = self._records.get(nearest) or self._records[next(self.below(nearest))]
-                return Prediction(Origin.NONE, ended=ended[0], blocker=blocker[0])
+                blockers = self._list_records(nearest) or self._list_records(next(self.below(nearest)))
+                return Prediction(Origin.NONE, ended=ended[0], blocker=blockers[0])
         return Prediction(Origin.NONE)
 
     def _exists(self, name: str) -> bool:
-        if name in self._records or f"*.{name}" in self._records:
+        if self._list_records(name) or self._list_records(f"*.{name}"):
             return True
-        return bool(self.count_below(name)) and not wildcards_cover_empty_names(self._place.provider["name"])
+        if wildcards_cover_empty_names(self._place.provider.name):
+            return False
+        return next(self.below(name), None) is not None
+
+    def _is_published(self, record: ClaimedRecord) -> bool:
+        return record.is_published and record.zone == self._place.zone and is_subdomain(record.name, self.domain)
+
+    def _list_records(self, name: str) -> list[ClaimedRecord]:
+        given = self._records.get(name, [])
+        if self._index is None or name not in self._full_names:
+            return given
+        indexed = [pair.record for pair in self._index.find_at(self._full_names[name])]
+        return [*filter(self._is_published, indexed), *given]
 
     def _of_types(self, name: str, types: Iterable[str]) -> list[ClaimedRecord]:
-        return [record for record in self._records.get(name, ()) if record.type in types]
+        return [record for record in self._list_records(name) if record.type in types]
 
     def at(self, name: str) -> list[_Member]:
         """Return the delegation at a name. The rule needs no other record sets to find what hides a name."""
@@ -100,11 +122,11 @@ class PublishedZone:
         return [_Member(ObjectKey("-", name), name, RecordType.NS, _servers(record)) for record in delegations]
 
     def below(self, name: str) -> Iterator[str]:
-        """Yield the names below a name."""
-        return self._order.below(name)
+        """Yield the names below a name that have a published record."""
+        return filter(self._list_records, self._order.below(name))
 
     def count_below(self, name: str) -> int:
-        """Return the number of names below a name."""
+        """Return the number of names below a name, published or not. What hides a name does not depend on it."""
         return self._order.count_below(name)
 
     def zone_of(self, domain: str) -> None:

@@ -4,10 +4,11 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kubectl_dns.client.admission import answers
+from kubectl_dns.client.admission import is_webhook_running
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, SERVER_FAULT, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
@@ -40,9 +41,13 @@ def usual_type(name: str) -> str:
 def type_to_offer(name: str, place: Place) -> str:
     """Return the usual type of a name, or else one that the namespace's grant allows there."""
     usual = usual_type(name)
-    granted = (type_ for entry in place.grant["records"] for type_ in entry["types"]) if place.grant else ()
-    for type_ in (usual, *granted):
-        if place.grant and type_ in SAMPLES and not grants.refusal(place.grant, place.relative(name), type_):
+    if place.grant is None:
+        return usual
+    candidates = [usual]
+    for entry in place.grant.records:
+        candidates += entry.types
+    for type_ in candidates:
+        if type_ in SAMPLES and not grants.find_refusal(place.grant, place.relative(name), type_):
             return str(type_)
     return usual
 
@@ -58,10 +63,10 @@ def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place)
     except RequestError as error:
         return _failed(relative, type_, namespace, place, error)
     if reason := next(filter(None, map(refusal, warnings)), None):
-        if place.grant and not grants.refusal(place.grant, relative, type_):
+        if place.grant and not grants.find_refusal(place.grant, relative, type_):
             return f"The ZoneGrant of {namespace} allows {type_} at this name in {place}, but: {reason}"
         return _refused(namespace, place, reason)
-    if answers(cluster, namespace):
+    if is_webhook_running(cluster, namespace):
         of_type = "" if type_ == usual_type(name) else f" of type {type_}"
         return f"Namespace {namespace} may use this name: {place} would accept a RecordSet{of_type}."
     return _without_webhook(relative, type_, namespace, place)
@@ -75,8 +80,8 @@ def _without_webhook(relative: str, type_: str, namespace: str, place: Place) ->
 
 def _sample(relative: str, type_: str, namespace: str, place: Place) -> Document:
     spec = {
-        "zoneRef": {"namespace": place.zone[0], "name": place.zone[1]},
-        "provider": place.provider,
+        "zoneRef": as_reference(place.zone),
+        "provider": place.provider.to_json(),
         "type": type_,
         "name": relative,
         "ttl": 300,
@@ -95,11 +100,13 @@ def _failed(relative: str, type_: str, namespace: str, place: Place, error: Requ
 
 
 def _by_grant(relative: str, type_: str, namespace: str, place: Place, doubt: str) -> str:
-    if place.grant and (reason := grants.refusal(place.grant, relative, type_)):
+    if place.grant and (reason := grants.find_refusal(place.grant, relative, type_)):
         return _refused(namespace, place, reason)
     return f"It would be in {place}. The ZoneGrant of {namespace} allows {type_} at this name. {doubt}"
 
 
 def _refused(namespace: str, place: Place, reason: str) -> str:
-    said = f"Namespace {namespace} may not use this name in {place}: {reason}"
-    return f"{said.removesuffix('.')}. Its ZoneGrant allows: {grants.allowed(place.grant)}" if place.grant else said
+    message = f"Namespace {namespace} may not use this name in {place}: {reason}"
+    if place.grant is None:
+        return message
+    return f"{message.removesuffix('.')}. Its ZoneGrant allows: {grants.describe_allowed(place.grant)}"

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.dns_queries import NameAnswer
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction, describe
@@ -33,7 +34,12 @@ class OtherAnswer:
         """The values of the answer, as far as they are known."""
         if self.is_delegated:
             return ()
-        return self.heard.values if self.heard else [value for one in self.predicted.records for value in one.values]
+        if self.heard:
+            return self.heard.values
+        values: list[str] = []
+        for record in self.predicted.records:
+            values += record.values
+        return values
 
     @property
     def answers(self) -> bool | None:
@@ -47,7 +53,8 @@ class OtherAnswer:
     @property
     def text(self) -> str:
         """The answer and its origin as a part of a sentence, or "" if there is nothing to say."""
-        heard, predicted = self.heard, self.predicted
+        heard = self.heard
+        predicted = self.predicted
         if heard is None:
             return describe(predicted, is_certain=self.is_certain)
         if heard.is_referral:
@@ -56,13 +63,13 @@ class OtherAnswer:
             why = describe(predicted, is_certain=True) if predicted.origin is Origin.NONE else ""
             if predicted.origin is Origin.WILDCARD:
                 why = f"the wildcard {predicted.records[0].name} does not answer for it, because of {_HIDDEN}"
-            return f"{heard.server} has no answer" + f": {why}" * bool(why)
-        said = f"{heard.server} answers {heard.type} {', '.join(heard.values)}"
+            return f"{heard.server} has no answer: {why}" if why else f"{heard.server} has no answer"
+        answer = f"{heard.server} answers {heard.type} {', '.join(heard.values)}"
         if predicted.origin is Origin.RECORD:
-            return said
+            return answer
         if predicted.origin is Origin.WILDCARD and self._is_as_predicted:
-            return f"{said}, from {predicted.records[0].name} ({predicted.records[0].origin})"
-        return f"{said}, from a wildcard or {_HIDDEN}"
+            return f"{answer}, from {predicted.records[0].name} ({predicted.records[0].origin})"
+        return f"{answer}, from a wildcard or {_HIDDEN}"
 
     @property
     def is_unexplained(self) -> bool:
@@ -72,14 +79,18 @@ class OtherAnswer:
     @property
     def _is_as_predicted(self) -> bool:
         records = self.predicted.records
-        expected = {value.lower() for record in records for value in record.values}
-        return any(record.alias for record in records) or expected.issuperset(map(str.lower, self.values))
+        if any(record.alias for record in records):
+            return True
+        expected: set[str] = set()
+        for record in records:
+            expected.update(map(str.lower, record.values))
+        return expected.issuperset(map(str.lower, self.values))
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
         predicted = self.predicted
         return {
-            "zone": {"namespace": self.place.zone[0], "name": self.place.zone[1]},
+            "zone": as_reference(self.place.zone),
             "answers": self.answers,
             "delegated": self.is_delegated,
             "values": self.values,

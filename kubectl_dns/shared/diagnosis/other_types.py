@@ -14,7 +14,7 @@ def find_unmanaged_types(record: ClaimedRecord, view: View) -> set[str]:
 
 def is_excluded_by(record: ClaimedRecord, type_: str, view: View) -> bool:
     """Return True if a RecordSet cannot share its name with this other type at its provider."""
-    providers = [place.provider["name"] for place in view.known if place.zone == record.zone]
+    providers = [place.provider.name for place in view.known if place.zone == record.zone]
     may_share = any(allows_beside_cname(provider, record.type, type_) for provider in providers)
     return type_ != record.type and dns_excludes(type_, record.type) and not may_share
 
@@ -25,8 +25,9 @@ def has_earlier_answer(record: ClaimedRecord, view: View) -> bool:
     Then nobody else can have a record of the requested type there, also if the user cannot see the others' records.
     """
     for _, other in view.at_name(record.zone, record.name):
-        is_own_answer = other.owner[0] == record.owner[0] and other.is_published and other.type in ADDRESS_TYPES
-        if is_own_answer and is_excluded_by(record, other.type, view):
+        is_answer = other.is_published and other.type in ADDRESS_TYPES
+        is_own = other.owner.namespace == record.owner.namespace
+        if is_answer and is_own and is_excluded_by(record, other.type, view):
             return True
     return False
 

@@ -7,20 +7,24 @@ from typing import NamedTuple
 from kubectl_dns.objects import claims, grants, origins, problems
 from kubectl_dns.objects.availability import SHOWN, Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.fitting import read_member
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, SourceName
 from kubectl_dns.shared.diagnosis import other_types
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.sources import excuses, marks
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.terminal.commands import omit_identity, spell_dns
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, OPERATOR, ZONE_OWNER
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
 from libdnsapi.contract._same_values import hides_values
+from libdnsapi.dns._other_types import is_removable_type
 from libdnsapi.dns.exclusions import dns_excludes
 
 _CLOUDFLARE = f"cloudflare.{GROUP}"
@@ -33,7 +37,7 @@ class Wanted(NamedTuple):
     """What a namespace asks of a Zone. `name` is relative, and `type` is "" for any address."""
 
     namespace: str
-    zone: ZoneKey
+    zone: ObjectKey
     name: str
     type: str
     source: SourceName | None = None
@@ -49,10 +53,13 @@ class Refusal(NamedTuple):
 def advise(
     pair: Pair, view: View, known: Sequence[Place], records: Sequence[ClaimedRecord], sources: Sequence[SourceName]
 ) -> Refusal:
-    """Return the advice for a RecordSet that may have been made for source objects. Their owners cannot edit it."""
+    """Return the advice for a RecordSet that may have been made for source objects. Their owners cannot edit it.
+
+    `records` must have those at the RecordSet's name.
+    """
     claim, record = pair
     if record.summary.state is State.LIVE or record.deleted or not sources:
-        return of(pair, known, records, next(iter(sources), None))
+        return _advise_reason(pair, known, records, next(iter(sources), None))
     if not record.is_published and excuses.find_tls_requests(pair, view):
         return Refusal(advise_tls_hosts(sources[0]))
     if problems.meets_unmanaged_record(claim, record.summary):
@@ -62,7 +69,7 @@ def advise(
         return Refusal(Action(AUTHOR, f"To finish the change of the set identifier, delete RecordSet {earlier}."))
     if is_conflict and not record.set_identifier:
         return Refusal(_advise_taken_name(pair, view, sources[0]))
-    return of(pair, known, records, sources[0])
+    return _advise_reason(pair, known, records, sources[0])
 
 
 def _find_earlier_form(record: ClaimedRecord, view: View, sources: Sequence[SourceName]) -> str:
@@ -70,7 +77,7 @@ def _find_earlier_form(record: ClaimedRecord, view: View, sources: Sequence[Sour
     for claim, other in view.at_name(record.zone, record.name):
         has_other_form = other.type == record.type and bool(other.set_identifier) != bool(record.set_identifier)
         if has_other_form and not other.deleted and set(marks.contributors(claim)) == set(sources):
-            return "/".join(other.owner)
+            return str(other.owner)
     return ""
 
 
@@ -82,13 +89,15 @@ def advise_tls_hosts(source: SourceName) -> Action:
 def _advise_unmanaged_record(record: ClaimedRecord, view: View, source: SourceName) -> Action:
     """Return the step for a source object whose name has an unmanaged record. A takeover removes only addresses."""
     in_the_way = other_types.find_unmanaged_types(record, view)
-    if staying := sorted(in_the_way.difference(ADDRESS_TYPES)):
+    if staying := sorted(type_ for type_ in in_the_way if not is_removable_type(type_)):
         step = other_types.advise_avoiding(record, source)
         deletion = f"Or have the Zone's owner delete the {' and '.join(staying)} at the provider."
         return Action(AUTHOR, f"{step} {deletion}")
 
     with omit_identity(when=record.zone not in view.zones):
-        command = spell_dns("restore", dry_run=True, namespace=record.zone[0], replace_other_types=bool(in_the_way))
+        command = spell_dns(
+            "restore", dry_run=True, namespace=record.zone.namespace, replace_other_types=bool(in_the_way)
+        )
     takeover = f"To see it, and the command that confirms it: {command}"
     if record.type == "CNAME" and view.inventory(record.zone).doubt:
         otherwise = f"delete it at the provider, or have {source} get an IP address as its target"
@@ -102,97 +111,113 @@ def _advise_taken_name(pair: Pair, view: View, source: SourceName) -> Action:
     """Return the step for a source object whose name another RecordSet has. A team sees only its own RecordSets."""
     own_claim, record = pair
     for claim, other in view.at_name(record.zone, record.name):
-        is_in_the_way = other.type == record.type or other_types.is_excluded_by(record, other.type, view)
-        if not is_in_the_way or not other.is_published or other.deleted or other.owner == record.owner:
+        if not other.is_published or other.deleted or other.owner == record.owner:
             continue
-        is_own = other.owner[0] == record.owner[0]
-        if is_own and not other.unclaimed and not origins.pipeline(claim):  # the sources would make theirs again
-            return Action(AUTHOR, f"To give {source} the name, delete RecordSet {'/'.join(other.owner)}.")
-        can_share_target = other.type == record.type or {other.type, record.type}.issubset(ADDRESS_TYPES)
-        if not can_share_target:
-            return Action(AUTHOR, other_types.advise_avoiding(record, source))
-        is_proxied = hides_values(claim["spec"])
-        if is_proxied != hides_values(own_claim["spec"]):
-            setting = f'cloudflare-proxied: "{str(is_proxied).lower()}"'
-            needs = setting if set(other.values) == set(record.values) else f"the same target and {setting}"
-            return Action(AUTHOR, f"Give {source} another name, or {needs}, like the owner of this one.")
+        is_in_the_way = other.type == record.type or other_types.is_excluded_by(record, other.type, view)
+        if is_in_the_way and (step := _advise_beside_owner(pair, Pair(claim, other), source)):
+            return Action(AUTHOR, step)
 
     if record.type == "CNAME" and other_types.has_earlier_answer(record, view):
         return Action(AUTHOR, other_types.advise_avoiding(record, source))
     step = f"Give {source} another name, or the same target as the owner of this one."
-    if not view.whole and own_claim["spec"]["provider"]["name"] == _CLOUDFLARE:
+    if not view.whole and own_claim.spec.provider.name == _CLOUDFLARE:
         step += " Both also need the same setting of cloudflare-proxied."
     if record.type == "CNAME" and not view.whole:
         step += " If the owner has a type such as TXT or MX, an IP address as the target also works."
     return Action(AUTHOR, step)
 
 
-def of(
-    pair: tuple[Document, ClaimedRecord],
-    known: Sequence[Place],
-    records: Sequence[ClaimedRecord],
-    source: SourceName | None,
+def _advise_beside_owner(pair: Pair, owner: Pair, source: SourceName) -> str:
+    """Return the step for a source object whose name has this owner, or "" if the same target would be enough."""
+    own_claim, record = pair
+    claim, other = owner
+    is_own = other.owner.namespace == record.owner.namespace
+    if is_own and not other.unclaimed and not origins.pipeline(claim):  # the sources would make theirs again
+        return f"To give {source} the name, delete RecordSet {other.owner}."
+    can_share_target = other.type == record.type or {other.type, record.type}.issubset(ADDRESS_TYPES)
+    if not can_share_target:
+        return other_types.advise_avoiding(record, source)
+
+    is_proxied = hides_values(claims.spec_document(claim))
+    if is_proxied == hides_values(claims.spec_document(own_claim)):
+        return ""
+    setting = f'cloudflare-proxied: "{str(is_proxied).lower()}"'
+    needs = setting if set(other.values) == set(record.values) else f"the same target and {setting}"
+    return f"Give {source} another name, or {needs}, like the owner of this one."
+
+
+def _advise_reason(
+    pair: Pair, known: Sequence[Place], records: Sequence[ClaimedRecord], source: SourceName | None
 ) -> Refusal:
     """Return the advice for a refused RecordSet. It has no action if the reason's general advice fits."""
     claim, record = pair
-    wanted = Wanted(record.owner[0], record.zone, claim["spec"].get("name", ""), record.type, source)
-    place = next((one for one in known if one.zone == record.zone), None)
-    action, shown, retains = None, None, record.deleted and claims.deletion_policy(claim) == "Retain"
+    wanted = Wanted(record.owner.namespace, record.zone, claim.spec.name, record.type, source)
+    place = next((candidate for candidate in known if candidate.zone == record.zone), None)
+    retains = record.deleted and claims.deletion_policy(claim) == "Retain"
     match record.summary.reason:
         case Reason.ZONE_NOT_RESOLVED | Reason.NOT_ALLOWED_BY_ZONE if retains:
-            action = Action(AUTHOR, "To delete the record, remove the annotation `deletion-policy`.")
+            return Refusal(Action(AUTHOR, "To delete the record, remove the annotation `deletion-policy`."))
         case Reason.ZONE_NOT_RESOLVED if record.from_zone is None:
-            action, shown = _other_zone(wanted, known), known
+            return Refusal(_advise_other_zone(wanted, known), usable(wanted.namespace, known))
         case Reason.ZONE_NOT_RESOLVED if place is not None:
-            action = Action(AUTHOR, _CORRECT_DS if record.type == "DS" else _CORRECT_NS)
+            return Refusal(Action(AUTHOR, _CORRECT_DS if record.type == "DS" else _CORRECT_NS))
         case Reason.NOT_ALLOWED_BY_ZONE:
-            action, shown = _not_allowed(claim, wanted, place), [place] if place and place.grant else known
+            shown = [place] if place and place.grant else known
+            return Refusal(_advise_not_allowed(claim, wanted, place), usable(wanted.namespace, shown))
         case Reason.PROVIDER_MISMATCH if place is not None and source is None:
-            provider = f"{{name: {place.provider['name']}, version: {place.provider['version']}}}"
-            action = Action(AUTHOR, f"{_AGAIN} `provider: {provider}`.")
+            provider = f"{{name: {place.provider.name}, version: {place.provider.version}}}"
+            return Refusal(Action(AUTHOR, f"{_AGAIN} `provider: {provider}`."))
         case Reason.RECORD_SET_CONFLICT:
-            action = _conflict(record, records)
-        case Reason.PROVIDER_CONFLICT | Reason.EXTERNAL_RESOURCE_NOT_MARKED if _needs_owner(claim, record, records):
-            zone = "/".join(record.zone)
-            action = Action(
-                ZONE_OWNER, f"Ask the owner of Zone {zone} to do what the message says, or use another name."
-            )
+            return Refusal(_advise_conflict(record, records))
+        case Reason.PROVIDER_CONFLICT | Reason.EXTERNAL_RESOURCE_NOT_MARKED if _needs_owner(record, records):
+            text = f"Ask the owner of Zone {record.zone} to do what the message says, or use another name."
+            return Refusal(Action(ZONE_OWNER, text))
         case _:
-            pass
-    return Refusal(action, [] if shown is None else usable(wanted.namespace, shown))
+            return Refusal()
 
 
-def _needs_owner(claim: Document, record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> bool:
+def _list_beside(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
+    """Return the other records at the same name in the same Zone."""
+    return [
+        other for other in records if other is not record and (other.zone, other.name) == (record.zone, record.name)
+    ]
+
+
+def _needs_owner(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> bool:
     """Return True if a team's RecordSet meets a record at the provider. A team can mend only its own group there."""
-    group = (
-        one for one in records if (one.zone, one.name, one.owner[0]) == (record.zone, record.name, record.owner[0])
-    )
-    is_in_own_group = bool(claim["spec"].get("setIdentifier")) and any(one is not record for one in group)
-    return record.owner[0] != record.zone[0] and not is_in_own_group
+    team = record.owner.namespace
+    if team == record.zone.namespace:
+        return False
+    if not record.set_identifier:
+        return True
+    return all(other.owner.namespace != team for other in _list_beside(record, records))
 
 
 def usable(namespace: str, known: Sequence[Place]) -> list[Step]:
     """Return the steps that list the Zones, names and types that a namespace may use."""
-    own = _own(namespace, known)
-    lines = [
-        f"{namespace} may use {one.domain}, {one}: {grants.allowed(one.grant) if one.grant else 'all names'}"
-        for one in own[:SHOWN]
-    ]
-    lines += [f"and {len(own) - SHOWN} more: see `{spell_dns('zones')}`"] if own[SHOWN:] else []
-    lines = lines or [f"you can see no ZoneGrant in namespace {namespace}"]
+    own = _list_own(namespace, known)
+    lines = []
+    for place in own[:SHOWN]:
+        allowed = grants.describe_allowed(place.grant) if place.grant else "all names"
+        lines.append(f"{namespace} may use {place.domain}, {place}: {allowed}")
+    if len(own) > SHOWN:
+        lines.append(f"and {len(own) - SHOWN} more: see `{spell_dns('zones')}`")
+    if not own:
+        lines.append(f"you can see no ZoneGrant in namespace {namespace}")
     return [Step("grant", ExplanationResult.INFO, line) for line in lines]
 
 
 def ask_for_rule(wanted: Wanted, place: Place | None) -> Action:
     """Return the advice for a name or type that no rule of a Zone allows."""
-    from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — slow imports that a live name does not need
-    from libdnsapi.dns.policy import is_reserved  # noqa: PLC0415 — the same
+    from libdnsapi.dns.policy import is_reserved  # noqa: PLC0415 — slow imports that a live name does not need
 
-    zone, what = "/".join(wanted.zone), f'{wanted.type or "an address"} at "{wanted.name}"'
-    if is_reserved(wanted.name, RecordType(wanted.type or "A")):
+    zone = wanted.zone
+    what = f'{wanted.type or "an address"} at "{wanted.name}"'
+    if is_reserved(wanted.name, read_member(RecordType, wanted.type or "A")):
         return Action(ZONE_OWNER, f"No rule can allow {what}. Ask the owner of Zone {zone} to create this record.")
     ask = f"Ask the owner of Zone {zone} to allow {what} for namespace {wanted.namespace} in `spec.allowedRecordSets`."
-    if place is None or place.grant is None or (wanted.source and wanted.source.kind == CERTIFICATE.name):
+    is_token = wanted.source is not None and wanted.source.kind == CERTIFICATE.name
+    if place is None or place.grant is None or is_token:
         return Action(ZONE_OWNER, ask)
     return Action(ZONE_OWNER, f"{ask} Or change {wanted.source or 'your manifest'} to what the grant allows.")
 
@@ -203,46 +228,59 @@ def relative_name(name: str, place: Place | None) -> Action:
     return Action(AUTHOR, f"`spec.name` is relative to the Zone. {_AGAIN} {meant}.")
 
 
-def _own(namespace: str, known: Sequence[Place]) -> list[Place]:
-    return [one for one in known if one.grant or one.zone[0] == namespace]
+def _list_own(namespace: str, known: Sequence[Place]) -> list[Place]:
+    return [place for place in known if place.grant or place.zone.namespace == namespace]
 
 
-def _not_allowed(claim: Document, wanted: Wanted, place: Place | None) -> Action:
+def _advise_not_allowed(claim: RecordSet, wanted: Wanted, place: Place | None) -> Action:
     if place is not None and wanted.source is None and is_subdomain(wanted.name, place.domain):
         return relative_name(wanted.name, place)
+    if not claim.spec.adoption:
+        return ask_for_rule(wanted, place)
     grant = place.grant if place else None
-    if claim["spec"].get("adoption") and not (grant and grants.refusal(grant, wanted.name, wanted.type)):
-        return Action(ZONE_OWNER, "Ask the Zone's owner for the permission that the message names.")
-    return ask_for_rule(wanted, place)
+    if grant and grants.find_refusal(grant, wanted.name, wanted.type):
+        return ask_for_rule(wanted, place)
+    return Action(ZONE_OWNER, "Ask the Zone's owner for the permission that the message names.")
 
 
-def _other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
-    zone = "/".join(wanted.zone)
+def _advise_other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
     if wanted.source is not None:
-        return Action(OPERATOR, f"Create Zone {zone} again, or give the pipeline another one.")
+        return Action(OPERATOR, f"Create Zone {wanted.zone} again, or give the pipeline another one.")
 
     def likeness(place: Place) -> float:
-        return max(SequenceMatcher(None, wanted.zone[1], one).ratio() for one in (place.zone[1], place.domain))
+        return max(SequenceMatcher(None, wanted.zone.name, text).ratio() for text in (place.zone.name, place.domain))
 
     later = "If the Zone is yet to be created, wait: the record follows by itself."
-    if (best := max(_own(wanted.namespace, known), key=likeness, default=None)) is None:
+    best = max(_list_own(wanted.namespace, known), key=likeness, default=None)
+    if best is None:
         return Action(AUTHOR, f"Ask the platform which Zone {wanted.namespace} may use. {later}")
-    reference = f"`zoneRef: {{namespace: {best.zone[0]}, name: {best.zone[1]}}}`"
+    reference = f"`zoneRef: {{namespace: {best.zone.namespace}, name: {best.zone.name}}}`"
     return Action(AUTHOR, f"{_AGAIN} a Zone that you may use, such as {reference}. {later}")
 
 
-def _conflict(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> Action | None:
-    beside = (one for one in records if (one.zone, one.name) == (record.zone, record.name) and one is not record)
-    holders = [one for one in beside if one.summary.state not in {State.REFUSED, State.CONFLICT}]
-    replaced = [one for one in holders if one.deleted and one.owner[0] == record.owner[0]]
-    holders = [one for one in holders if one not in replaced]
-    if other := next((one for one in holders if one.type != record.type and dns_excludes(one.type, record.type)), None):
-        text = f"A CNAME must be alone at its name. Remove this {record.type} or the {other.type} of RecordSet"
-        return Action(AUTHOR, f"{text} {'/'.join(other.owner)}, or choose another name.")
-    same = (one for one in holders if (one.type, one.owner[0]) == (record.type, record.owner[0]) and not one.unclaimed)
-    if (other := next(same, None)) and not record.set_identifier and not other.set_identifier:
-        return Action(AUTHOR, f"One RecordSet holds all values: keep either this one or {'/'.join(other.owner)}.")
-    if old := next((one for one in replaced if one.type == record.type or dns_excludes(one.type, record.type)), None):
-        back = f"To go back, first apply RecordSet {'/'.join(old.owner)} again, then delete this one."
-        return Action(AUTHOR, f"Ask the owner of the RecordSet in the message to remove it. {back}")
+def _advise_conflict(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> Action | None:
+    holders = []
+    replaced = []
+    for other in _list_beside(record, records):
+        if other.summary.state in {State.REFUSED, State.CONFLICT}:
+            continue
+        if other.deleted and other.owner.namespace == record.owner.namespace:
+            replaced.append(other)
+        else:
+            holders.append(other)
+
+    for other in holders:
+        if other.type != record.type and dns_excludes(other.type, record.type):
+            text = f"A CNAME must be alone at its name. Remove this {record.type} or the {other.type} of RecordSet"
+            return Action(AUTHOR, f"{text} {other.owner}, or choose another name.")
+
+    own = (other for other in holders if other.owner.namespace == record.owner.namespace and not other.unclaimed)
+    twin = next((other for other in own if other.type == record.type), None)
+    if twin and not record.set_identifier and not twin.set_identifier:
+        return Action(AUTHOR, f"One RecordSet holds all values: keep either this one or {twin.owner}.")
+
+    for old in replaced:
+        if old.type == record.type or dns_excludes(old.type, record.type):
+            back = f"To go back, first apply RecordSet {old.owner} again, then delete this one."
+            return Action(AUTHOR, f"Ask the owner of the RecordSet in the message to remove it. {back}")
     return None

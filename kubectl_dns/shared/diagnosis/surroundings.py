@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.objects import availability
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, token_requests
+from kubectl_dns.shared.diagnosis.record_index import RecordIndex
 from kubectl_dns.shared.sources.reading import SourceReader
 
 if TYPE_CHECKING:
@@ -21,30 +21,45 @@ class Surroundings:
     """The Zones and RecordSets that were read, and a reader for all else."""
 
     reader: SourceReader
-    zones: Sequence[Document]
-    listed: Sequence[Document]
-    records: Sequence[ClaimedRecord]
+    zones: Sequence[Zone]
+    index: RecordIndex
     has_all_zones: bool
     may_list: bool
     """False if a RecordSet may exist, because the user may not list any."""
 
+    @property
+    def listed(self) -> list[RecordSet]:
+        """All RecordSets. This reads each of them, so ask `index` about a single name or object."""
+        return self.index.listed.read_all()
+
     def places(self, namespace: str) -> list[Place]:
         """Return the known Zones, with the grants of a namespace."""
-        return availability.places(self.zones, self.listed, self.reader.granted(namespace))
+        samples = self.index.listed.read_samples(except_zones={zone.key for zone in self.zones})
+        return availability.places(self.zones, samples, self.reader.granted(namespace))
 
     @cached_property
     def forecaster(self) -> "Forecaster":
         """The sources' planner for these objects."""
         from kubectl_dns.shared.sources.forecasts import Forecaster  # noqa: PLC0415 — slow imports for source objects only
 
-        return Forecaster(self.reader, self.listed, self.places)
+        return Forecaster(self.reader, self.index.listed.read_generated(), self.places)
 
     def sources(self, namespace: str, *, everywhere: bool = False) -> list[Source]:
         """Return the objects that can ask for names. With `everywhere`, those of all namespaces if that is allowed."""
-        return [source for kind in KINDS for source in self.reader.sources(kind, namespace, everywhere=everywhere)]
+        sources: list[Source] = []
+        for kind in KINDS:
+            sources += self.reader.sources(kind, namespace, everywhere=everywhere)
+        return sources
 
     def requests(self, sources: Sequence[Source], name: str = "") -> list[Request]:
         """Return what these objects ask for. With `name`, the objects that do not ask for it are not planned."""
-        tokens = [request for source in sources if source.kind is CERTIFICATE for request in token_requests(source)]
-        others = [source for source in sources if source.kind is not CERTIFICATE]
-        return [*(self.forecaster.requests(others, name) if others else ()), *tokens]
+        tokens: list[Request] = []
+        others = []
+        for source in sources:
+            if source.kind is CERTIFICATE:
+                tokens += token_requests(source)
+            else:
+                others.append(source)
+        if not others:
+            return tokens
+        return [*self.forecaster.requests(others, name), *tokens]

@@ -7,21 +7,23 @@ from collections.abc import Sequence
 
 from kubectl_dns.objects import availability
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.groups import Pair
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
+from libdnsapi.dns._targets import is_service_name
 
 
 def find_dangling_target(pair: Pair, view: View, servers: Sequence[str] | None) -> Step | None:
     """Return a failed step if a live record's target is known to have no address."""
     claim, record = pair
+    if record.problem or record.summary.state is not State.LIVE or not record.target:
+        return None
     # A name with an underscore leads to no host, and its target may be empty for long (RFC 8552).
-    if record.problem or record.summary.state is not State.LIVE or not record.target or "_" in record.name:
+    if is_service_name(record.name):
         return None
     places = availability.places_of(record.target, view.known)
-    provider = (claim["spec"].get("provider") or {}).get("name")
-    if not places or any(place.provider["name"] == provider for place in places):
+    if not places or any(place.provider.name == claim.spec.provider.name for place in places):
         return None
 
     from kubectl_dns.shared.diagnosis.other_answers import find_answer  # noqa: PLC0415 — slow imports, rarely needed

@@ -1,21 +1,20 @@
 """Reads the Zones and records from which any name can be explained."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import availability, claims, inventory, unclaimed
+from kubectl_dns.objects import availability, inventory, reading, unclaimed, waiting
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.inventory import Inventory
-from kubectl_dns.objects.waiting import beside
-from kubectl_dns.shared.diagnosis.groups import Pair
-from kubectl_dns.shared.diagnosis.sources import marks
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.shared.diagnosis.record_index import Pair, RecordIndex, RecordSetList
 from kubectl_dns.shared.diagnosis.surroundings import Surroundings
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.lookup import PublishedZone
@@ -27,38 +26,48 @@ class View:
 
     namespace: str
     around: Surroundings
-    zones: Mapping[ZoneKey, Document]
-    pairs: Sequence[Pair]
+    zones: Mapping[ObjectKey, Zone]
     known: Sequence[Place]
     whole: bool
     """True if it has the RecordSets of all namespaces."""
     doubt: str
     """Why waiting records can be missing, or ""."""
     cluster: Cluster
-    chosen: ZoneKey | None = None
+    chosen: ObjectKey | None = None
     """The Zone of `--zone`."""
-    _inventories: dict[tuple[ZoneKey, bool], Inventory] = field(default_factory=dict)
-    _published: dict[ZoneKey, "PublishedZone"] = field(default_factory=dict)
-    _by_name: dict[tuple[ZoneKey, str], list[Pair]] = field(default_factory=dict)
-    silent_zones: set[ZoneKey] = field(default_factory=set)
+    _inventories: dict[tuple[ObjectKey, bool], Inventory] = field(default_factory=dict)
+    _published: dict[ObjectKey, "PublishedZone"] = field(default_factory=dict)
+    silent_zones: set[ObjectKey] = field(default_factory=set)
     """The Zones whose name servers did not answer. Behind a firewall, each further name would cost seconds."""
 
-    def at_name(self, zone: ZoneKey, name: str) -> Sequence[Pair]:
-        """Return the RecordSets of a full name in one Zone."""
-        if not self._by_name:
-            by_name: dict[tuple[ZoneKey, str], list[Pair]] = {}
-            for claim, record in self.pairs:
-                by_name.setdefault((record.zone, record.name), []).append((claim, record))
-            self._by_name.update(by_name)  # at once, because the console's threads share a view
-        return self._by_name.get((zone, name), ())
+    @property
+    def index(self) -> RecordIndex:
+        """The records of all Zones."""
+        return self.around.index
 
-    def inventory(self, key: ZoneKey, *, even_if_passive: bool = False) -> Inventory:
+    @property
+    def pairs(self) -> Sequence[Pair]:
+        """All records. This reads every RecordSet, so ask `index` about a single name or object."""
+        return self.index.pairs if self.chosen is None else self.keep_chosen(self.index.pairs)
+
+    def keep_chosen(self, pairs: Iterable[Pair]) -> list[Pair]:
+        """Leave out the records of other Zones than that of `--zone`."""
+        return [pair for pair in pairs if self.chosen in (None, pair.record.zone)]
+
+    def at_name(self, zone: ObjectKey, name: str) -> Sequence[Pair]:
+        """Return the RecordSets of a full name in one Zone."""
+        return self.keep_chosen(pair for pair in self.index.find_at(name) if pair.record.zone == zone)
+
+    def inventory(self, key: ObjectKey, *, even_if_passive: bool = False) -> Inventory:
         """Return the unmanaged records of a Zone. They are read once."""
         if key not in self.zones:
             return inventory.unreadable(key)
         if (key, even_if_passive) not in self._inventories:
-            found = inventory.read(self.cluster, self.zones[key], even_if_passive=even_if_passive)
-            self._inventories[key, even_if_passive] = found.without(self.around.records)
+            found = inventory.read_inventory(self.cluster, self.zones[key], even_if_passive=even_if_passive)
+            at_same_names = []
+            for name in {record.name for record in found.records}:
+                at_same_names += [pair.record for pair in self.index.find_at(name)]
+            self._inventories[key, even_if_passive] = found.without(at_same_names)
         return self._inventories[key, even_if_passive]
 
     def published(self, place: Place) -> "PublishedZone":
@@ -66,9 +75,7 @@ class View:
         from kubectl_dns.shared.diagnosis.lookup import PublishedZone  # noqa: PLC0415 — slow imports that a live name does not need
 
         if place.zone not in self._published:
-            self._published[place.zone] = PublishedZone(
-                place, [*self.around.records, *self.inventory(place.zone).records]
-            )
+            self._published[place.zone] = PublishedZone(place, self.inventory(place.zone).records, self.index)
         return self._published[place.zone]
 
     def knows_all_of(self, place: Place) -> bool:
@@ -84,46 +91,50 @@ class View:
 def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
     """Read all namespaces, or only this one if that is forbidden."""
     reader = SourceReader(cluster)
-    listed, whole = claims.widest(cluster, "recordsets", namespace)
-    may_list = whole or bool(listed) or _may_list(cluster, namespace)
-    chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed) if zone else None
-    zones, has_all_zones = _zones(cluster, namespace, chosen)
-    seen = availability.places(list(zones.values()), listed, reader.granted(namespace))
-    domains = {one.zone: one.domain for one in seen}
-    visible = unclaimed.visible(cluster, "" if whole else namespace, chosen[0] if chosen else namespace)
-    shown = listed + beside(listed, visible.records)
-    every = [(one, marks.with_full_name(one, claims.record(one, domains, zones))) for one in shown]
-    around = Surroundings(reader, [*zones.values()], listed, [one for _, one in every], has_all_zones, may_list)
-    pairs = [pair for pair in every if chosen in (None, pair[1].zone)]
+    documents = _list_record_sets(cluster, "")
+    is_whole = documents is not None
+    if documents is None:
+        documents = _list_record_sets(cluster, namespace)
+    listed = RecordSetList(documents or [])
+
+    chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed.read_samples()) if zone else None
+    zones, has_all_zones = _read_zones(cluster, namespace, chosen)
+    places = availability.places(list(zones.values()), listed.read_samples(zones), reader.granted(namespace))
+    domains = {place.zone: place.domain for place in places}
+
+    home = chosen.namespace if chosen else namespace
+    visible = unclaimed.read_visible(cluster, "" if is_whole else namespace, home)
+    left_behind = waiting.drop_shown(listed.read_deleted(), visible.records)
+    index = RecordIndex(listed, left_behind, domains, zones)
     return View(
-        namespace,
-        around,
-        zones,
-        pairs,
-        [one for one in seen if chosen in (None, one.zone)],
-        whole,
-        visible.doubt,
-        cluster,
-        chosen,
+        namespace=namespace,
+        around=Surroundings(reader, list(zones.values()), index, has_all_zones, may_list=documents is not None),
+        zones=zones,
+        known=[place for place in places if chosen in (None, place.zone)],
+        whole=is_whole,
+        doubt=visible.doubt,
+        cluster=cluster,
+        chosen=chosen,
     )
 
 
-def _may_list(cluster: Cluster, namespace: str) -> bool:
+def _list_record_sets(cluster: Cluster, namespace: str) -> list[Document] | None:
+    """Return the RecordSets of a namespace ("" for all) as JSON, or None if that is forbidden."""
     try:
-        cluster.list("recordsets", namespace)
+        return cluster.list(RecordSet.resource.plural, namespace)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        return False
-    return True
+    return None
 
 
-def _zones(cluster: Cluster, namespace: str, chosen: ZoneKey | None) -> tuple[dict[ZoneKey, Document], bool]:
+def _read_zones(cluster: Cluster, namespace: str, chosen: ObjectKey | None) -> tuple[dict[ObjectKey, Zone], bool]:
     """Return the Zones that may be read, and whether these are all. Raises if the chosen one does not exist."""
-    found, whole = claims.widest(cluster, "zones", namespace)
-    try:
-        found += [cluster.get("zones", chosen[1], chosen[0])] if chosen else []
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-    return {claims.key_of(one): one for one in found}, whole
+    zones, is_whole = reading.list_all_or_own_namespace(cluster, Zone, namespace)
+    if chosen:
+        try:
+            zones.append(reading.get_object(cluster, Zone, chosen))
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+    return reading.index_by_key(zones), is_whole

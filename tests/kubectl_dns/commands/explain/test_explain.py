@@ -3,22 +3,27 @@
 import dns.resolver
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.explain import subjects
 from kubectl_dns.commands.reconcile import command as reconcile
 from kubectl_dns.commands.wait.rows import verdict
 from kubectl_dns.inputs.options import seconds
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.availability import nowhere, places, places_of
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.diagnosis import dns_queries
-from kubectl_dns.shared.diagnosis.explanation import Explanation, steps
+from kubectl_dns.shared.diagnosis.explanation import Explanation
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult as Result
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
+from kubectl_dns.shared.diagnosis.record_steps import list_steps
+from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.states import State
 from libdnsapi.dns.records import content_problems
 from tests.apiserver.program import condition
+from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.objects.test_claims import record_set
 
@@ -26,10 +31,19 @@ ACCEPTED, PROGRAMMED = condition("Accepted", "True", "Accepted"), condition("Pro
 
 
 def explained(*conditions: Document, warnings: tuple[Document, ...] = (), zone: Document | None = None) -> Explanation:
-    claim = record_set(a={"addresses": ["192.0.2.1"]}, fqdn="www.shop.example")
+    claim = record_set(a={"addresses": ["192.0.2.1"]}, fqdn="www.shop.example").document
     claim["status"] |= {"conditions": list(conditions), "warnings": list(warnings)}
-    record = claims.record(claim, {})
-    return Explanation(record, list(steps(claim, record, zone)))
+    return explain_document(claim, zone)
+
+
+def explain_document(claim: Document, zone: Document | None) -> Explanation:
+    record = describe(claim)
+    stored_zone = Zone.read(zone | {"metadata": zone["metadata"] | as_reference(record.zone)}) if zone else None
+    return Explanation(record, list(list_steps(RecordSet.read(claim), record, stored_zone)))
+
+
+def describe(claim: Document) -> ClaimedRecord:
+    return claims.describe_record(RecordSet.read(claim), {})
 
 
 @pytest.mark.parametrize(
@@ -83,12 +97,12 @@ def test_a_zone_that_may_not_be_read_is_no_fault() -> None:
 
 @pytest.mark.parametrize(("held", "who"), [(None, []), ({"count": 42}, ["owner of the Zone"])])
 def test_a_deletion_that_is_held_waits_for_the_owner_of_the_zone(held: Document | None, who: list[str]) -> None:
-    claim = record_set(fqdn="www.shop.example")
+    claim = record_set(fqdn="www.shop.example").document
     claim["metadata"] |= {"deletionTimestamp": "2026-01-01T00:00:00Z", "generation": 2}
     claim["status"] |= {"conditions": [ACCEPTED, PROGRAMMED]}
     status = {"conditions": [ACCEPTED, PROGRAMMED], "heldDeletions": held}
     zone = {"metadata": {"generation": 1}, "spec": {"domainName": "shop.example"}, "status": status}
-    one = Explanation(claims.record(claim, {}), list(steps(claim, claims.record(claim, {}), zone)))
+    one = explain_document(claim, zone)
 
     assert [step.id for step in one.steps] == ["zone", "claim", "deletion"]
     assert [action.who for action in one.actions] == who
@@ -139,7 +153,7 @@ def test_a_zone_that_is_refused_stops_all_names_in_it() -> None:
     ],
 )
 def test_name_servers_are_asked_for_the_values(spec: Document, served: list[str], result: Result) -> None:
-    record = claims.record(record_set(fqdn="www.shop.example", **spec), {})
+    record = claims.describe_record(record_set(fqdn="www.shop.example", **spec), {})
     with serving({("www.shop.example", record.type): served}) as server:
         step = dns_queries.step(record, [dns_queries.ask(server, record)])
 
@@ -152,7 +166,7 @@ def test_a_name_belongs_to_the_closest_zone_or_the_zones_are_named() -> None:
         {"metadata": {"namespace": "dns", "name": name}, "spec": {"domainName": domain, "provider": provider}}
         for name, domain in {"one": "shop.example", "two": "api.shop.example"}.items()
     ]
-    known = list(places(zones, []))
+    known = list(places([Zone.read(zone) for zone in zones], []))
 
     found = [[place.zone for place in places_of(f"{one}shop.example", known)] for one in ("x.api.", "", "x")]
 
@@ -197,7 +211,7 @@ def resolver_at(server: str) -> dns.resolver.Resolver:
 def test_a_resolver_may_repeat_an_old_answer_for_a_while(
     served: dict[str, list[str]], result: Result, message: str
 ) -> None:
-    record = claims.record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn="www.shop.example"), {})
+    record = claims.describe_record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn="www.shop.example"), {})
     with serving({("www.shop.example", type_): values for type_, values in served.items()}) as server:
         step = dns_queries.caches(record, resolver_at(server))
 
@@ -206,7 +220,7 @@ def test_a_resolver_may_repeat_an_old_answer_for_a_while(
 
 @pytest.mark.parametrize("nameservers", [[], ["127.0.0.1"]])
 def test_a_resolver_that_does_not_answer_is_no_fault(nameservers: list[str]) -> None:
-    record = claims.record(record_set(fqdn="www.shop.example"), {})
+    record = claims.describe_record(record_set(fqdn="www.shop.example"), {})
     with serving({}) as server:
         resolver = resolver_at(server)
     resolver.nameservers = nameservers  # its port is closed by now
@@ -228,7 +242,7 @@ def test_a_resolver_that_does_not_answer_is_no_fault(nameservers: list[str]) -> 
 def test_the_resolver_is_asked_last_and_only_if_it_learns_nothing_wrong(
     live: bool, fqdn: str, servers: bool, steps: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    record = claims.record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn=fqdn), {})
+    record = claims.describe_record(record_set(a={"addresses": ["192.0.2.1"]}, fqdn=fqdn), {})
     with serving({("www.shop.example", "A"): ["192.0.2.1"]}) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
         found, heard = dns_queries.follow(record, None, [server] if servers else [], live=live)
@@ -273,7 +287,7 @@ def test_a_comparison_ends_when_it_is_handled_or_new_trouble_prevents_it(
     old, new = ({"metadata": {"generation": 1}, "status": {"conditions": found}} for found in (before, now))
     new["status"]["handledReconcileRequest"] = handled
 
-    assert reconcile.verdict(old, new, "now") is code
+    assert reconcile.verdict(Zone.read(old), Zone.read(new), "now") is code
 
 
 @pytest.mark.parametrize(("text", "number"), [("90", 90), ("90s", 90), ("3m", 180), ("1h30m", 5400)])
@@ -295,7 +309,7 @@ def test_a_free_name_can_be_tried_with_every_type(type_: RecordType) -> None:
     ("error", "said"), [("REFUSED", "REFUSED"), ("SERVFAIL", "SERVFAIL"), ("NXDOMAIN", "with no A record")]
 )
 def test_a_server_that_reports_an_error_is_quoted(error: str, said: str) -> None:
-    record = claims.record(record_set(fqdn="www.shop.example", a={"addresses": ["192.0.2.1"]}), {})
+    record = claims.describe_record(record_set(fqdn="www.shop.example", a={"addresses": ["192.0.2.1"]}), {})
     with serving({}, error) as server:
         step = dns_queries.step(record, [dns_queries.ask(server, record)])
 
@@ -310,5 +324,7 @@ def test_a_server_that_reports_an_error_is_quoted(error: str, said: str) -> None
         ("192.0.2.example", "192.0.2.example"),
     ],
 )
-def test_an_address_stands_for_its_reverse_name(given: str, name: str) -> None:
-    assert subjects.full_name(given, "team-a", []) == (name, None)
+def test_an_address_stands_for_its_reverse_name(given: str, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    view = read_view(MemoryCluster(monkeypatch), "team-a", None)
+
+    assert subjects.resolve_name(given, view) == (name, None)

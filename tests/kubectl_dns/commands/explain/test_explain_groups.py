@@ -7,17 +7,16 @@ from types import SimpleNamespace
 import dns.resolver
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
 from kubectl_dns.commands.wait import command as wait
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult as Result
 from kubectl_dns.shared.installation import delegations
 from tests.apiserver.manifests import ABSENT, changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_explain import resolver_at
+from tests.kubectl_dns.commands.explain.test_explain import describe, resolver_at
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, claim, member, zone
 from tests.kubectl_dns.name_server import serving
 
@@ -164,7 +163,7 @@ def test_members_that_wait_for_a_simple_record_set_are_its_rivals(monkeypatch: p
     ],
 )
 def test_the_answer_of_any_member_is_no_fault(options: Document, values: tuple[str, ...], result: Result) -> None:
-    one, other = (claims.record(changed(each, spec__options=options), {}) for each in (BLUE, GREEN))
+    one, other = (describe(changed(each, spec__options=options)) for each in (BLUE, GREEN))
 
     assert dns_queries.step(one, [dns_queries.DnsAnswer("ns", values)], [other]).result is result
     assert dns_queries.step(one, [dns_queries.DnsAnswer("ns", error="REFUSED")], [other]).result is Result.WAIT

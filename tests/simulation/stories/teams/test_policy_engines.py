@@ -7,7 +7,8 @@ from unittest.mock import patch
 import pytest
 
 from kubectl_dns.objects import claims
-from kubectl_dns.shared.diagnosis import explanation
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.diagnosis.record_steps import list_steps
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.runtime.leader import LEASES
@@ -145,8 +146,8 @@ def test_explain_names_the_webhook_that_stops_a_finalizer(hangs_for: int | None,
         with in_team_a(s, Policy(("merge_patch",), hangs_for, DENIED), 200):
             s.tenants.create("team-a", "www", "A") if is_new else s.tenants.delete(WWW)
             s.time.wait(within)
-            claim = s.world.judge.objects.claims["team-a", "www-a"].document
-            steps = explanation.steps(claim, claims.record(claim, {}), None)
+            claim = RecordSet.read(s.world.judge.objects.claims["team-a", "www-a"].document)
+            steps = list_steps(claim, claims.describe_record(claim, {}), None)
             assert any('"policy.example.com"' in step.message for step in steps)
 
 

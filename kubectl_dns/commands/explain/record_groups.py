@@ -1,0 +1,159 @@
+"""Explains the RecordSets of one name and type: first from the API server, then from DNS."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import TYPE_CHECKING, NamedTuple
+
+from kubectl_dns.commands.explain.sources import served
+from kubectl_dns.commands.explain.subjects import Subject
+from kubectl_dns.objects import grants, problems, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.source_kinds import Request
+from kubectl_dns.shared.diagnosis import refusals, relations, targets
+from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.groups import Group
+from kubectl_dns.shared.diagnosis.record_index import Pair
+from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_steps
+from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.sources import excuses
+from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
+from kubectl_dns.shared.diagnosis.view import View
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.states import State
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer
+    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+
+
+class Explained(NamedTuple):
+    """The explanation of a record set, and what the name servers have answered."""
+
+    explanation: Explanation
+    heard: Sequence["DnsAnswer"] = ()
+
+
+def explain_group(
+    group: Group, subject: Subject, view: View, servers: Sequence[str] | None, verdicts: Sequence["Verdict"]
+) -> list[Explained]:
+    """Explain the RecordSets of one name and type. One that is not live may need nobody."""
+    own = [_explain_owner(pair, group, view, subject, verdicts) for pair in group.owners.values()]
+    first = next(iter(group.owners.values()))
+    excuse = excuses.find_excuse(first, view, servers)
+    # Who asks for the wildcard by its name wants to know why it does not answer.
+    if excuse is not None and (excuse.result is not Result.NOT_WANTED or subject.is_object):
+        own = [_with_excuse(explanation, excuse) for explanation in own]
+        is_unmanaged = problems.meets_unmanaged_record(first.claim, first.record.summary)
+        if excuse.result is not Result.OTHER_RECORD or is_unmanaged:
+            return [Explained(explanation) for explanation in own]
+    elif excuses.may_be_answered(first, view, servers):
+        # The conflict keeps its step and its advice, since the record would follow no edit.
+        doubt = Step("answer", ExplanationResult.UNKNOWN, "the unmanaged record in its way may have the same values")
+        return [Explained(replace(_add_steps(explanation, doubt), excuse=Result.UNKNOWN)) for explanation in own]
+
+    from_dns, heard = _ask_dns(group, own, view, servers)
+    covering = list(relations.covering(group.first, view.zones, view.index))
+    own = [_add_steps(explanation, *from_dns, *covering) for explanation in own]
+    if heard:
+        own = [replace(explanation, answered=_is_answered(explanation.record, heard)) for explanation in own]
+    is_live = not any(explanation.stopped for explanation in own)
+    if is_live and (dangling := targets.find_dangling_target(first, view, servers)):
+        own = [_add_steps(explanation, dangling) for explanation in own]
+    return [Explained(explanation, heard) for explanation in own]
+
+
+def _add_steps(explanation: Explanation, *steps: Step) -> Explanation:
+    return replace(explanation, steps=[*explanation.steps, *steps])
+
+
+def _with_excuse(explanation: Explanation, excuse: Excuse) -> Explanation:
+    """Return an explanation in which the RecordSet's refusal stops nothing."""
+    kept = []
+    for step in explanation.steps:
+        if step.id not in {"policy", "provider", "grant"}:
+            kept.append(step)
+        elif step.stops and excuse.result is Result.OTHER_RECORD:
+            kept.append(replace(step, result=ExplanationResult.INFO))
+    result = ExplanationResult.UNKNOWN if excuse.result is Result.UNKNOWN else ExplanationResult.OK
+    return replace(
+        explanation,
+        record=replace(explanation.record, problem=""),
+        steps=[*kept, Step("answer", result, excuse.message)],
+        excuse=excuse.result,
+    )
+
+
+def _explain_owner(
+    pair: Pair, group: Group, view: View, subject: Subject, verdicts: Sequence["Verdict"]
+) -> Explanation:
+    """Explain a RecordSet that owns a name and type, as far as the API server knows."""
+    claim, record = pair
+    reader = view.around.reader
+    requests = [request for request in subject.requests if served.serves(record, request)]
+    own_verdicts = [verdict for verdict in verdicts if served.serves(record, verdict.request)]
+    of_sources = list(served.list_findings(claim, requests, reader, own_verdicts))
+    authors = served.list_authors(claim, requests, reader)
+
+    known = [] if record.summary.state is State.LIVE else view.around.places(record.owner.namespace)
+    at_name = [other for _, other in view.at_name(record.zone, record.name)]
+    refusal = refusals.advise(pair, view, known, at_name, authors)
+
+    zone = view.zones.get(record.zone)
+    steps = [
+        *(finding.step for finding in of_sources),
+        *list_steps(claim, record, zone),
+        *refusal.steps,
+        *relations.routing(record, [owner for _, owner in group.owners.values()]),
+        *relations.child(record, view.zones),
+        *relations.parent(zone, view.zones),
+        *relations.following(record, view.zones),
+    ]
+    explanation = Explanation(
+        record,
+        steps,
+        group.waiting_for(record),
+        zone_missing=is_zone_missing(claim, zone),
+        sources=authors,
+        source_actions=[finding.action for finding in of_sources if finding.action],
+        own_action=refusal.action,
+        is_asked_for=any(_asks_for(request, record) for request in subject.requests),
+    )
+    if zone is None:
+        return replace(explanation, zone_unread=True)
+    return replace(
+        explanation,
+        visibility=zone_facts.visibility(zone),
+        paused=zone_facts.is_paused(zone),
+        zone_deleted=zone.metadata.deleting,
+        webhook_unreachable=WarningReason.WEBHOOK_UNREACHABLE in zone_facts.warnings(zone),
+    )
+
+
+def _asks_for(request: Request, record: ClaimedRecord) -> bool:
+    is_of_same_team = request.source.key.namespace == record.owner.namespace
+    return is_of_same_team and request.name == record.name and request.fits(record.type)
+
+
+def _ask_dns(
+    group: Group, own: Sequence[Explanation], view: View, servers: Sequence[str] | None
+) -> tuple[list[Step], list["DnsAnswer"]]:
+    """Return the steps and answers of DNS. Query it once for all RecordSets of a group, unless `servers` is None."""
+    if servers is None or not group.first.has_full_name:
+        return [], []
+
+    from kubectl_dns.shared.diagnosis import dns_queries  # noqa: PLC0415 — slow imports that --no-dns does not need
+
+    zones = {place.zone: grants.as_zone(place.grant) for place in view.known if place.grant} | dict(view.zones)
+    zone = zones.get(group.first.zone)
+    is_live = any(explanation.stopped is None for explanation in own)
+    siblings = [explanation.record for explanation in own[1:]]
+    steps, heard = dns_queries.follow(group.first, zone, servers, live=is_live, siblings=siblings)
+    if zone is not None:
+        steps = [dns_queries.with_partners(step, zone, zones.values()) for step in steps]
+    return steps, heard
+
+
+def _is_answered(record: ClaimedRecord, heard: Sequence["DnsAnswer"]) -> bool:
+    from kubectl_dns.shared.diagnosis.answers import is_right  # noqa: PLC0415 — slow imports that --no-dns does not need
+
+    return any(is_right([record], answer.values) for answer in heard if not (answer.error or answer.problem))
