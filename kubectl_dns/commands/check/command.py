@@ -1,15 +1,17 @@
 """`kubectl dns check`: whether an installation is complete and works."""
 
 import time
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict
 
 import click
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.check import acme_tokens, findings, pipelines, requirements, selectors, solver
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation import pods
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal import manual, output
@@ -44,37 +46,52 @@ def command(  # noqa: PLR0913 — one argument for each option
     """
     if pre and rollback_to:
         raise click.UsageError("--pre and --rollback-to cannot be used together")
-    namespace, until = namespace_of(connection), time.monotonic() + seconds("--wait", wait)
+    namespace = namespace_of(connection)
+    until = time.monotonic() + seconds("--wait", wait)
     with connection.open() as cluster:
         while True:
-            found = list(_looked(cluster, namespace, pre=pre, rollback_to=rollback_to, ask=ask))
-            if all(one.result != "fail" for one in found) or time.monotonic() >= until:
+            found = list(_run_checks(cluster, namespace, pre=pre, rollback_to=rollback_to, ask=ask))
+            results = Counter(finding.result for finding in found)
+            if not results[ExplanationResult.FAIL] or time.monotonic() >= until:
                 break
             time.sleep(PAUSE_SECONDS)
+
     if shape == "json":
-        listed = [{**asdict(one), "result": SIGNS[one.result].lower().replace("?", "unknown")} for one in found]
-        output.document("Check", {"findings": listed})
+        output.document("Check", {"findings": [_as_json(finding) for finding in found]})
     else:
-        width = max(16, *(len(one.id) + 2 for one in found))
-        for one in found:
-            output.paragraph(f"{one.id:<{width}}", output.Sign(f"{SIGNS[one.result]:<6}"), one.message)
-            if one.hint:
-                output.paragraph(" " * (width + 6), f"try {one.hint}")
-            if one.page:
-                output.line(f"{'':{width + 6}}see {manual.page(one.page)}")
-    failed, warned = (sum(one.result == result for one in found) for result in ("fail", "wait"))
+        _show_findings(found)
+    failed = results[ExplanationResult.FAIL]
+    warned = results[ExplanationResult.WAIT]
     output.say(f"{output.count(warned, 'warning')}, {failed or 'nothing'} failed.")
     return ExitCode.NO if failed or (strict and warned) else ExitCode.DONE
 
 
-def _looked(cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | None, ask: bool) -> Iterator[Finding]:
+def _as_json(finding: Finding) -> Document:
+    result = "warn" if finding.result is ExplanationResult.WAIT else finding.result.value
+    return asdict(finding) | {"result": result}
+
+
+def _show_findings(found: Sequence[Finding]) -> None:
+    width = max(16, *(len(finding.id) + 2 for finding in found))
+    indent = " " * (width + 6)
+    for finding in found:
+        output.paragraph(f"{finding.id:<{width}}", output.Sign(f"{SIGNS[finding.result]:<6}"), finding.message)
+        if finding.hint:
+            output.paragraph(indent, f"try {finding.hint}")
+        if finding.page:
+            output.line(f"{indent}see {manual.page(finding.page)}")
+
+
+def _run_checks(
+    cluster: Cluster, namespace: str, *, pre: bool, rollback_to: str | None, ask: bool
+) -> Iterator[Finding]:
     if pre:
         yield from requirements.findings(cluster)
         return
     if rollback_to:
-        from kubectl_dns.commands.check.rollback import report as rollback  # noqa: PLC0415 — slow imports, rarely needed
+        from kubectl_dns.commands.check.rollback import report  # noqa: PLC0415 — slow imports, rarely needed
 
-        yield from rollback.findings(cluster, rollback_to)
+        yield from report.findings(cluster, rollback_to)
         return
     yield from findings.findings(cluster, namespace, ask=ask)
     yield from selectors.findings(cluster)

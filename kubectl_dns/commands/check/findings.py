@@ -4,13 +4,14 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, problems, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import followers, problems, reading, zone_facts
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.diagnosis.view import View, read_view
-from kubectl_dns.shared.installation import leaders, providers
-from kubectl_dns.shared.installation.finding import SHOWN, Finding, some
+from kubectl_dns.shared.installation import kinds, leaders, providers
+from kubectl_dns.shared.installation.finding import SHOWN, Finding, join_first
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.terminal import manual, output
@@ -46,9 +47,9 @@ def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator
 
 
 def _api(cluster: Cluster) -> Finding:
-    version = cluster.request("GET", "/version").document["gitVersion"]
+    version = kinds.read_server_version(cluster).git_version
     try:
-        served = {one["name"] for one in cluster.request("GET", f"/apis/{API_VERSION}").document["resources"]}
+        served = {resource.name for resource in kinds.discover_resources(cluster, API_VERSION)}
     except RequestError as error:
         if error.status != NOT_FOUND:
             raise
@@ -87,49 +88,56 @@ def _webhook(cluster: Cluster, namespace: str) -> Finding:
 def zones(cluster: Cluster) -> Finding:
     """Return the finding for all Zones. One that the provider no longer has, or denies access to, is a failure."""
     try:
-        found = cluster.list("zones")
+        found = reading.list_objects(cluster, Zone)
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return Finding("zones", ExplanationResult.UNKNOWN, "you may not list zones, or they are not installed")
-    lost = [one for one in found if _is_lost(one)]
-    others = _ready_zones([one for one in found if not _is_lost(one)])
+    lost = [zone for zone in found if _is_lost(zone)]
+    others = _check_readiness([zone for zone in found if not _is_lost(zone)])
     if not lost:
         return others
-    names = some(["/".join(claims.key_of(one)) for one in lost])
+    names = join_first([str(zone.key) for zone in lost])
     message = f"the provider does not find the zone of {names}. If it was deleted, none of its names resolve"
-    message += "" if others.result is ExplanationResult.OK else f". Of the other Zones, {others.message}"
-    namespace, name = claims.key_of(lost[0])
+    if others.result is not ExplanationResult.OK:
+        message += f". Of the other Zones, {others.message}"
+    namespace, name = lost[0].key
     hint = spell_kubectl("describe", f"zones.{GROUP}", name, "--namespace", namespace)
     return Finding("zones", ExplanationResult.FAIL, message, "reference/missing.md", hint)
 
 
-def _is_lost(zone: Document) -> bool:
+def _is_lost(zone: Zone) -> bool:
     return zone_facts.is_gone(zone) or _zone_summary(zone).waits_for == WaitCause.UNLISTED_ZONE
 
 
-def _zone_summary(zone: Document) -> Summary:
-    return summarise(zone, CONDITIONS["Zone"])
+def _zone_summary(zone: Zone) -> Summary:
+    return summarise(zone.document, CONDITIONS["Zone"])
 
 
-def _ready_zones(found: Sequence[Document]) -> Finding:
-    wrong, held = [one for one in found if _zone_summary(one).state is not State.LIVE], _held(found)
+def _check_readiness(found: Sequence[Zone]) -> Finding:
+    wrong = [zone for zone in found if _zone_summary(zone).state is not State.LIVE]
+    held = _held(found)
     if not wrong:
-        private = sum(map(zone_facts.is_private, found))
-        message = f"{len(found)} of {len(found)} are ready" + (f", {private} of them private" if private else "")
+        message = f"{len(found)} of {len(found)} are ready"
+        if private := sum(map(zone_facts.is_private, found)):
+            message += f", {private} of them private"
         return held or Finding("zones", ExplanationResult.OK, message)
-    reasons = {"/".join(claims.key_of(one)): _zone_summary(one).reason for one in wrong}
-    named = sorted(reasons, key=lambda name: reasons[name] not in problems.NO_ACCESS)
-    message = f"{len(wrong)} of {len(found)} are not ready: {some([f'{one} {reasons[one]}'.rstrip() for one in named])}"
-    result = ExplanationResult.FAIL if reasons[named[0]] in problems.NO_ACCESS else ExplanationResult.WAIT
-    message += f"; {held.message}" if held else ""
+
+    # The Zones without access come first, because they make this a failure.
+    reasons = {zone.key: _zone_summary(zone).reason for zone in wrong}
+    keys = sorted(reasons, key=lambda key: reasons[key] not in problems.NO_ACCESS)
+    result = ExplanationResult.FAIL if reasons[keys[0]] in problems.NO_ACCESS else ExplanationResult.WAIT
+    named = join_first([f"{key} {reasons[key]}".rstrip() for key in keys])
+    message = f"{len(wrong)} of {len(found)} are not ready: {named}"
+    if held:
+        message += f"; {held.message}"
     hint = spell_dns("zones", all_namespaces=True)
     return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", hint)
 
 
 def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a finding for each Zone whose chain of trust is broken, or whose signing needs a person."""
-    for zone in claims.widest(cluster, "zones", namespace)[0]:
+    for zone in reading.list_visible(cluster, Zone, namespace):
         if (found := zone_facts.signing(zone)) is None:
             continue
         warnings = zone_facts.warnings(zone)
@@ -142,33 +150,38 @@ def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:
 
 def following(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a finding for each follower."""
-    for zone in claims.widest(cluster, "zones", namespace)[0]:
-        if found := followers.progress(zone):
-            waits = found.is_behind or "message" in found.status
-            result = ExplanationResult.WAIT if waits else ExplanationResult.OK
-            yield Finding("follower", result, found.as_line(zone), "reference/followers.md" * waits)
+    for zone in reading.list_visible(cluster, Zone, namespace):
+        progress = followers.progress(zone)
+        if progress is None:
+            continue
+        has_message = progress.status is not None and progress.status.message is not None
+        if progress.is_behind or has_message:
+            yield Finding("follower", ExplanationResult.WAIT, progress.as_line(zone), "reference/followers.md")
+        else:
+            yield Finding("follower", ExplanationResult.OK, progress.as_line(zone))
 
 
 def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a finding if Zones lack protection. That is a choice, so it is no warning."""
-    found = [one for one in claims.widest(cluster, "zones", namespace)[0] if not zone_facts.is_protected(one)]
-    if names := [
-        "/".join(claims.key_of(one)) + " (set it in its pipeline)" * zone_facts.is_managed(one) for one in found
-    ]:
-        message = f"{output.count(len(names), 'Zone has', 'Zones have')} no spec.protection: {some(names)}"
+    names = []
+    for zone in reading.list_visible(cluster, Zone, namespace):
+        if not zone_facts.is_protected(zone):
+            names.append(f"{zone.key} (set it in its pipeline)" if zone_facts.is_managed(zone) else str(zone.key))
+    if names:
+        message = f"{output.count(len(names), 'Zone has', 'Zones have')} no spec.protection: {join_first(names)}"
         yield Finding("protection", ExplanationResult.INFO, message, "reference/protection.md")
 
 
 def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a warning for each Zone whose placeholders give away names that others use."""
-    for zone in claims.widest(cluster, "zones", namespace)[0]:
+    for zone in reading.list_visible(cluster, Zone, namespace):
         if message := zone_facts.warnings(zone).get(WarningReason.NAMES_IN_USE):
             yield Finding("team-names", ExplanationResult.WAIT, f"{zone_facts.title(zone)}: {message}")
 
 
-def _held(found: Sequence[Document]) -> Finding | None:
+def _held(found: Sequence[Zone]) -> Finding | None:
     """Return a warning about Zones that cannot be read, or whose changes or delegation wait for a person."""
-    said = _warned(
+    remarks = _warned(
         found,
         WarningReason.NOT_DELEGATED,
         WarningReason.ZONE_EXPIRES,
@@ -176,35 +189,38 @@ def _held(found: Sequence[Document]) -> Finding | None:
         WarningReason.RECORDS_LEFT_BEHIND,
     )
     for zone in found:
-        name = "/".join(claims.key_of(zone))
+        name = str(zone.key)
         if count := zone_facts.held_deletions(zone):
-            said.append(f"{name} holds {output.count(count, 'deletion')}")
+            remarks.append(f"{name} holds {output.count(count, 'deletion')}")
         if zone_facts.is_paused(zone):
-            said.append(f"{name} is paused")
+            remarks.append(f"{name} is paused")
         if _zone_summary(zone).waits_for == WaitCause.COMPARISON:
-            said.append(f"{name} cannot be read at its provider")
+            remarks.append(f"{name} cannot be read at its provider")
         if _zone_summary(zone).waits_for == WaitCause.ZONE_FULL:
-            said.append(f"{name} is full, so new records wait")
+            remarks.append(f"{name} is full, so new records wait")
     hint = spell_dns("zones", all_namespaces=True)
-    return Finding("zones", ExplanationResult.WAIT, some(said), hint=hint) if said else None
+    return Finding("zones", ExplanationResult.WAIT, join_first(remarks), hint=hint) if remarks else None
 
 
-def _warned(found: Iterable[Document], *reasons: WarningReason) -> list[str]:
-    pairs = ((zone, reason) for zone in found for reason in zone_facts.warnings(zone) if reason in reasons)
-    return [f"{'/'.join(claims.key_of(zone))} has the warning {reason}" for zone, reason in pairs]
+def _warned(found: Iterable[Zone], *reasons: WarningReason) -> list[str]:
+    remarks = []
+    for zone in found:
+        remarks += [f"{zone.key} has the warning {reason}" for reason in zone_facts.warnings(zone) if reason in reasons]
+    return remarks
 
 
 def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[Finding]:
     """Yield the finding for all records, also those that wait for a restore. Then yield what was not checked."""
     view = read_view(cluster, namespace, None)
     troubles = find_problems(view, "" if view.whole else namespace, () if ask else None)
-    found = _record_sets(view, troubles)
-    if said := _warned(view.zones.values(), WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
-        message, hint = f"{some(said)}; {found.message}", spell_dns("restore", dry_run=True)
+    found = _sum_up_records(view, troubles)
+    if remarks := _warned(view.zones.values(), WarningReason.RESTORE_UNFINISHED, WarningReason.RECORD_SETS_MISSING):
+        message = f"{join_first(remarks)}; {found.message}"
+        hint = spell_dns("restore", dry_run=True)
         found = Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
     yield found
-    if full := [one for one in troubles.items if one.reason == Reason.QUOTA_EXCEEDED]:
-        teams = some(sorted({one.subject.namespace for one in full}))
+    if full := [problem for problem in troubles.items if problem.reason == Reason.QUOTA_EXCEEDED]:
+        teams = join_first(sorted({problem.subject.namespace for problem in full}))
         message = f"RecordSets of {teams} wait. {full[0].subject}: {full[0].message}"
         yield Finding("quotas", ExplanationResult.WAIT, f"{message} {QUOTA_REMEDY}", "how-to/many-teams.md")
     yield from _find_missing_setup(troubles)
@@ -219,41 +235,63 @@ def _find_missing_setup(troubles: ProblemList) -> Iterator[Finding]:
         if problem.record is None and problem.actor == OPERATOR and problem.next_step:
             names.setdefault(problem.next_step, []).append(problem.name)
     for step in [*names][:SHOWN]:
-        message = f"not published: {some(sorted(set(names[step])))}. {step}"
+        message = f"not published: {join_first(sorted(set(names[step])))}. {step}"
         yield Finding("sources", ExplanationResult.WAIT, message, "how-to/sources.md")
 
 
-def _describe_counted(record_sets: str, left_over: int, unpublished: int) -> str:
+def _sum_up_records(view: View, troubles: ProblemList) -> Finding:
+    """Return the finding for all RecordSets and source objects. It counts the list of `records --problems`."""
+    if not view.around.may_list:
+        return Finding("records", ExplanationResult.UNKNOWN, f"you may not list the RecordSets of {view.namespace}")
+    originals = _list_originals(view)
+    where = "" if view.whole else f" of {view.namespace}"
+
+    states = _count_states_other_than_live(originals, troubles)
+    if not states and not troubles.items:
+        live = sum(not record.unclaimed and record.owner not in troubles.excuses for record in originals)
+        result = ExplanationResult.UNKNOWN if troubles.doubts else ExplanationResult.OK
+        return Finding("records", result, f"{live} RecordSets{where} are live")
+
+    message = f"of {_describe_counted(originals, where, troubles)}: "
+    if states:
+        message += ", ".join(f"{number} {state}" for state, number in states.items()) + "; "
+    if not troubles.items:
+        result = ExplanationResult.OK if states.keys() == {State.PASSIVE} else ExplanationResult.WAIT
+        return Finding("records", result, f"{message}none needs attention", "how-to/kubectl-dns.md")
+
+    message += f"{output.count(len(troubles.items), 'needs', 'need')} attention"
+    namespace = "" if view.whole else view.namespace
+    hint = spell_dns("records", problems=True, all_namespaces=view.whole, namespace=namespace)
+    return Finding("records", ExplanationResult.WAIT, message, "how-to/kubectl-dns.md", hint)
+
+
+def _list_originals(view: View) -> list[ClaimedRecord]:
+    """Return the records without the followers' copies. A team counts only its own."""
+    originals = [record for _, record in view.pairs if not record.is_copy]
+    if view.whole:
+        return originals
+    return [record for record in originals if record.owner.namespace == view.namespace]
+
+
+def _count_states_other_than_live(records: Sequence[ClaimedRecord], troubles: ProblemList) -> dict[State, int]:
+    """Return how many records have each state, in the order of `State`."""
+    counts = Counter[State]()
+    for record in records:
+        if record.due_at and not record.problem:
+            continue  # a delay is normal, and can last for days
+        if record.unclaimed or record.owner not in troubles.excuses:
+            counts[record.summary.state] += 1
+    return {state: counts[state] for state in State if counts[state] and state is not State.LIVE}
+
+
+def _describe_counted(records: Sequence[ClaimedRecord], where: str, troubles: ProblemList) -> str:
     """Name the RecordSets, the records that have lost theirs, and the names that objects ask for in vain."""
-    parts = [record_sets]
+    left_over = sum(bool(record.unclaimed) for record in records)
+    unmet = sum(problem.record is None and problem.subject.kind != "Zone" for problem in troubles.items)
+    parts = [f"{len(records) - left_over} RecordSets{where}"]
     if left_over:
         parts.append(output.count(left_over, "left-over record"))
-    if unpublished:
-        parts.append(output.count(unpublished, "unmet request"))
+    if unmet:
+        parts.append(output.count(unmet, "unmet request"))
     *first, last = parts
     return f"{', '.join(first)} and {last}" if first else last
-
-
-def _record_sets(view: View, troubles: ProblemList) -> Finding:
-    """Return the finding for all RecordSets and source objects. It counts the list of `records --problems`."""
-    whole, namespace = view.whole, view.namespace
-    if not view.around.may_list:
-        return Finding("records", ExplanationResult.UNKNOWN, f"you may not list the RecordSets of {namespace}")
-    every = [one for _, one in view.pairs if not one.is_copy and (whole or one.owner[0] == namespace)]
-    found, left = [one for one in every if not one.unclaimed], [one for one in every if one.unclaimed]
-    listed = [one for one in every if one.problem or not one.due_at]  # a delay is normal, and can last for days
-    listed = [one for one in listed if one.unclaimed or one.owner not in troubles.excuses]
-    states, needing = Counter(one.summary.state for one in listed), len(troubles.items)
-    where = "" if whole else f" of {namespace}"
-    wrong = [f"{states[state]} {state}" for state in State if states[state] and state is not State.LIVE]
-    if not wrong and not needing:
-        live = [record for record in found if record.owner not in troubles.excuses]
-        result = ExplanationResult.UNKNOWN if troubles.doubts else ExplanationResult.OK
-        return Finding("records", result, f"{len(live)} RecordSets{where} are live")
-    person = f"{output.count(needing, 'needs', 'need')} attention" if needing else "none needs attention"
-    requests = sum(one.record is None and one.subject.kind != "Zone" for one in troubles.items)
-    counted = _describe_counted(f"{len(found)} RecordSets{where}", len(left), requests)
-    message = f"of {counted}: {'; '.join(filter(None, (', '.join(wrong), person)))}"
-    result = ExplanationResult.WAIT if needing or states.keys() - {State.LIVE, State.PASSIVE} else ExplanationResult.OK
-    hint = spell_dns("records", problems=True, all_namespaces=whole, namespace="" if whole else namespace)
-    return Finding("records", result, message, "how-to/kubectl-dns.md", hint if needing else "")

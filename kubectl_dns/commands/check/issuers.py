@@ -5,31 +5,36 @@ from collections.abc import Iterator, Sequence
 from pydantic import ValidationError
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.installation.finding import Finding, some
+from kubectl_dns.shared.installation.finding import Finding, join_first
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi._acme.challenge import SOLVER
 from libdnsapi._acme.issuers import CLUSTER_ISSUERS, ISSUERS, Issuer, IssuerSolver
 from libdnsapi._acme.placement import Unsolvable, record_for, zone_problem
-from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.dns.names import is_subdomain
 
-ID, PAGE = "acme-issuers", "how-to/certificates.md"
-_FAIL, _WARN = ExplanationResult.FAIL, ExplanationResult.WAIT
+ID = "acme-issuers"
+PAGE = "how-to/certificates.md"
+_FAIL = ExplanationResult.FAIL
+_WARN = ExplanationResult.WAIT
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield a finding for each mistake, or one that says that there is none."""
     try:
         issuers = _listed(cluster, CLUSTER_ISSUERS)
-        zones = {zone.key: zone for zone in map(Zone.model_validate, cluster.list("zones"))}
+        zones = reading.index_by_key(reading.list_objects(cluster, Zone))
     except (RequestError, ValidationError) as error:
         yield _unread(error)
         return
-    ours = [one for one in issuers if one.acme.has_our_solver]
-    found = [finding for one in issuers for finding in _mistakes(one, zones)]
+    ours = [issuer for issuer in issuers if issuer.acme.has_our_solver]
+    found: list[Finding] = []
+    for issuer in issuers:
+        found += _mistakes(issuer, zones)
     found += _shared_accounts(ours, issuers)
     try:
         found += _copied_keys(ours, _listed(cluster, ISSUERS) if ours else [])
@@ -64,22 +69,23 @@ def _shared_accounts(ours: Sequence[Issuer], issuers: Sequence[Issuer]) -> Itera
                 "with any labels need the _acme-challenge rule. Give the other solvers their own ClusterIssuer and key"
             )
             yield Finding(ID, _WARN, message, PAGE)
-        if names := [one.metadata.name for one in ours if one is not other and one.shares_account(other)]:
+        names = [issuer.metadata.name for issuer in ours if issuer is not other and issuer.shares_account(other)]
+        if names:
             message = (
-                f"ClusterIssuer {other.metadata.name} shares its ACME account with {some(names)}, so its Orders for "
-                f"names in your Zones also need the _acme-challenge rule. Give {other.metadata.name} a new key in "
+                f"ClusterIssuer {other.metadata.name} shares its ACME account with {join_first(names)}, so its Orders "
+                f"for names in your Zones also need the _acme-challenge rule. Give {other.metadata.name} a new key in "
                 "spec.acme.privateKeySecretRef"
             )
             yield Finding(ID, _WARN, message, PAGE)
 
 
 def _copied_keys(ours: Sequence[Issuer], namespaced: Sequence[Issuer]) -> Iterator[Finding]:
-    for one in ours:
-        if names := [str(other.key) for other in namespaced if other.shares_account(one)]:
+    for issuer in ours:
+        if names := [str(other.key) for other in namespaced if other.shares_account(issuer)]:
             message = (
-                f"Issuer {some(names)} has the account key of ClusterIssuer {one.metadata.name}, and so gets "
-                f"certificates for the names of all teams. Give {one.metadata.name} a new key, and deactivate the old "
-                "account at the certificate authority"
+                f"Issuer {join_first(names)} has the account key of ClusterIssuer {issuer.metadata.name}, and so "
+                f"gets certificates for the names of all teams. Give {issuer.metadata.name} a new key, and deactivate "
+                "the old account at the certificate authority"
             )
             yield Finding(ID, _FAIL, message, PAGE)
 
@@ -101,15 +107,16 @@ def _wrong_name(solver: IssuerSolver) -> Iterator[str]:
 
 def _wrong_selector(solver: IssuerSolver) -> Iterator[str]:
     selector = solver.selector
-    dotted = [one for one in (*selector.dns_names, *selector.dns_zones) if one != one.strip(".")]
+    dotted = [name for name in (*selector.dns_names, *selector.dns_zones) if name != name.strip(".")]
     if dotted:
-        yield f"cert-manager never matches {some(dotted)}. Remove the dot at the start or end"
-    if capitals := [one for one in selector.dns_names if one != one.lower()]:
-        yield f"cert-manager never matches {some(capitals)}. Write dnsNames in lower case"
+        yield f"cert-manager never matches {join_first(dotted)}. Remove the dot at the start or end"
+    if capitals := [name for name in selector.dns_names if name != name.lower()]:
+        yield f"cert-manager never matches {join_first(capitals)}. Write dnsNames in lower case"
 
 
 def _wrong_config(solver: IssuerSolver, zones: dict[ObjectKey, Zone]) -> Iterator[str]:
-    record, selector = record_for("", "example.com", solver), solver.selector
+    record = record_for("", "example.com", solver)
+    selector = solver.selector
     if isinstance(record, Unsolvable):
         yield record.message
         return
@@ -117,11 +124,16 @@ def _wrong_config(solver: IssuerSolver, zones: dict[ObjectKey, Zone]) -> Iterato
         yield "whoever may write config.recordName can order any name. Select by dnsNames or dnsZones"
     if record.zone is None or record.zone.namespace is None:
         yield "set config.zoneRef with its namespace, or a stranger's Zone can get the challenges"
-    elif (zone := zones.get(key := record.zone.key(""))) is None:
+        return
+
+    key = record.zone.key("")
+    zone = zones.get(key)
+    if zone is None:
         yield f"Zone {key} does not exist. Set config.zoneRef to the namespace and name of a Zone object"
     elif problem := zone_problem(zone):
         yield f"Zone {key} {problem}"
     else:
+        domain = zone.spec.domain_name
         selected = [record.fqdn] if record.is_delegated else selector.dns_names or selector.dns_zones
-        if outside := [one for one in selected if not is_subdomain(one.lower().strip("."), zone.spec.domain_name)]:
-            yield f"Zone {key} is for {zone.spec.domain_name}, and does not contain {some(outside)}"
+        if outside := [name for name in selected if not is_subdomain(name.lower().strip("."), domain)]:
+            yield f"Zone {key} is for {domain}, and does not contain {join_first(outside)}"

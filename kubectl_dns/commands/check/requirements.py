@@ -5,9 +5,13 @@ from collections.abc import Iterator
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.generated.built_in import SHORT_NAMES
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import Stored
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.kinds import read_server_version
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.meta import ResourceType, WireModel
 
 OLDEST = (1, 31)
 """The oldest Kubernetes version that the charts support."""
@@ -22,14 +26,32 @@ NEEDED = {
 INSTALL = "how-to/install.md"
 
 
+class _Names(WireModel):
+    plural: str
+    short_names: tuple[str, ...] = ()
+
+
+class _DefinitionSpec(WireModel):
+    group: str
+    names: _Names
+
+
+class _Definition(Stored):
+    resource = ResourceType(
+        "apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", namespaced=False
+    )
+
+    spec: _DefinitionSpec
+
+
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield findings about the Kubernetes version, your right to install, and conflicts of short names."""
-    version = cluster.request("GET", "/version").document
-    found = tuple(int(re.sub(r"\D", "", version[part])) for part in ("major", "minor"))
-    if found < OLDEST:
-        yield Finding("kubernetes", ExplanationResult.FAIL, f"{version['gitVersion']} is older than 1.31", INSTALL)
+    version = read_server_version(cluster)
+    numbers = tuple(int(re.sub(r"\D", "", part)) for part in (version.major, version.minor))
+    if numbers < OLDEST:
+        yield Finding("kubernetes", ExplanationResult.FAIL, f"{version.git_version} is older than 1.31", INSTALL)
     else:
-        yield Finding("kubernetes", ExplanationResult.OK, version["gitVersion"])
+        yield Finding("kubernetes", ExplanationResult.OK, version.git_version)
     missing = [resource for group, resource in NEEDED.items() if not _may_create(cluster, group, resource)]
     if missing:
         yield Finding("rights", ExplanationResult.FAIL, f"you may not create {', '.join(missing)}", INSTALL)
@@ -48,17 +70,17 @@ def _may_create(cluster: Cluster, group: str, resource: str) -> bool:
 
 def _short_names(cluster: Cluster) -> Finding:
     try:
-        definitions = cluster.list("customresourcedefinitions", group="apiextensions.k8s.io/v1")
+        definitions = reading.list_objects(cluster, _Definition)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
         return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of other projects")
-    others = (one["spec"] for one in definitions if not one["spec"]["group"].endswith(GROUPS))
-    taken = [
-        f"{name} ({spec['names']['plural']}.{spec['group']})"
-        for spec in others
-        for name in sorted(SHORT_NAMES & {*spec["names"].get("shortNames", ())})
-    ]
+    taken = []
+    for definition in definitions:
+        spec = definition.spec
+        if not spec.group.endswith(GROUPS):
+            for name in sorted(SHORT_NAMES.intersection(spec.names.short_names)):
+                taken.append(f"{name} ({spec.names.plural}.{spec.group})")
     if taken:
         return Finding(
             "names",

@@ -4,15 +4,18 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.leaders import SOURCES, leader
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
 from libdnsapi.api.names import GROUP, VERSION
 
-SOLVER_GROUP, SOLVER_VERSION = f"acme.{GROUP}", VERSION
-"""Repeated here, because the solver's models are slow to import."""
+SOLVER_GROUP = f"acme.{GROUP}"
+SOLVER_VERSION = VERSION
+"""Both are repeated here, because the solver's models are slow to import."""
 CONTROLLER = "dnsapi-acme"
 """The controller's Lease if it runs without the sources."""
 UNAVAILABLE = Finding(
@@ -43,8 +46,8 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
 
 def _controller(cluster: Cluster) -> Finding:
     try:
-        listed = cluster.list("leases", group="coordination.k8s.io/v1")
+        listed = reading.list_objects(cluster, Lease)
     except RequestError as error:
         return Finding(CONTROLLER, ExplanationResult.UNKNOWN, error.message)
-    leases = [one for one in listed if one["metadata"]["name"] in {CONTROLLER, SOURCES}]
+    leases = [lease for lease in listed if lease.metadata.name in {CONTROLLER, SOURCES}]
     return leader(CONTROLLER, leases, cluster.now(), "troubleshooting.md")

@@ -4,8 +4,8 @@ from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import reading, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.dns_queries import delegation, with_partners
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.installation.finding import Finding
@@ -18,12 +18,12 @@ SECONDS = 5.0
 DELEGATED = {ExplanationResult.OK: True, ExplanationResult.FAIL: False}
 
 
-def asked(zones: Sequence[Document]) -> list[Step]:
+def asked(zones: Sequence[Zone]) -> list[Step]:
     """Return for each Zone whether it is delegated to its name servers; `unknown` if no resolver answered in time."""
     return in_parallel(lambda zone: with_partners(delegated(zone), zone, zones), zones)
 
 
-def in_parallel(question: Callable[[Document], Step], zones: Sequence[Document]) -> list[Step]:
+def in_parallel(question: Callable[[Zone], Step], zones: Sequence[Zone]) -> list[Step]:
     """Ask DNS a question about each Zone."""
     with ThreadPoolExecutor(AT_ONCE) as pool:
         answers = [pool.submit(question, zone) for zone in zones]
@@ -33,37 +33,40 @@ def in_parallel(question: Callable[[Document], Step], zones: Sequence[Document])
     return [late if answer.cancelled() else answer.result() for answer in answers]
 
 
-def delegated(zone: Document) -> Step:
+def delegated(zone: Zone) -> Step:
     """Return whether a Zone is delegated to its name servers."""
     servers = zone_facts.name_servers(zone)
     if zone_facts.hides_name_servers(zone):
         return Step("delegation", ExplanationResult.UNKNOWN, "its provider reports no name servers")
     if not servers:
         return Step("delegation", ExplanationResult.UNKNOWN, "it has no name servers yet")
-    return delegation(zone["spec"]["domainName"], servers)
+    return delegation(zone.spec.domain_name, servers)
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield how many public Zones are delegated, with advice for the first one that is not."""
     try:
-        listed = cluster.list("zones")
+        listed = reading.list_objects(cluster, Zone)
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
         return
-    public = [one for one in listed if not zone_facts.is_private(one)]
-    zones = [one for one in public if not zone_facts.hides_name_servers(one)]
+    public = [zone for zone in listed if not zone_facts.is_private(zone)]
+    zones = [zone for zone in public if not zone_facts.hides_name_servers(zone)]
     if hidden := len(public) - len(zones):
         message = f"not checked for {output.count(hidden, 'Zone')} whose provider reports no name servers"
         yield Finding("delegation", ExplanationResult.INFO, message)
-    if not zones:
-        return
-    steps = [step for step in asked(zones) if step.result is not ExplanationResult.INFO]
-    missing = [step for step in steps if step.result is ExplanationResult.FAIL]
+    if zones:
+        yield _sum_up_delegations(asked(zones), "public Zones" if len(public) < len(listed) else "Zones")
+
+
+def _sum_up_delegations(answers: Sequence[Step], noun: str) -> Finding:
+    # A Zone whose leader or follower has the delegation does not count.
+    steps = [step for step in answers if step.result is not ExplanationResult.INFO]
     right = sum(step.result is ExplanationResult.OK for step in steps)
-    message = f"the parent zones delegate to {right} of {len(steps)} {'public ' * (len(public) < len(listed))}Zones"
-    if missing:
-        yield Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
-    else:
-        unknown = "" if right == len(steps) else "; no resolver answered about the others"
-        yield Finding("delegation", ExplanationResult.UNKNOWN if unknown else ExplanationResult.OK, message + unknown)
+    message = f"the parent zones delegate to {right} of {len(steps)} {noun}"
+    if missing := [step for step in steps if step.result is ExplanationResult.FAIL]:
+        return Finding("delegation", ExplanationResult.WAIT, f"{message}: {missing[0].message}", "how-to/zones.md")
+    if right < len(steps):
+        return Finding("delegation", ExplanationResult.UNKNOWN, f"{message}; no resolver answered about the others")
+    return Finding("delegation", ExplanationResult.OK, message)

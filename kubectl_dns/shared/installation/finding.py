@@ -20,6 +20,6 @@ class Finding:
     """A command that shows more."""
 
 
-def some(texts: Sequence[str]) -> str:
+def join_first(texts: Sequence[str]) -> str:
     """Join the first texts, and count the others."""
     return ", ".join(texts[:SHOWN]) + (f" and {len(texts) - SHOWN} more" if len(texts) > SHOWN else "")

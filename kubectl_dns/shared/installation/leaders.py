@@ -2,15 +2,18 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import reading
+from kubectl_dns.objects.models import ZoneClass
+from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
-from kubectl_dns.shared.installation.pipelines import GROUP
+from kubectl_dns.shared.installation.kinds import Lease
+from kubectl_dns.shared.installation.pipelines import list_readable_pipelines
 from kubectl_dns.shared.installation.providers import InstalledProvider
-from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api._providers import BUILT_IN
 
 CORE = "dnsapi-core"
@@ -18,42 +21,43 @@ SOURCES = "dnsapi-sources"
 _TURN_ON = "set the chart value sources.enabled=true"
 
 
+class _Classes(NamedTuple):
+    """The ZoneClasses that the user may read."""
+
+    listed: list[ZoneClass]
+    is_whole: bool
+
+
 def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider]) -> Iterator[Finding]:
     """Yield one finding for core, one for the sources if there are pipelines, and one for each provider or instance."""
     try:
-        listed = cluster.list("leases", group="coordination.k8s.io/v1")
+        listed = reading.list_objects(cluster, Lease)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
         for name in (CORE, *map(_lease_name, providers)):
             yield Finding(name, ExplanationResult.UNKNOWN, "you may not list leases")
         return
-    now, leases = cluster.now(), dict[str, list[Document]]()
+    now = cluster.now()
+    leases: dict[str, list[Lease]] = {}
     for lease in listed:
-        leases.setdefault(lease["metadata"]["name"], []).append(lease)
+        leases.setdefault(lease.metadata.name, []).append(lease)
     yield leader(CORE, leases.get(CORE, ()), now, "runbooks/DnsapiCoreAbsent.md")
     if not providers:
         yield Finding("providers", ExplanationResult.FAIL, "no Provider is installed", "how-to/install.md")
-    yield from _controllers(providers, leases, now, claims.widest(cluster, "zoneclasses", namespace))
-    if pipelines := [*_pipelines(cluster)]:
+    classes = _Classes(*reading.list_all_or_own_namespace(cluster, ZoneClass, namespace))
+    yield from _controllers(providers, leases, now, classes)
+    if pipelines := list_readable_pipelines(cluster):
         yield _sources(leases.get(SOURCES, ()), now, pipelines)
 
 
-def _pipelines(cluster: Cluster) -> Iterator[Document]:
-    for resource in ("clusterdnsproviders", "dnsproviders"):
-        try:
-            yield from cluster.list(resource, group=GROUP)
-        except RequestError as error:
-            if error.status not in {FORBIDDEN, NOT_FOUND}:
-                raise
-
-
-def _sources(leases: Sequence[Document], now: datetime, pipelines: Sequence[Document]) -> Finding:
+def _sources(leases: Sequence[Lease], now: datetime, pipelines: Sequence[Pipeline]) -> Finding:
     """Warn if the sources have no leader. That is no failure, because they can also run under core's Lease."""
     found = leader(SOURCES, leases, now, "runbooks/DnsapiSourcesAbsent.md")
     if found.result is ExplanationResult.OK:
         return found
-    if not leases and any(pipeline.get("status") for pipeline in pipelines):
+    has_status = any(pipeline.status.model_fields_set for pipeline in pipelines)
+    if has_status and not leases:
         message = f"no Lease has this name. Unless the sources run inside core, {_TURN_ON}"
         return Finding(SOURCES, ExplanationResult.UNKNOWN, message)
     message = f"{found.message}, so records do not follow routes, Services and Ingresses"
@@ -64,48 +68,58 @@ def _sources(leases: Sequence[Document], now: datetime, pipelines: Sequence[Docu
 
 def _controllers(
     providers: Sequence[InstalledProvider],
-    leases: Mapping[str, Sequence[Document]],
+    leases: Mapping[str, Sequence[Lease]],
     now: datetime,
-    readable_classes: tuple[list[Document], bool],
+    classes: _Classes,
 ) -> Iterator[Finding]:
     """Yield a finding for each provider. One that never ran fails if a ZoneClass needs it, or if no other one ran."""
-    classes, whole = readable_classes
-    used = {one["spec"]["provider"]["name"] for one in classes}
-    some_ran = any(_lease_name(one) in leases or _instance_leases(one, leases) or not one.row for one in providers)
+    used = {zone_class.spec.provider.name for zone_class in classes.listed}
+    has_any_run = any(_may_have_run(provider, leases) for provider in providers)
     for provider in providers:
         name = _lease_name(provider)
-        if instances := [*_instances(provider, leases, now, readable_classes)]:
+        if instances := [*_instances(provider, leases, now, classes)]:
             yield from instances
         elif name in leases:
             yield leader(name, leases[name], now, provider.page("Absent"))
         elif provider.row is None:
             message = f"no Lease has this name; the controller of {provider.name} may use another one"
             yield Finding(name, ExplanationResult.UNKNOWN, message)
-        elif provider.name in used or not some_ran:
+        elif provider.name in used or not has_any_run:
             yield leader(name, (), now, provider.page("Absent"))
-        elif whole:  # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants
+        elif (
+            classes.is_whole
+        ):  # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants
             yield Finding(name, ExplanationResult.INFO, "it has never run, and no ZoneClass needs it")
         else:
             yield Finding(name, ExplanationResult.UNKNOWN, "it has never run, and you may not list all ZoneClasses")
 
 
+def _may_have_run(provider: InstalledProvider, leases: Mapping[str, Sequence[Lease]]) -> bool:
+    if provider.row is None:
+        return True  # the Lease of an outside provider can have any name
+    return _lease_name(provider) in leases or bool(_instance_leases(provider, leases))
+
+
 def _instances(
     provider: InstalledProvider,
-    leases: Mapping[str, Sequence[Document]],
+    leases: Mapping[str, Sequence[Lease]],
     now: datetime,
-    readable_classes: tuple[list[Document], bool],
+    classes: _Classes,
 ) -> Iterator[Finding]:
     """Yield a finding for each instance that has a Lease or a ZoneClass. The Lease of a removed instance stays."""
-    row, (classes, whole) = provider.row, readable_classes
+    row = provider.row
     if row is None or not row.has_instances:
         return
-    named = (one["spec"]["controllerName"].partition("/") for one in classes)
-    needed = {f"{row.process}-{instance}" for group, _, instance in named if group == row.group}
+    needed = set()
+    for zone_class in classes.listed:
+        group, _, instance = zone_class.spec.controller_name.partition("/")
+        if group == row.group:
+            needed.add(f"{row.process}-{instance}")
     for name in sorted(needed | _instance_leases(provider, leases)):
         found = leader(name, leases.get(name, ()), now, provider.page("Absent"))
         if found.result is ExplanationResult.OK or name in needed:
             yield found
-        elif whole:
+        elif classes.is_whole:
             yield Finding(name, ExplanationResult.INFO, "it has no leader, and no ZoneClass needs it")
         else:
             yield Finding(name, ExplanationResult.UNKNOWN, "it has no leader, and you may not list all ZoneClasses")
@@ -113,7 +127,9 @@ def _instances(
 
 def _instance_leases(provider: InstalledProvider, leases: Mapping[str, object]) -> set[str]:
     row = provider.row
-    return {name for name in leases if row is not None and row.has_instances and name.startswith(f"{row.process}-")}
+    if row is None or not row.has_instances:
+        return set()
+    return {name for name in leases if name.startswith(f"{row.process}-")}
 
 
 def _lease_name(provider: InstalledProvider) -> str:
@@ -124,13 +140,12 @@ def _lease_name(provider: InstalledProvider) -> str:
     return provider.name if usual in {CORE, *(row.process for row in BUILT_IN)} else usual
 
 
-def leader(name: str, leases: Sequence[Document], now: datetime, page: str) -> Finding:
+def leader(name: str, leases: Sequence[Lease], now: datetime, page: str) -> Finding:
     """Say whether a controller has a leader that is alive."""
     for lease in leases:
-        spec = lease["spec"]
-        renewed = datetime.fromisoformat(spec["renewTime"]) if spec.get("renewTime") else None
-        if spec.get("holderIdentity") and renewed is not None:
-            age = (now - renewed).total_seconds()
-            if age <= spec.get("leaseDurationSeconds", 15):
-                return Finding(name, ExplanationResult.OK, f"{spec['holderIdentity']} is the leader")
+        spec = lease.spec
+        if not spec.holder_identity or spec.renew_time is None:
+            continue
+        if (now - spec.renew_time).total_seconds() <= spec.lease_duration_seconds:
+            return Finding(name, ExplanationResult.OK, f"{spec.holder_identity} is the leader")
     return Finding(name, ExplanationResult.FAIL, "it has no leader" if leases else "it has never run", page)

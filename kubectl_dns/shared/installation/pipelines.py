@@ -5,17 +5,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from urllib.parse import quote
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import origins, reading, zone_facts
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from libdnsapi.api.externaldns._generated import is_generated
 from libdnsapi.api.externaldns.names import (
     EXTERNALDNS_GROUP,
     EXTERNALDNS_VERSION,
     MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
 )
+from libdnsapi.api.meta import ObjectKey
 
 GROUP = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
 CLUSTER_PREFIX = "clusterdnsprovider/"
@@ -46,29 +48,55 @@ class PipelineRef:
         """Return the fields that scripts read."""
         return {"kind": self.kind, "namespace": self.namespace or None, "name": self.name}
 
-    def get(self, cluster: Cluster) -> Document:
+    def get(self, cluster: Cluster) -> Pipeline:
         """Return the object. Raises RequestError."""
-        return cluster.get(f"{self.kind.lower()}s", self.name, self.namespace, GROUP)
+        key = ObjectKey(self.namespace, self.name)
+        if self.namespace:
+            return reading.get_object(cluster, DNSProvider, key)
+        return reading.get_object(cluster, ClusterDNSProvider, key)
 
-    def record_sets(self, cluster: Cluster) -> list[Document]:
+    def record_sets(self, cluster: Cluster) -> list[RecordSet]:
         """Return the pipeline's RecordSets, without those that are being deleted."""
-        listed = filter(is_generated, cluster.list("recordsets", self.namespace, selector=MANAGED_BY_LABEL))
-        ours = (one for one in listed if annotations(one).get(PIPELINE_ANNOTATION) == f"{self.kind}/{self.path}")
-        return [one for one in ours if not one["metadata"].get("deletionTimestamp")]
+        own = []
+        for claim in reading.list_objects(cluster, RecordSet, self.namespace, MANAGED_BY_LABEL):
+            names_us = claim.metadata.annotations.get(PIPELINE_ANNOTATION) == f"{self.kind}/{self.path}"
+            if names_us and origins.is_generated(claim) and not claim.metadata.deleting:
+                own.append(claim)
+        return own
+
+
+def list_readable_pipelines(cluster: Cluster) -> list[Pipeline]:
+    """Return the pipelines of both kinds. A kind that is not installed, or may not be listed, is left out."""
+    return [*list_if_served(cluster, ClusterDNSProvider), *list_if_served(cluster, DNSProvider)]
+
+
+def list_if_served(cluster: Cluster, model: type[reading.S]) -> list[reading.S]:
+    """Return the objects of all namespaces, or none if the kind is not installed or may not be listed."""
+    try:
+        return reading.list_objects(cluster, model)
+    except RequestError as error:
+        if error.status not in {FORBIDDEN, NOT_FOUND}:
+            raise
+    return []
 
 
 def find(cluster: Cluster, text: str, connection: ConnectionOptions) -> PipelineRef:
     """Read NAME, NAMESPACE/NAME or clusterdnsprovider/NAME. NAME alone can be of either kind, but not of both."""
     candidates = _candidates(text, connection)
-    found, refusals = list[PipelineRef](), list[str]()
+    found = []
+    refusals = []
     for candidate in candidates:
+        if not candidate.name or quote(candidate.name, safe="") != candidate.name:
+            continue
         try:
-            if candidate.name and quote(candidate.name, safe="") == candidate.name and candidate.get(cluster):
-                found.append(candidate)
+            candidate.get(cluster)
         except RequestError as error:
-            if error.status not in {FORBIDDEN, NOT_FOUND}:
+            if error.status == FORBIDDEN:
+                refusals.append(error.message)
+            elif error.status != NOT_FOUND:
                 raise
-            refusals += [error.message] if error.status == FORBIDDEN else []
+        else:
+            found.append(candidate)
     if len(found) > 1:
         raise CommandError(f"{text} is the name of two pipelines", f"Write {found[0].path} or {CLUSTER_PREFIX}{text}.")
     if not found:
@@ -84,26 +112,17 @@ def _candidates(text: str, connection: ConnectionOptions) -> list[PipelineRef]:
     return [PipelineRef(namespace_of(connection), text), PipelineRef("", text)]
 
 
-def annotations(obj: Document) -> dict[str, str]:
-    """Return an object's annotations."""
-    return obj["metadata"].get("annotations") or {}
-
-
-def status(obj: Document) -> Document:
-    """Return an object's status, which may be empty."""
-    return obj.get("status") or {}
-
-
-def zone_keys(pipeline: Document) -> list[ZoneKey]:
+def zone_keys(pipeline: Pipeline) -> list[ObjectKey]:
     """Return the Zones that a pipeline publishes into."""
-    return [(one["ref"]["namespace"], one["ref"]["name"]) for one in status(pipeline).get("zones") or ()]
+    return [zone.ref.key for zone in pipeline.status.zones or ()]
 
 
-def ambiguous_zones(domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Iterator[str]:
+def ambiguous_zones(domains: Mapping[ObjectKey, str], zones: Mapping[ObjectKey, Zone]) -> Iterator[str]:
     """Yield a message for each domain with several Zones of one visibility. ExternalDNS wrote into all private ones."""
     alike: dict[tuple[str, str], list[str]] = {}
     for key, zone in sorted(zones.items()):
-        alike.setdefault((domains[key], status(zone).get("visibility", "Public").lower()), []).append("/".join(key))
+        visibility = zone.status.visibility or zone_facts.PUBLIC
+        alike.setdefault((domains[key], visibility.lower()), []).append(str(key))
     for (domain, visibility), names in alike.items():
         if len(names) > 1:
             yield (
@@ -112,7 +131,7 @@ def ambiguous_zones(domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Docu
             )
 
 
-def marker_request(pipeline: Document) -> str:
+def marker_request(pipeline: Pipeline) -> str:
     """Return the value for the annotations list-markers and remove-markers, "" for a pipeline without takeOver."""
-    settings = pipeline["spec"].get("takeOver")
+    settings = pipeline.document["spec"].get("takeOver")
     return json.dumps(settings, sort_keys=True, separators=(",", ":")) if settings else ""

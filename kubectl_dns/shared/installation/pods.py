@@ -6,93 +6,126 @@ import ssl
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.kinds import Pod, WebhookConfiguration
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
 
 SELECTOR = "app.kubernetes.io/name=dnsapi"
-COMPONENT, VERSION = "app.kubernetes.io/component", "app.kubernetes.io/version"
+COMPONENT = "app.kubernetes.io/component"
+VERSION = "app.kubernetes.io/version"
 DAY = 86400
 SHORT = 7
 """Warn if a certificate is valid for fewer days than this. The alert uses the same limit."""
 _STARTING = (None, "ContainerCreating", "PodInitializing")
+_NUMBERS = re.compile(r"v?(?P<major>\d+)\.(?P<minor>\d+)")
 _DAYS_LEFT = re.compile(r"^dnsapi_webhook_certificate_days_left (\S+)$", re.MULTILINE)
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield the versions, the pods that cannot start, and how long the webhook's certificate is valid."""
-    pods = _listed(cluster, "pods", "v1", SELECTOR)
-    if found := sorted({version for one in pods or () if (version := one["metadata"]["labels"].get(VERSION))}):
-        result = ExplanationResult.OK if all(near(one, __version__) for one in found) else ExplanationResult.WAIT
-        yield Finding("version", result, f"dnsapi {', '.join(found)} runs here; this program is {__version__}")
-    yield from failed_starts(pods or ())
-    hooks = _listed(cluster, "validatingwebhookconfigurations", "admissionregistration.k8s.io/v1")
-    if hooks is None:
+    pods = _list_if_allowed(cluster, Pod, SELECTOR) or []
+    yield from _compare_versions(pods)
+    yield from failed_starts(pods)
+    yield from _check_certificate(cluster, pods)
+
+
+def _compare_versions(pods: Sequence[Pod]) -> Iterator[Finding]:
+    versions = sorted({pod.metadata.labels.get(VERSION, "") for pod in pods} - {""})
+    if not versions:
+        return
+    are_near = all(near(version, __version__) for version in versions)
+    result = ExplanationResult.OK if are_near else ExplanationResult.WAIT
+    yield Finding("version", result, f"dnsapi {', '.join(versions)} runs here; this program is {__version__}")
+
+
+def _check_certificate(cluster: Cluster, pods: Sequence[Pod]) -> Iterator[Finding]:
+    configurations = _list_if_allowed(cluster, WebhookConfiguration)
+    if configurations is None:
         yield Finding("certificate", ExplanationResult.UNKNOWN, "you may not read the webhook's configuration")
         return
-    days = _served(cluster, [one for one in pods or () if one["metadata"]["labels"].get(COMPONENT) == "webhook"])
-    whose = "certificate" if days is not None else "authority"
-    days = days if days is not None else authority(hooks, cluster.now().timestamp())
-    if days is not None:
-        message = f"the webhook's {whose} is valid for {days:.0f} days"
-        page = "" if days >= SHORT else "runbooks/DnsapiWebhookCertificateExpires.md"
-        yield Finding("certificate", ExplanationResult.WAIT if page else ExplanationResult.OK, message, page)
+
+    subject = "certificate"
+    days = _read_served_days(cluster, [pod for pod in pods if pod.metadata.labels.get(COMPONENT) == "webhook"])
+    if days is None:
+        subject = "authority"
+        days = _read_authority_days(configurations, cluster.now().timestamp())
+    if days is None:
+        return
+
+    message = f"the webhook's {subject} is valid for {days:.0f} days"
+    if days >= SHORT:
+        yield Finding("certificate", ExplanationResult.OK, message)
+    else:
+        yield Finding("certificate", ExplanationResult.WAIT, message, "runbooks/DnsapiWebhookCertificateExpires.md")
 
 
-def failed_starts(pods: Sequence[Document]) -> Iterator[Finding]:
+def failed_starts(pods: Sequence[Pod]) -> Iterator[Finding]:
     """Warn of containers that cannot start. After a bad upgrade, the old pods still serve and hide this."""
     for pod in pods:
-        status, metadata = pod.get("status") or {}, pod["metadata"]
-        for container in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
-            reason = container.get("state", {}).get("waiting", {}).get("reason")
+        for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
+            reason = container.state.waiting.reason
             if reason not in _STARTING:
-                command = spell_kubectl("describe", "pod", metadata["name"], "--namespace", metadata["namespace"])
+                command = spell_kubectl("describe", "pod", pod.metadata.name, "--namespace", pod.metadata.namespace)
                 yield Finding("pods", ExplanationResult.WAIT, f"a container cannot start ({reason}); see `{command}`")
 
 
-def near(one: str, other: str) -> bool:
+def near(version: str, other: str) -> bool:
     """Return whether two versions are at most one minor version apart: such programs work together."""
-    found = [re.match(r"v?(\d+)\.(\d+)", version) for version in (one, other)]
-    majors, minors = ([int(match[part]) for match in found if match] for part in (1, 2))
-    return len(set(majors)) <= 1 and max(minors, default=0) - min(minors, default=0) <= 1
+    first = _NUMBERS.match(version)
+    second = _NUMBERS.match(other)
+    if first is None or second is None:
+        return True
+    return int(first["major"]) == int(second["major"]) and abs(int(first["minor"]) - int(second["minor"])) <= 1
 
 
-def authority(configurations: Sequence[Document], now: float) -> float | None:
+def _read_authority_days(configurations: Sequence[WebhookConfiguration], now: float) -> float | None:
     """Return for how many days the webhook's CA is valid, or None if the configuration has no CA."""
-    hooks = (hook for one in configurations for hook in one.get("webhooks") or () if hook["name"].endswith(GROUP))
-    bundle = next((found for hook in hooks if (found := hook["clientConfig"].get("caBundle"))), None)
-    if bundle is None:
+    bundle = _find_bundle(configurations)
+    if not bundle:
         return None
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     try:
         context.load_verify_locations(cadata=base64.b64decode(bundle).decode())
     except (ssl.SSLError, ValueError):
         return None
-    ends = [ssl.cert_time_to_seconds(str(one["notAfter"])) for one in context.get_ca_certs()]
+    ends = [ssl.cert_time_to_seconds(str(certificate["notAfter"])) for certificate in context.get_ca_certs()]
     return (max(ends) - now) / DAY if ends else None
 
 
-def _served(cluster: Cluster, pods: Sequence[Document]) -> float | None:
+def _find_bundle(configurations: Sequence[WebhookConfiguration]) -> str:
+    for configuration in configurations:
+        for entry in configuration.webhooks:
+            if entry.name.endswith(GROUP) and entry.client_config.ca_bundle:
+                return entry.client_config.ca_bundle
+    return ""
+
+
+def _read_served_days(cluster: Cluster, pods: Sequence[Pod]) -> float | None:
     """Return for how many days the served certificate is valid, from the metrics of the webhook's pods."""
     for pod in pods:
-        ports = (port for container in pod["spec"]["containers"] for port in container.get("ports") or ())
-        for port in ports:
-            if port.get("name") == "health":
-                metadata = pod["metadata"]
-                path = f"/api/v1/namespaces/{metadata['namespace']}/pods/{metadata['name']}:{port['containerPort']}"
-                if found := _DAYS_LEFT.search(cluster.text(f"{path}/proxy/metrics")):
-                    return float(found[1])
+        for port in _list_health_ports(pod):
+            path = f"/api/v1/namespaces/{pod.metadata.namespace}/pods/{pod.metadata.name}:{port}/proxy/metrics"
+            if found := _DAYS_LEFT.search(cluster.text(path)):
+                return float(found[1])
     return None
 
 
-def _listed(cluster: Cluster, resource: str, group: str, selector: str = "") -> list[Document] | None:
+def _list_health_ports(pod: Pod) -> list[int]:
+    ports = []
+    for container in pod.spec.containers:
+        ports += [port.container_port for port in container.ports if port.name == "health"]
+    return ports
+
+
+def _list_if_allowed(cluster: Cluster, model: type[reading.S], selector: str = "") -> list[reading.S] | None:
     """Return the objects of a kind, None where they may not be read."""
     try:
-        return cluster.list(resource, group=group, selector=selector)
+        return reading.list_objects(cluster, model, selector=selector)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise

@@ -22,7 +22,7 @@ class Listing:
     clusterissuers: object
     issuers: object = ()
 
-    def list(self, plural: str, group: str = "") -> object:
+    def list(self, plural: str, _namespace: str = "", group: str = "", *_: str, **__: bool) -> object:
         """Answer or refuse."""
         if plural == "zones":
             return [zone(), zone("inside", status={"visibility": "Private"})]

@@ -21,7 +21,7 @@ class Discovery:
     status: int
     leader: str = "dnsapi-acme"
 
-    def list(self, plural: str, group: str = "") -> Sequence[object]:
+    def list(self, plural: str, _namespace: str = "", group: str = "", *_: str, **__: bool) -> Sequence[object]:
         """Return the one Lease that is held. There are no issuers and no Zones."""
         if plural in {"clusterissuers", "zones"}:
             return []

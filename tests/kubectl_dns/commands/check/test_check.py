@@ -9,9 +9,11 @@ from typing import TYPE_CHECKING, cast
 import dns.resolver
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation import delegations, leaders, pods, providers
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.kinds import Identity
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
@@ -106,7 +108,7 @@ def test_the_first_zone_without_a_delegation_is_named_with_its_name_servers(monk
     with serving({("one.example", "NS"): ["ns1.zone.example."]}) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
         (found,) = delegations.findings(cluster)
-        first, second = (delegations.DELEGATED.get(step.result) for step in delegations.asked(zones))
+        first, second = (delegations.DELEGATED.get(step.result) for step in delegations.asked([*map(Zone.read, zones)]))
 
     assert (first, second) == (True, False)
     assert found.result == "wait"
@@ -155,7 +157,7 @@ def test_an_instance_without_a_leader_fails_if_a_class_needs_it(
 
 def test_an_identity_that_no_instance_has_checked_names_its_instance(monkeypatch: pytest.MonkeyPatch) -> None:
     identity = {"kind": "BridgeIdentity", "metadata": {"name": "home"}, "spec": {"instance": "hoem"}}
-    monkeypatch.setattr(providers, "_identities", lambda *_: [identity])
+    monkeypatch.setattr(providers, "_list_identities", lambda *_: [Identity.read(identity)])
     bridge = InstalledProvider(BRIDGE_GROUP, ((BRIDGE_GROUP, "BridgeIdentity"),))
 
     found = providers.accounts(cast("Cluster", Listed({})), [bridge])

@@ -3,8 +3,8 @@
 import dns.resolver
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import dnssec, findings
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.installation import pods
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.test_explain import resolver_at

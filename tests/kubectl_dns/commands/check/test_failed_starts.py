@@ -2,6 +2,7 @@
 
 import pytest
 
+from kubectl_dns.shared.installation.kinds import Pod
 from kubectl_dns.shared.installation.pods import failed_starts
 
 
@@ -15,4 +16,4 @@ def test_only_a_container_that_waits_after_a_failure_is_a_warning(field: str, re
     pod = {"metadata": {"namespace": "dns", "name": "webhook-1"}, "status": {field: [{"state": state}]}}
     message = f"a container cannot start ({reason}); see `kubectl describe pod webhook-1 --namespace dns`"
 
-    assert [one.message for one in failed_starts([pod])] == [message] * warns
+    assert [one.message for one in failed_starts([Pod.read(pod)])] == [message] * warns
