@@ -3,7 +3,7 @@
 import sys
 from collections.abc import Iterable
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.report import PAGE
 from kubectl_dns.commands.migrate.external_dns.table import providers
 from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
@@ -13,11 +13,11 @@ from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 from tools.generated import ROOT, run
 
 RESULTS = {
-    Fate.TRANSLATED: "translated",
-    Fate.NOT_NEEDED: "not needed",
-    Fate.UNSUPPORTED: "not supported",
-    Fate.WIDER: "**warning**",
-    Fate.REFUSED: "**refused**",
+    SettingOutcome.TRANSLATED: "translated",
+    SettingOutcome.NOT_NEEDED: "not needed",
+    SettingOutcome.UNSUPPORTED: "not supported",
+    SettingOutcome.WIDER: "**warning**",
+    SettingOutcome.REFUSED: "**refused**",
 }
 HEAD = f"""# Flags of ExternalDNS
 
@@ -157,7 +157,7 @@ workload identity or call the Kubernetes API, need other credentials.
 
 def _table(title: str, rows: Iterable[Row], dashes: str) -> str:
     lines = (
-        f"| {', '.join(f'`{dashes}{name}`' for name in row.names.split())} | {RESULTS[row.fate]} | {_words(row)} |\n"
+        f"| {', '.join(f'`{dashes}{name}`' for name in row.names.split())} | {RESULTS[row.outcome]} | {_words(row)} |\n"
         for row in rows
     )
     return f"\n## {title}\n\n| ExternalDNS | result | in dnsapi |\n| --- | --- | --- |\n{''.join(lines)}"

@@ -6,8 +6,8 @@ from functools import reduce
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.controller_settings import SETTINGS, compare_with_cluster
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
-from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, merged, nested, text, texts
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, merged, nested, texts
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.bridge.names import lease_name
@@ -26,35 +26,38 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
 
     Drafts get a warning about settings that would apply to other pipelines, too.
     """
-    values: Document = reduce(merged, (one.values for one in reversed(drafts)), {})
-    for path, running in _LISTS.items():
-        if wanted := [value for one in drafts for value in texts(one.values, path)]:
-            values = merged(values, nested(path, list(dict.fromkeys((*target.setting(*running), *wanted)))))
-    names = {one.name for one in drafts}
-    others = [
-        one for one in target.pipelines if one["metadata"].get("namespace") or one["metadata"]["name"] not in names
-    ]
+    values: Document = reduce(merged, (draft.values for draft in reversed(drafts)), {})
+    for path, (component, flag) in _LISTS.items():
+        wanted: list[str] = []
+        for draft in drafts:
+            wanted += texts(draft.values, path)
+        if wanted:
+            entries = dict.fromkeys((*target.setting(component, flag), *wanted))
+            values = merged(values, nested(path, list(entries)))
+
+    replaced = {draft.key for draft in drafts}
+    others = [pipeline for pipeline in target.pipelines if pipeline.key not in replaced]
     for draft in drafts:
         compare_with_cluster(draft, others, target)
     _check_role(drafts, values, target)
     _check_instances(drafts, target)
-    if any("sources" not in one["spec"] for one in others):
+    if any(pipeline.spec.sources is None for pipeline in others):
         words = (
             "pipelines without spec.sources publish every kind that the controller reads, including a kind that is "
             "added now"
         )
-        drafts[0].note(Fate.REMARK, "existing pipelines", words)
+        drafts[0].note(SettingOutcome.REMARK, "existing pipelines", words)
     return values
 
 
 def _check_role(drafts: Sequence[Draft], values: Document, target: Target) -> None:
-    if at(values, _ROLE) and any(text(one, "spec.provider.name").startswith("route53.") for one in target.zones):
+    if at(values, _ROLE) and any(zone.spec.provider.name.startswith("route53.") for zone in target.zones):
         words = "replaces the role of the controller, which has Zones. To keep it, add --set aws-assume-role=ARN"
-        drafts[0].note(Fate.REMARK, _ROLE, f"{words}, and leave this value out")
+        drafts[0].note(SettingOutcome.REMARK, _ROLE, f"{words}, and leave this value out")
 
 
 def _check_instances(drafts: Sequence[Draft], target: Target) -> None:
-    for one in drafts:
-        for name in (name for name in mapping(one.values, "bridge.instances") if lease_name(name) in target.leases):
+    for draft in drafts:
+        for name in (name for name in mapping(draft.values, "bridge.instances") if lease_name(name) in target.leases):
             words = "exists, and these values change it and its Secrets. If it serves another provider, add --name"
-            one.note(Fate.REMARK, f"the instance {name}", words)
+            draft.note(SettingOutcome.REMARK, f"the instance {name}", words)

@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 
-from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.providers.google import LINK
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import mapping, text
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS
 from kubectl_dns.commands.migrate.external_dns.target import Target
+from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.google._pipeline import IMPERSONATE
 
@@ -29,45 +29,59 @@ _PRINCIPALS = {
 def refuse_differences(drafts: Sequence[Draft]) -> None:
     """Refuse each ExternalDNS deployment with a flag that is global in dnsapi and would affect another deployment."""
     for flag in _GLOBAL:
-        affected = [one for one in drafts if one.is_read and flag not in one.refused and _concerns(flag, one.spec)]
-        for draft in (one for one in affected if one.many(flag)):
-            if others := [one.installation.title for one in affected if one.many(flag) != draft.many(flag)]:
+        comparable = [draft for draft in drafts if draft.is_read and flag not in draft.refused]
+        affected = [draft for draft in comparable if _has_effect(flag, draft.spec.get("sources"))]
+        for draft in affected:
+            values = draft.get_values(flag)
+            others = [other.installation.title for other in affected if other.get_values(flag) != values]
+            if values and others:
                 words = (
                     f"dnsapi has one value for all pipelines, so it would also change {', '.join(others)}. Give the "
                     f"deployments the same value. To drop it instead, add --set {flag}= and read the preview"
                 )
-                draft.revise(flag, Fate.REFUSED, words)
+                draft.revise(flag, SettingOutcome.REFUSED, words)
 
 
-def _concerns(flag: str, spec: Document) -> bool:
-    return "sources" not in spec or any(source.startswith(FLAGS[flag].only) for source in spec["sources"])
+def _has_effect(flag: str, sources: Sequence[str] | None) -> bool:
+    """Return True if a flag affects a pipeline with these `spec.sources`. None stands for all sources."""
+    return sources is None or any(source.startswith(FLAGS[flag].only) for source in sources)
 
 
-def compare_with_cluster(draft: Draft, others: Sequence[Document], target: Target) -> None:
+def compare_with_cluster(draft: Draft, others: Sequence[Pipeline], target: Target) -> None:
     """Warn where a pipeline changes the settings of the cluster's other pipelines, or inherits them."""
-    for flag in (flag for flag in (*_GLOBAL, *_FILTERS) if _concerns(flag, draft.spec)):
+    for flag in (*_GLOBAL, *_FILTERS):
+        if not _has_effect(flag, draft.spec.get("sources")):
+            continue
         running = ",".join(value for value in target.setting("sources", flag) if value != "false")
-        own = ",".join(draft.many(flag))
+        own = ",".join(draft.get_values(flag))
         if running not in {"", own}:
-            fate = Fate.WIDER if flag in _ADD_NAMES else Fate.NARROWER
-            draft.note(fate, f"the controller's --{flag}", "is already set, and also applies to this pipeline")
+            outcome = SettingOutcome.WIDER if flag in _ADD_NAMES else SettingOutcome.NARROWER
+            draft.note(outcome, f"the controller's --{flag}", "is already set, and also applies to this pipeline")
         if flag not in _GLOBAL or own in {"", running}:
             continue
-        if any(_concerns(flag, one["spec"]) for one in others):
-            draft.note(Fate.WIDER, FLAGS[flag].text, "also changes what the cluster's other pipelines publish")
+        if any(_has_effect(flag, pipeline.spec.sources) for pipeline in others):
+            draft.note(
+                SettingOutcome.WIDER, FLAGS[flag].text, "also changes what the cluster's other pipelines publish"
+            )
         else:
-            draft.note(Fate.REMARK, FLAGS[flag].text, "applies to all pipelines. Set it before you apply this one")
+            draft.note(
+                SettingOutcome.REMARK, FLAGS[flag].text, "applies to all pipelines. Set it before you apply this one"
+            )
 
 
 def keep_principals(drafts: Sequence[Draft]) -> None:
     """Let each pipeline keep its cloud principal, although the controller runs as the first pipeline's principal."""
     for type_, (path, key, acts_as, right) in _PRINCIPALS.items():
-        users = [one for one in drafts if one.spec["type"] == type_ and not {"zones", "credentialsRef"} & {*one.spec}]
-        first = next(filter(None, (mapping(one.values, path).get(key) for one in users)), None)
-        for draft in (one for one in users if mapping(one.values, path).get(key) != first):
-            if own := text(draft.spec, f"config.{acts_as}") or mapping(draft.values, path).get(key):
+        of_type = [draft for draft in drafts if draft.spec["type"] == type_]
+        users = [draft for draft in of_type if "zones" not in draft.spec and "credentialsRef" not in draft.spec]
+        principals = [mapping(draft.values, path).get(key) for draft in users]
+        first = next(filter(None, principals), None)
+        for draft, principal in zip(users, principals, strict=True):
+            if principal == first:
+                continue
+            if own := text(draft.spec, f"config.{acts_as}") or principal:
                 draft.put(f"spec.config.{acts_as}", own)
                 draft.rights.append(Step(f"The controller runs as {first}. To act as {own}, it needs {right}."))
             else:
                 words = f"this pipeline also runs as {first}, which may see other zones. Add {acts_as} to spec.config"
-                draft.note(Fate.WIDER, "the controller's credentials", words)
+                draft.note(SettingOutcome.WIDER, "the controller's credentials", words)

@@ -5,10 +5,11 @@ from dataclasses import dataclass, field
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import Installation
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note, Option
+from kubectl_dns.commands.migrate.external_dns.notes import Note, Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import merged, nested
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.terminal.steps import Step
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(slots=True)
@@ -41,13 +42,18 @@ class Draft:
     steps: list[Step] = field(default_factory=list)
     """What must be done before the pipeline is applied."""
 
-    def many(self, flag: str) -> list[str]:
+    @property
+    def key(self) -> ObjectKey:
+        """The pipeline's key. A ClusterDNSProvider has no namespace."""
+        return ObjectKey("", self.name)
+
+    def get_values(self, flag: str) -> list[str]:
         """Return the values of a flag."""
         return list(self.flags[flag].values) if flag in self.flags else []
 
-    def one(self, flag: str) -> str:
+    def get_value(self, flag: str) -> str:
         """Return the value of a flag, or ""."""
-        return next(iter(self.many(flag)), "")
+        return next(iter(self.get_values(flag)), "")
 
     def put(self, path: str, value: object) -> None:
         """Set a field of the pipeline (`spec.…`) or a chart value. An empty value sets nothing."""
@@ -56,21 +62,21 @@ class Draft:
         elif value:
             self.values = merged(self.values, nested(path, value))
 
-    def note(self, fate: Fate, subject: str, text: str, *options: Option) -> None:
+    def note(self, outcome: SettingOutcome, subject: str, text: str, *options: Option) -> None:
         """Add a line to the report."""
-        self.notes.append(Note(fate, subject, text, options))
+        self.notes.append(Note(outcome, subject, text, options))
 
-    def revise(self, flag: str, fate: Fate, text: str, *options: Option) -> None:
+    def revise(self, flag: str, outcome: SettingOutcome, text: str, *options: Option) -> None:
         """Replace the migration report's line about a flag, unless the flag table has refused that flag."""
         if flag in self.refused:
             return
         subject = self.flags[flag].subject if flag in self.flags else f"--{flag}"
-        self.notes = [one for one in self.notes if one.subject != subject]
-        self.note(fate, subject, text, *options)
+        self.notes = [note for note in self.notes if note.subject != subject]
+        self.note(outcome, subject, text, *options)
 
-    def has(self, fate: Fate) -> bool:
+    def has(self, outcome: SettingOutcome) -> bool:
         """Return True if any line of the migration report has this outcome, such as REFUSED."""
-        return any(one.fate is fate for one in self.notes)
+        return any(note.outcome is outcome for note in self.notes)
 
     @property
     def lacks_only_options(self) -> bool:
@@ -78,6 +84,10 @@ class Draft:
 
         With several deployments, `--name` and `--chart` do not count: they cannot be limited to one deployment.
         """
-        refusals = [one.options for one in self.notes if one.fate is Fate.REFUSED]
-        names = {one.name for options in refusals for one in options}
-        return all(refusals) and not (self.scope and names & {"--name", "--chart"})
+        refusals = [note.options for note in self.notes if note.outcome is SettingOutcome.REFUSED]
+        for options in refusals:
+            if not options:
+                return False
+            if self.scope and any(option.name in {"--name", "--chart"} for option in options):
+                return False
+        return True

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.commands.migrate.external_dns.installation import Installation
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, row_of
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
 
@@ -55,7 +55,7 @@ def read(installation: Installation, changes: Mapping[str, Sequence[str]]) -> tu
             found[name] = _given(name, [*values, *found[name].values], f"--{name} (with the chart's default)")
     for variable, value in installation.variables.items():
         if (flag := flag_of(variable, installation)) in found:
-            notes.append(Note(Fate.NOT_NEEDED, variable, "the flag of the same name wins"))
+            notes.append(Note(SettingOutcome.NOT_NEEDED, variable, "the flag of the same name wins"))
         elif flag is not None:
             found[flag] = _given(flag, value.splitlines() if row_of(flag).takes is Takes.MANY else [value], variable)
     found |= _of_file(installation, found)
@@ -84,10 +84,12 @@ def arguments_of(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str,
     """
     place = 0
     while place < len(words):
-        word, place = words[place], place + 1
+        word = words[place]
+        place = place + 1
         if (match := _FLAG.fullmatch(word.lstrip())) is None:
             words_about = "is an unknown flag, so it may restrict what ExternalDNS publishes"
-            notes += [Note(Fate.WIDER, f"argument {place}", words_about)] if word.strip() else []
+            if word.strip():
+                notes.append(Note(SettingOutcome.WIDER, f"argument {place}", words_about))
         elif match[2] is not None:
             yield match[1], match[2]
         elif match[1].startswith("no-"):
@@ -98,6 +100,6 @@ def arguments_of(words: Sequence[str], notes: list[Note]) -> Iterator[tuple[str,
             yield match[1], words[place]
             place += 1
         elif match[1] in FLAGS:
-            notes.append(Note(Fate.REFUSED, f"--{match[1]}", f"has no value. Write --{match[1]}=VALUE"))
+            notes.append(Note(SettingOutcome.REFUSED, f"--{match[1]}", f"has no value. Write --{match[1]}=VALUE"))
         else:
             yield match[1], "true"

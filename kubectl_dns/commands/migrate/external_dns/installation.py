@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.notes import Note, Option, blank, variable
+from libdnsapi.api.meta import ObjectKey
 
 Version = tuple[int, ...]
 """The numbers of a version, such as (0, 21). Empty if the version is unknown."""
@@ -64,9 +65,14 @@ class Installation:
     notes: list[Note] = field(default_factory=list)
 
     @property
+    def key(self) -> ObjectKey:
+        """The workload's namespace and name."""
+        return ObjectKey(self.namespace, self.name)
+
+    @property
     def title(self) -> str:
         """The installation's name in the report."""
-        return f"{self.namespace}/{self.name}" if self.namespace else self.name
+        return str(self.key)
 
     @property
     def in_namespace(self) -> list[str]:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from enum import Enum
 
 
-class Fate(Enum):
+class SettingOutcome(Enum):
     """The outcome for a setting. The values are the report's headings, in order."""
 
     REFUSED = "CANNOT BE TRANSLATED"
@@ -45,7 +45,7 @@ def blank(name: str) -> str:
 class Note:
     """One line of the report. It never has the value of a setting that could be a secret."""
 
-    fate: Fate
+    outcome: SettingOutcome
     subject: str
     text: str
     options: tuple[Option, ...] = ()

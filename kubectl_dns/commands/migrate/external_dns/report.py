@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.terminal import manual, yaml_output
 from kubectl_dns.terminal.commands import spell_dns, spell_helm, spell_kubectl
 from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
@@ -24,7 +24,7 @@ def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -
     """Yield the report. What needs attention is repeated at the end, where a terminal shows it."""
     for draft in drafts:
         yield from _section(draft)
-    if printed := [one for one in drafts if not one.has(Fate.REFUSED)]:
+    if printed := [draft for draft in drafts if not draft.has(SettingOutcome.REFUSED)]:
         yield from ("Values for the chart dnsapi:", *indented(yaml_output.text(values).splitlines(), 4), "")
         yield "Next steps:"
         yield from numbered(_steps(printed))
@@ -36,35 +36,36 @@ def lines(drafts: Sequence[Draft], values: Document, unchecked: Sequence[str]) -
 
 
 def _summary(draft: Draft) -> Iterator[str]:
-    if draft.has(Fate.REFUSED):
-        yield f"error: no pipeline for {draft.installation.title}: see {_subjects(draft, Fate.REFUSED)} above."
+    if draft.has(SettingOutcome.REFUSED):
+        causes = _subjects(draft, SettingOutcome.REFUSED)
+        yield f"error: no pipeline for {draft.installation.title}: see {causes} above."
         return
-    for fate, word in ((Fate.NARROWER, "less"), (Fate.WIDER, "more")):
-        if causes := _subjects(draft, fate):
+    for outcome, word in ((SettingOutcome.NARROWER, "less"), (SettingOutcome.WIDER, "more")):
+        if causes := _subjects(draft, outcome):
             yield f"WARNING: {draft.name} could publish {word} than ExternalDNS: see {causes} above."
 
 
-def _subjects(draft: Draft, fate: Fate) -> str:
-    return ", ".join(dict.fromkeys(one.subject for one in draft.notes if one.fate is fate))
+def _subjects(draft: Draft, outcome: SettingOutcome) -> str:
+    return ", ".join(dict.fromkeys(note.subject for note in draft.notes if note.outcome is outcome))
 
 
 def _advice(note: Note, draft: Draft) -> str:
     """Return a report line's text. With several deployments, limit the options that it suggests to this one."""
-    if any(one.is_shared for one in note.options):
+    if any(option.is_shared for option in note.options):
         return note.text
     return re.sub(r"--(?:set|var|witness|zone) (?=\S+[=/])", lambda option: option[0] + draft.scope, note.text)
 
 
 def _section(draft: Draft) -> Iterator[str]:
-    is_refused = draft.has(Fate.REFUSED)
+    is_refused = draft.has(SettingOutcome.REFUSED)
     result = "no pipeline" if is_refused else f"ClusterDNSProvider {draft.name}"
     yield from (f"{draft.installation.kind} {draft.installation.title}: {result}", "")
-    for fate in Fate:
+    for outcome in SettingOutcome:
         subjects: dict[str, list[str]] = {}
-        for note in (one for one in draft.notes if one.fate is fate):
+        for note in (note for note in draft.notes if note.outcome is outcome):
             subjects.setdefault(_advice(note, draft), []).append(note.subject)
         if subjects:
-            yield "Can be translated:" if is_refused and fate is Fate.TRANSLATED else f"{fate.value}:"
+            yield "Can be translated:" if is_refused and outcome is SettingOutcome.TRANSLATED else f"{outcome.value}:"
             for text, names in subjects.items():
                 yield from wrapped(f"{', '.join(names)}: {text}", "  - ")
             yield ""
@@ -76,7 +77,7 @@ def _section(draft: Draft) -> Iterator[str]:
 
 
 def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
-    if any(one.rights for one in drafts):
+    if any(draft.rights for draft in drafts):
         yield Step("Grant the rights above.")
     file = drafts[0].request.values_file
     chart = f"dnsapi-{__version__}.tgz"
@@ -86,14 +87,17 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
         f"If you installed dnsapi from another chart than {chart}, name that chart instead:",
         (spell_helm(*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"),),
     )
-    yield from (step for one in drafts for step in one.steps)
+    yield from (step for draft in drafts for step in draft.steps)
     yield Step("Apply this command's output with kubectl apply. It is a preview, and changes nothing at the provider.")
-    yield Step("See what the switch would change:", tuple(spell_dns("migrate status", one.name) for one in drafts))
-    found = [one.installation for one in drafts]
-    stops = tuple(spell_kubectl(*_STOPS[one.kind], one.name, *one.in_namespace) for one in found)
+    yield Step("See what the switch would change:", tuple(spell_dns("migrate status", draft.name) for draft in drafts))
+    found = [draft.installation for draft in drafts]
+    stops = tuple(
+        spell_kubectl(*_STOPS[installation.kind], installation.name, *installation.in_namespace)
+        for installation in found
+    )
     yield Step("Stop ExternalDNS, also in Helm or GitOps, and wait until its pod is gone:", stops)
     patch = "--type", "merge", "--patch", '{"spec":{"preview":null}}', "--field-manager=dnsapi"
     yield Step(
         f"Switch. To finish or go back, see {manual.page('how-to/migrate.md')}:",
-        tuple(spell_kubectl("patch", "clusterdnsprovider", one.name, *patch) for one in drafts),
+        tuple(spell_kubectl("patch", "clusterdnsprovider", draft.name, *patch) for draft in drafts),
     )

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 OFFICIAL, BITNAMI = CHARTS = ("official", "bitnami")
 BLANK = re.compile(r"(?<!\?)(?<!\?P)<[A-Z_][A-Z0-9_./]*>")
@@ -39,20 +40,26 @@ class Request:
 
         Flags and variables may contain any text, so there only a whole value counts as a placeholder.
         """
-        values = [one for given in (*self.variables.values(), *self.flags.values()) for one in given]
-        return [*filter(BLANK.fullmatch, values), *BLANK.findall(str(replace(self, variables={}, flags={})))]
+        blanks: list[str] = []
+        for values in (*self.variables.values(), *self.flags.values()):
+            blanks += [value for value in values if BLANK.fullmatch(value)]
+        other_options = replace(self, variables={}, flags={})
+        return blanks + BLANK.findall(str(other_options))
 
     @property
     def scopes(self) -> set[str]:
         """The deployment names that option values have as a `DEPLOYMENT:` prefix."""
         texts = (*self.variables, *self.flags, *self.aws_account_ids, *self.zones, *self.witnesses)
-        return {scoped(one)[0] for one in texts} - {""}
+        return {scoped(text).scope for text in texts} - {""}
 
-    def of(self, *names: str) -> "Request":
+    def select_options(self, *names: str) -> "Request":
         """Return the options for one deployment. Those prefixed with one of its names override the general ones."""
 
         def own(texts: Iterable[str]) -> dict[str, str]:
-            return {scoped(one)[1]: one for scope in ("", *names) for one in texts if scoped(one)[0] == scope}
+            chosen: dict[str, str] = {}
+            for scope in ("", *names):
+                chosen |= {scoped(text).rest: text for text in texts if scoped(text).scope == scope}
+            return chosen
 
         return replace(
             self,
@@ -64,7 +71,14 @@ class Request:
         )
 
 
-def scoped(text: str) -> tuple[str, str]:
+class ScopedText(NamedTuple):
+    """The value of an option, and the deployment that it is limited to."""
+
+    scope: str
+    rest: str
+
+
+def scoped(text: str) -> ScopedText:
     """Split `DEPLOYMENT:REST`. Without a deployment, the first part is empty."""
     found = re.fullmatch(r"([^=:]+):(.*)", text, re.DOTALL)
-    return (found[1], found[2]) if found else ("", text)
+    return ScopedText(found[1], found[2]) if found else ScopedText("", text)

@@ -10,8 +10,8 @@ from kubectl_dns.client.cluster import Cluster, Document, collection
 from kubectl_dns.commands.migrate.external_dns import chart_values, next_call, report, target
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted, printed
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Option
-from kubectl_dns.commands.migrate.external_dns.reading import search, surroundings
+from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading import parsing, search
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION, manifest
@@ -29,27 +29,44 @@ def run(connection: ConnectionOptions, request: Request) -> int:
     """Print the pipelines and the report, and return the exit status."""
     if request.offline and not request.files:
         raise CommandError("--offline needs --filename")
-    read = surroundings.read(request.files)
-    with ExitStack() as stack:
-        cluster = _cluster(stack, connection, request)
-        unseen = Target(unchecked=[f"No cluster was asked, so this was not checked: {target.UNSEEN}"])
-        installed = unseen if cluster is None else target.look(cluster)
-        if cluster is not None and not request.files:
-            found = search.in_cluster(cluster, request, namespace_of(connection))
-        else:
-            found = search.in_files([one for _, one in read], cluster, request, [path for path, _ in read])
-        drafts = drafted(found, request, installed)
-        for draft in drafts if cluster is not None and installed.is_installed else ():
-            _try(draft, cluster, installed)
-    values = chart_values.joined(printed(drafts), installed) if printed(drafts) else {}
+    drafts, installed = _read_and_translate(connection, request)
+
+    pipelines = printed(drafts)
+    values = chart_values.joined(pipelines, installed) if pipelines else {}
     _write(drafts, values, request.values_file)
-    if not installed.namespace and values:
+
+    if values and not installed.namespace:
         installed.unchecked.append(f"The steps assume that dnsapi runs in the namespace {manual.NAMESPACE}")
     for line in report.lines(drafts, values, installed.unchecked):
         output.say(line)
-    for line in next_call.lines(f"{called()} migrate external-dns", request, drafts):
+    for line in next_call.spell_next_call(f"{called()} migrate external-dns", request, drafts):
         output.say(line)
-    return ExitCode.NO if any(one.has(Fate.REFUSED) or one.has(Fate.WIDER) for one in drafts) else ExitCode.DONE
+
+    needs_attention = any(draft.has(SettingOutcome.REFUSED) or draft.has(SettingOutcome.WIDER) for draft in drafts)
+    return ExitCode.NO if needs_attention else ExitCode.DONE
+
+
+def _read_and_translate(connection: ConnectionOptions, request: Request) -> tuple[list[Draft], Target]:
+    """Return a draft for each installation of ExternalDNS, and what is known about dnsapi's installation."""
+    placed = parsing.read(request.files)
+    with ExitStack() as stack:
+        cluster = _cluster(stack, connection, request)
+        if cluster is None:
+            installed = Target(unchecked=[f"No cluster was asked, so this was not checked: {target.UNSEEN}"])
+        else:
+            installed = target.look(cluster)
+
+        if cluster is not None and not request.files:
+            found = search.find_in_cluster(cluster, request, namespace_of(connection))
+        else:
+            documents = [document for _, document in placed]
+            found = search.find_in_files(documents, cluster, request, [path for path, _ in placed])
+
+        drafts = drafted(found, request, installed)
+        if cluster is not None and installed.is_installed:
+            for draft in drafts:
+                _try(draft, cluster, installed)
+    return drafts, installed
 
 
 def _cluster(stack: ExitStack, connection: ConnectionOptions, request: Request) -> Cluster | None:
@@ -74,24 +91,27 @@ def _has_context() -> bool:
         return False
 
 
-def _try(draft: Draft, cluster: Cluster | None, installed: Target) -> None:
+def _try(draft: Draft, cluster: Cluster, installed: Target) -> None:
     """Ask the API server whether it would accept the pipeline. It saves nothing."""
-    same = (one for one in installed.pipelines if not one["metadata"].get("namespace"))
-    if existing := next((one for one in same if one["metadata"]["name"] == draft.name), None):
-        if existing["spec"].get("preview"):
-            draft.note(Fate.REMARK, f"the preview {draft.name}", "exists, and is replaced. To keep it, add --name")
+    existing = next((pipeline for pipeline in installed.pipelines if pipeline.key == draft.key), None)
+    if existing is not None:
+        if existing.spec.preview:
+            draft.note(
+                SettingOutcome.REMARK, f"the preview {draft.name}", "exists, and is replaced. To keep it, add --name"
+            )
         else:
             words = "exists and already publishes. Add --name"
-            draft.note(Fate.REFUSED, f"the pipeline {draft.name}", words, Option("--name", "<NAME>"))
+            draft.note(SettingOutcome.REFUSED, f"the pipeline {draft.name}", words, Option("--name", "<NAME>"))
         return
+    if draft.has(SettingOutcome.REFUSED):
+        return
+    path = collection(CLUSTER_DNS_PROVIDERS.plural, "", API_VERSION)
     try:
-        if cluster is not None and not draft.has(Fate.REFUSED):
-            path = collection(CLUSTER_DNS_PROVIDERS.plural, "", API_VERSION)
-            for warning in cluster.request("POST", f"{path}?dryRun=All", manifest(draft)).warnings:
-                draft.note(Fate.REMARK, "the API server", warning)
+        for warning in cluster.request("POST", f"{path}?dryRun=All", manifest(draft)).warnings:
+            draft.note(SettingOutcome.REMARK, "the API server", warning)
     except RequestError as error:
         if error.status in {400, 422} or "denied the request" in error.message:
-            draft.note(Fate.REFUSED, "the API server", error.message)
+            draft.note(SettingOutcome.REFUSED, "the API server", error.message)
         else:
             installed.unchecked.append(f"The API server has not checked {draft.name}: {error.message}")
 
@@ -110,5 +130,7 @@ def _write(drafts: Sequence[Draft], values: Document, file: str | None) -> None:
     except OSError as error:
         raise CommandError(f"{file}: {error.strerror}") from error
     for draft in printed(drafts):
-        sys.stdout.write(f"---\n{_WARNING if draft.has(Fate.WIDER) else ''}{yaml_output.text(manifest(draft))}")
+        sys.stdout.write(
+            f"---\n{_WARNING if draft.has(SettingOutcome.WIDER) else ''}{yaml_output.text(manifest(draft))}"
+        )
     sys.stdout.flush()

@@ -3,7 +3,7 @@
 import ipaddress
 
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from libdnsapi.api._selector_text import parse_selector, selector_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
@@ -16,10 +16,10 @@ def translate(draft: Draft) -> None:
     """Set what the pipeline reads, and what its Zones admit."""
     _gateways(draft)
     _networks(draft)
-    if draft.one("exclude-unschedulable"):  # only "false" has an effect
+    if draft.get_value("exclude-unschedulable"):  # only "false" has an effect
         draft.put("spec.compatibility", {"excludeUnschedulable": False})
-    draft.put("sources.settings.fqdnTemplate", ",".join(draft.many("fqdn-template")))
-    namespaces = [name.strip() for value in draft.many("namespace") for name in value.split(",")]
+    draft.put("sources.settings.fqdnTemplate", ",".join(draft.get_values("fqdn-template")))
+    namespaces = [name.strip() for value in draft.get_values("namespace") for name in value.split(",")]
     draft.put("spec.namespaces", namespaces)
     chosen = {"operator": "In", "values": [*namespaces]} if namespaces else {"operator": "Exists"}
     types = _types(draft)
@@ -29,23 +29,25 @@ def translate(draft: Draft) -> None:
 
 def sources(draft: Draft) -> None:
     """Translate --source into the pipeline's `spec.sources`, and report the sources that dnsapi does not support."""
-    named = [name.strip() for value in draft.many("source") for name in value.split(",")]
+    named = [name.strip() for value in draft.get_values("source") for name in value.split(",")]
     served = [name for name in dict.fromkeys(named) if name in SOURCE_NAMES]
     for name in (name for name in named if name not in SOURCE_NAMES and name != "empty"):
         words = "dnsapi does not read this kind. Its records stay, and nobody updates them"
-        draft.note(Fate.UNSUPPORTED, f"--source={name[:63]}", words)
+        draft.note(SettingOutcome.UNSUPPORTED, f"--source={name[:63]}", words)
     if not served:
-        draft.revise("source", Fate.REFUSED, f"names none of {', '.join(SOURCE_NAMES)}")
+        draft.revise("source", SettingOutcome.REFUSED, f"names none of {', '.join(SOURCE_NAMES)}")
     draft.put("spec.sources", served)
     draft.put("sources.settings.source", [*served])
-    draft.note(Fate.REMARK, "annotations", "ExternalDNS reads one prefix, dnsapi both: with and without `alpha`")
+    draft.note(
+        SettingOutcome.REMARK, "annotations", "ExternalDNS reads one prefix, dnsapi both: with and without `alpha`"
+    )
 
 
 def _gateways(draft: Draft) -> None:
     """Translate the three flags that select Gateways. As in ExternalDNS, a Gateway must match all of them."""
-    name, namespace, labels = map(draft.one, _GATEWAYS)
+    name, namespace, labels = map(draft.get_value, _GATEWAYS)
     if problem := selector_problem(labels):
-        draft.revise("gateway-label-filter", Fate.REFUSED, problem)
+        draft.revise("gateway-label-filter", SettingOutcome.REFUSED, problem)
         return
     if name:
         draft.put("spec.gateways.refs", [{"namespace": namespace, "name": name} if namespace else {"name": name}])
@@ -58,9 +60,9 @@ def _gateways(draft: Draft) -> None:
 def _networks(draft: Draft) -> None:
     for flag, member in _NETWORKS.items():
         try:
-            networks = [str(ipaddress.ip_network(text.strip(), strict=False)) for text in draft.many(flag)]
+            networks = [str(ipaddress.ip_network(text.strip(), strict=False)) for text in draft.get_values(flag)]
         except ValueError:
-            draft.revise(flag, Fate.REFUSED, "each value must be one network, such as 10.0.0.0/8")
+            draft.revise(flag, SettingOutcome.REFUSED, "each value must be one network, such as 10.0.0.0/8")
         else:
             draft.put(f"spec.targetNetFilter.{member}", networks)
 
@@ -68,14 +70,17 @@ def _networks(draft: Draft) -> None:
 def _types(draft: Draft) -> list[str]:
     """Set the pipeline's record types explicitly, because dnsapi defaults to all. Return the published types."""
     known = list(RecordType)
-    managed, excluded = draft.many("managed-record-types"), draft.many("exclude-record-types")
+    managed = draft.get_values("managed-record-types")
+    excluded = draft.get_values("exclude-record-types")
     for name in (name for name in managed if name not in known and name not in excluded):
         words = "dnsapi has no such type. Its records stay, and nobody updates them"
-        draft.note(Fate.UNSUPPORTED, f"--managed-record-types={name[:63]}", words)
+        draft.note(SettingOutcome.UNSUPPORTED, f"--managed-record-types={name[:63]}", words)
     draft.put("spec.managedRecordTypes", [name for name in managed if name in known])
     draft.put("spec.excludeRecordTypes", [name for name in excluded if name in known])
     if not (types := [name for name in managed if name in known and name not in excluded]):
         draft.revise(
-            "managed-record-types", Fate.REFUSED, "leaves no type to publish. Write one type in upper case in each flag"
+            "managed-record-types",
+            SettingOutcome.REFUSED,
+            "leaves no type to publish. Write one type in upper case in each flag",
         )
     return types

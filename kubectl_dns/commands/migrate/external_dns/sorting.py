@@ -6,7 +6,7 @@ from kubectl_dns.commands.migrate.external_dns import flags
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import missing_variables, unresolved
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Option, setting
+from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome, setting
 from kubectl_dns.commands.migrate.external_dns.table.clouds import OTHER_NAMES
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, VARIABLES, row_of
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes
@@ -18,16 +18,16 @@ def sort(draft: Draft) -> dict[str, Given]:
     found, notes = flags.read(draft.installation, draft.request.flags)
     draft.notes += [*draft.installation.notes, *notes]
     for name, given in found.items():
-        fate, text = _verdict(name, given, found)
-        draft.note(fate, given.subject, text, *(_options(name, given) if fate is Fate.REFUSED else ()))
-        if fate is Fate.REFUSED:
+        outcome, text = _verdict(name, given, found)
+        draft.note(outcome, given.subject, text, *(_options(name, given) if outcome is SettingOutcome.REFUSED else ()))
+        if outcome is SettingOutcome.REFUSED:
             draft.refused.add(name)
-        if fate is Fate.TRANSLATED:
+        if outcome is SettingOutcome.TRANSLATED:
             draft.flags[name] = given
     for variable in draft.installation.variables:
         if flags.flag_of(variable, draft.installation) is None:
-            fate, text = _variable_verdict(variable, draft, found)
-            draft.note(fate, variable, text)
+            outcome, text = _variable_verdict(variable, draft, found)
+            draft.note(outcome, variable, text)
     draft.given = found
     _recall_markers(draft)
     return found
@@ -46,26 +46,29 @@ def _recall_markers(draft: Draft) -> None:
     """Note that `takeOver` will find no markers if `--set` overrode an unsupported registry or TXT encryption."""
     written, _ = flags.read(draft.installation, {})
     for name in ("registry", "txt-encrypt-enabled"):
-        if name in written.keys() - draft.refused and _verdict(name, written[name], written)[0] is Fate.REFUSED:
+        if (
+            name in written.keys() - draft.refused
+            and _verdict(name, written[name], written)[0] is SettingOutcome.REFUSED
+        ):
             words = "finds no markers, so it takes nothing over. For equal records, replace it by `adoption: Matching`"
-            draft.note(Fate.NARROWER, "spec.takeOver", words)
+            draft.note(SettingOutcome.NARROWER, "spec.takeOver", words)
 
 
-def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[Fate, str]:
+def _verdict(name: str, given: Given, found: Mapping[str, Given]) -> tuple[SettingOutcome, str]:
     row = row_of(name)
-    if row.fate is Fate.NOT_NEEDED or (name not in FLAGS and given.values):
-        return row.fate, row.words
+    if row.outcome is SettingOutcome.NOT_NEEDED or (name not in FLAGS and given.values):
+        return row.outcome, row.words
     if not _applies(row, found):
-        return Fate.NOT_NEEDED, "no effect with this provider and these sources"
+        return SettingOutcome.NOT_NEEDED, "no effect with this provider and these sources"
     if set(given.values) <= set(row.idle or (("false",) if row.takes is Takes.NOTHING else ())):
-        return Fate.NOT_NEEDED, "dnsapi does this by default" if row.idle else "switched off or empty"
+        return SettingOutcome.NOT_NEEDED, "dnsapi does this by default" if row.idle else "switched off or empty"
     if problem := _problem(name, given, row):
-        return Fate.REFUSED, problem
-    return row.fate, row.words
+        return SettingOutcome.REFUSED, problem
+    return row.outcome, row.words
 
 
 def _problem(name: str, given: Given, row: Row) -> str:
-    if row.is_secret or row.fate in {Fate.UNSUPPORTED, Fate.WIDER}:
+    if row.is_secret or row.outcome in {SettingOutcome.UNSUPPORTED, SettingOutcome.WIDER}:
         return ""
     if problem := unresolved("\n".join(given.values)):
         return problem
@@ -86,14 +89,14 @@ def _applies(row: Row, found: Mapping[str, Given]) -> bool:
     return not row.only or row.only in first_types or any(kind.startswith(row.only) for kind in kinds)
 
 
-def _variable_verdict(variable: str, draft: Draft, found: Mapping[str, Given]) -> tuple[Fate, str]:
+def _variable_verdict(variable: str, draft: Draft, found: Mapping[str, Given]) -> tuple[SettingOutcome, str]:
     row = VARIABLES.get(variable.upper() if variable.lower().endswith("_proxy") else variable)
     if row is not None and not draft.installation.variables[variable]:
-        return Fate.NOT_NEEDED, "it is empty"
+        return SettingOutcome.NOT_NEEDED, "it is empty"
     if row is not None and _applies(row, found):
-        return row.fate, row.words
+        return row.outcome, row.words
     if variable in draft.installation.referenced:
-        return Fate.NOT_NEEDED, "it only fills in other settings"
+        return SettingOutcome.NOT_NEEDED, "it only fills in other settings"
     if row is not None:
-        return Fate.NOT_NEEDED, "no effect with this provider and these sources"
-    return Fate.UNSUPPORTED, "not known here, and not copied"
+        return SettingOutcome.NOT_NEEDED, "no effect with this provider and these sources"
+    return SettingOutcome.UNSUPPORTED, "not known here, and not copied"

@@ -1,6 +1,6 @@
 """Turns one installation into a pipeline, chart values and notes. Pure."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from importlib import import_module
 
 from pydantic import ValidationError
@@ -10,7 +10,7 @@ from kubectl_dns.commands.migrate.external_dns import domains, selection, sortin
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import missing_variables
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Option
+from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.clouds import OTHER_NAMES
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
@@ -33,35 +33,68 @@ PROVIDERS: Mapping[str, Callable[[Draft, Mapping[str, Given]], None]] = {
 def translate(draft: Draft) -> None:
     """Translate an ExternalDNS installation into the draft's pipeline. A refused setting leaves it incomplete."""
     given = sorting.sort(draft)
-    provider = OTHER_NAMES.get(draft.one("provider"), draft.one("provider"))
-    if provider not in PROVIDERS and (provider or "provider" not in given or not given["provider"].values):
-        words = f"dnsapi has no provider {provider[:63]}" if provider else "is missing"
-        draft.revise("provider", Fate.REFUSED, f"{words}. Supported are {', '.join((*PROVIDERS, *OTHER_NAMES))}")
+    provider = _read_provider(draft, given)
     draft.spec = {"type": provider, "preview": True, "compatibility": {"level": _LEVEL}}
     draft.values = {"sources": {"enabled": True}}
     selection.sources(draft)
     if provider not in PROVIDERS or draft.installation.is_partial:
         return
     draft.is_read = True
+
+    # The version adds and drops flags, so it comes before all that reads them.
     versions.adjust(draft)
-    for name, row in ((name, FLAGS[name]) for name in FLAGS if name in draft.flags and FLAGS[name].is_copied):
-        draft.put(row.text, {Takes.NOTHING: True, Takes.ONE: draft.one(name), Takes.MANY: draft.many(name)}[row.takes])
-    if draft.one("policy") == "upsert-only":  # ExternalDNS updates a record for an object of any namespace
+    _copy_flags(draft)
+    if draft.get_value("policy") == "upsert-only":  # ExternalDNS updates a record for an object of any namespace
         draft.put("spec.namespaceHandover", value=True)
     domains.translate(draft, may_have_parent=provider == "cloudflare" and "zone-id-filter" in draft.flags)
-    draft.put("spec.zoneIDFilter", draft.many("zone-id-filter"))
+    draft.put("spec.zoneIDFilter", draft.get_values("zone-id-filter"))
     selection.translate(draft)
     PROVIDERS[provider](draft, given)
+
     if not draft.request.zones:
-        draft.spec |= {"protection": {}} if draft.request.protect else {}
+        if draft.request.protect:
+            draft.spec["protection"] = {}
         draft.put("sources.managed.enabled", value=True)
         draft.put(f"{PIPELINE_PROVIDERS[provider].name}.enabled", value=True)
         draft.put("sources.settings.pipelineNamespace", draft.request.pipeline_namespace)
+
     if not is_object_name(draft.name):
         options = missing_variables(draft.name) or (Option("--name", "<NAME>"),)
-        draft.note(Fate.REFUSED, "metadata.name", "is not a valid name for a Kubernetes object. Add --name", *options)
-    for subject, problem in list(_problems(draft)) if draft.lacks_only_options else ():
-        draft.note(Fate.REFUSED, subject, problem)
+        draft.note(
+            SettingOutcome.REFUSED, "metadata.name", "is not a valid name for a Kubernetes object. Add --name", *options
+        )
+    if draft.lacks_only_options:
+        for subject, problem in _list_problems(draft):
+            draft.note(SettingOutcome.REFUSED, subject, problem)
+
+
+def _read_provider(draft: Draft, given: Mapping[str, Given]) -> str:
+    """Return the pipeline's type, and refuse a provider that is missing or not supported."""
+    written = draft.get_value("provider")
+    provider = OTHER_NAMES.get(written, written)
+    if provider in PROVIDERS:
+        return provider
+
+    supported = f"Supported are {', '.join((*PROVIDERS, *OTHER_NAMES))}"
+    if provider:
+        draft.revise("provider", SettingOutcome.REFUSED, f"dnsapi has no provider {provider[:63]}. {supported}")
+    elif "provider" not in given or not given["provider"].values:
+        draft.revise("provider", SettingOutcome.REFUSED, f"is missing. {supported}")
+    return provider
+
+
+def _copy_flags(draft: Draft) -> None:
+    """Set the fields and chart values that take the value of a flag as it is."""
+    for name, row in FLAGS.items():
+        if not row.is_copied or name not in draft.flags:
+            continue
+        match row.takes:
+            case Takes.NOTHING:
+                draft.put(row.text, value=True)
+            case Takes.ONE:
+                draft.put(row.text, draft.get_value(name))
+            case Takes.MANY:
+                draft.put(row.text, draft.get_values(name))
 
 
 def manifest(draft: Draft) -> Document:
@@ -70,15 +103,21 @@ def manifest(draft: Draft) -> Document:
     return {"apiVersion": API_VERSION, "kind": kind, "metadata": {"name": draft.name}, "spec": draft.spec}
 
 
-def _problems(draft: Draft) -> Iterator[tuple[str, str]]:
-    """Yield what the API server would refuse, as far as that is known without it."""
+def _list_problems(draft: Draft) -> list[tuple[str, str]]:
+    """Return what the API server would refuse, as far as that is known without it."""
+    problems = []
     if {"txt-prefix", "txt-suffix"} <= draft.flags.keys():
-        yield "spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"
+        problems.append(("spec.takeOver", "ExternalDNS accepts either --txt-prefix or --txt-suffix"))
     try:
         spec = ClusterDNSProviderSpec.model_validate(draft.spec)
     except ValidationError as error:
-        errors = (one for one in error.errors() if one["type"] != "missing" or not draft.has(Fate.REFUSED))
-        yield from ((".".join(map(str, ("spec", *one["loc"]))), one["msg"]) for one in errors)
+        for detail in error.errors():
+            # A refused setting leaves the pipeline incomplete, and has its own line in the report.
+            if detail["type"] == "missing" and draft.has(SettingOutcome.REFUSED):
+                continue
+            problems.append((".".join(map(str, ("spec", *detail["loc"]))), detail["msg"]))
     else:
-        problems = (str(one).partition(": ") for one in pipeline_filter_problems(spec, ""))
-        yield from ((path, words) for path, _, words in problems)
+        for problem in pipeline_filter_problems(spec, ""):
+            path, _, words = str(problem).partition(": ")
+            problems.append((path, words))
+    return problems

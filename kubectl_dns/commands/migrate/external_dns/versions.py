@@ -3,11 +3,12 @@
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import Version, version_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 
 TAG = "IMAGE_TAG"
 _LISTS = ("domain-filter", "exclude-domains")
-_INCLUDE, _EXCLUDE = "regex-domain-filter", "regex-domain-exclusion"
+_INCLUDE = "regex-domain-filter"
+_EXCLUDE = "regex-domain-exclusion"
 _ADVICE = f"Add --var {TAG}=TAG with the version that runs"
 
 
@@ -28,20 +29,21 @@ def _expressions(draft: Draft, version: Version) -> None:
 
     Before v0.21, the excluding expression needed the including one to be set, and then decided alone.
     """
-    has_include, has_exclude = (bool(draft.one(flag)) or flag in draft.refused for flag in (_INCLUDE, _EXCLUDE))
+    has_include, has_exclude = (bool(draft.get_value(flag)) or flag in draft.refused for flag in (_INCLUDE, _EXCLUDE))
     if has_include or (has_exclude and version >= (0, 21)):
         for flag in _LISTS:
-            _drop(draft, flag, Fate.NOT_NEEDED, "ExternalDNS ignores it when a regular expression is set")
+            _drop(draft, flag, SettingOutcome.NOT_NEEDED, "ExternalDNS ignores it when a regular expression is set")
     if has_exclude and not version:
         words = f"ExternalDNS v0.21 changed its meaning. The pipeline gets only names that pass in both. {_ADVICE}"
-        draft.revise(_EXCLUDE, Fate.NARROWER, words)
+        draft.revise(_EXCLUDE, SettingOutcome.NARROWER, words)
     elif has_exclude and version < (0, 21):
         flag, when = (_INCLUDE, f"beside --{_EXCLUDE}") if has_include else (_EXCLUDE, f"without --{_INCLUDE}")
-        _drop(draft, flag, Fate.REMARK, f"is left out: before v0.21, ExternalDNS ignored it {when}")
+        _drop(draft, flag, SettingOutcome.REMARK, f"is left out: before v0.21, ExternalDNS ignored it {when}")
 
 
 def _traefik(draft: Draft, version: Version) -> None:
-    flag, opposite = "traefik-enable-legacy", draft.given.get("traefik-disable-legacy")
+    flag = "traefik-enable-legacy"
+    opposite = draft.given.get("traefik-disable-legacy")
     if "traefik-proxy" not in draft.spec.get("sources", ()) or flag in draft.given:
         return
     if version >= (0, 19) or (opposite and "true" in opposite.values):
@@ -50,7 +52,9 @@ def _traefik(draft: Draft, version: Version) -> None:
         _default(draft, flag, ("true",), "v0.19")
     else:
         draft.note(
-            Fate.NARROWER, "traefik.containo.us", f"is not read, but ExternalDNS read it before v0.19. {_ADVICE}"
+            SettingOutcome.NARROWER,
+            "traefik.containo.us",
+            f"is not read, but ExternalDNS read it before v0.19. {_ADVICE}",
         )
 
 
@@ -58,10 +62,10 @@ def _default_targets(draft: Draft, version: Version) -> None:
     """Before v0.18, default targets replaced those of all objects."""
     flag = "force-default-targets"
     if "default-targets" not in {*draft.flags, *draft.refused}:
-        _drop(draft, flag, Fate.NOT_NEEDED, "no effect without --default-targets")
+        _drop(draft, flag, SettingOutcome.NOT_NEEDED, "no effect without --default-targets")
     elif flag not in draft.given and not version:
         words = f"are published, but before v0.18 ExternalDNS replaced them by --default-targets. {_ADVICE}"
-        draft.note(Fate.WIDER, "the objects' own addresses", words)
+        draft.note(SettingOutcome.WIDER, "the objects' own addresses", words)
     elif flag not in draft.given and version < (0, 18):
         _default(draft, flag, ("true",), "v0.18")
 
@@ -73,16 +77,16 @@ def _nodes(draft: Draft, version: Version) -> None:
     """
     if not version:
         words = f"are translated as of v0.21. Older versions published more addresses of nodes. {_ADVICE}"
-        draft.note(Fate.REMARK, "NodePort Services", words)
+        draft.note(SettingOutcome.REMARK, "NodePort Services", words)
     if version and version < (0, 21):
         _default(draft, "exclude-unschedulable", ("false",), "v0.21")
     if (0, 13, 5) <= version < (0, 19):
         _default(draft, "expose-internal-ipv6", ("true",), "v0.19")
 
 
-def _drop(draft: Draft, flag: str, fate: Fate, words: str) -> None:
+def _drop(draft: Draft, flag: str, outcome: SettingOutcome, words: str) -> None:
     if flag in draft.flags:
-        draft.revise(flag, fate, words)
+        draft.revise(flag, outcome, words)
         del draft.flags[flag]
 
 
@@ -90,4 +94,4 @@ def _default(draft: Draft, flag: str, values: tuple[str, ...], until: str) -> No
     if flag in draft.request.flags:
         return
     draft.flags[flag] = Given(values, draft.given[flag].subject if flag in draft.given else f"--{flag} (default)")
-    draft.revise(flag, Fate.TRANSLATED, f"{', '.join(values)}, as in ExternalDNS before {until}")
+    draft.revise(flag, SettingOutcome.TRANSLATED, f"{', '.join(values)}, as in ExternalDNS before {until}")

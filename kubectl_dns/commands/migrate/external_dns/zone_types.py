@@ -1,12 +1,12 @@
 """Public and private hosted zones: which of them ExternalDNS served, and whether named Zones fit that. Pure."""
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Sequence
 
-from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
+from kubectl_dns.objects.models import Zone
 from libdnsapi.api.externaldns._described import DESCRIBED
 
 FLAG = "aws-zone-type"
@@ -16,9 +16,11 @@ _SUBJECT = "private hosted zones"
 
 def translate(draft: Draft) -> None:
     """Set the pipeline's zone type. It is always written, because the default would select only public zones."""
-    given = draft.one(FLAG)
+    given = draft.get_value(FLAG)
     if given and given not in BOTH:
-        draft.revise(FLAG, Fate.REFUSED, "must be public or private. ExternalDNS finds no zone with another value")
+        draft.revise(
+            FLAG, SettingOutcome.REFUSED, "must be public or private. ExternalDNS finds no zone with another value"
+        )
         return
     draft.put(f"spec.config.{FLAG}", given or "any")
     if given != "public":
@@ -26,7 +28,7 @@ def translate(draft: Draft) -> None:
             "ExternalDNS wrote a name into all that match; dnsapi uses only the one with the longest domain. For "
             "several, translate once for each, with --set zone-id-filter=ID and --name"
         )
-        draft.note(Fate.REMARK, _SUBJECT, words)
+        draft.note(SettingOutcome.REMARK, _SUBJECT, words)
 
 
 def types_of(draft: Draft) -> frozenset[str]:
@@ -37,22 +39,24 @@ def types_of(draft: Draft) -> frozenset[str]:
     return BOTH & {text(draft.spec, f"config.{FLAG}")} or BOTH
 
 
-def type_of(zone: Document) -> str:
+def type_of(zone: Zone) -> str:
     """Return the type of a Zone."""
-    return text(zone, "status.visibility").lower() or "public"
+    return (zone.status.visibility or "public").lower()
 
 
-def check_named(draft: Draft, zones: Mapping[str, Document]) -> None:
+def check_named(draft: Draft, zones: Sequence[Zone]) -> None:
     """Report the Zones of `--zone` that the pipeline would not use, and a type for which none is named."""
-    alike = Counter((text(zone, "spec.domainName"), type_of(zone)) for zone in zones.values())
+    alike = Counter((zone.spec.domain_name, type_of(zone)) for zone in zones)
     described = DESCRIBED.get(draft.spec["type"])
     flag = (described.visibility_key or "provider") if described else FLAG
-    for key, zone in zones.items():
+    for zone in zones:
         if type_of(zone) not in types_of(draft):
-            draft.note(Fate.REFUSED, f"--zone {key}", f"this Zone is {type_of(zone)}, and --{flag} excludes it")
-        elif alike[text(zone, "spec.domainName"), type_of(zone)] > 1:
+            draft.note(
+                SettingOutcome.REFUSED, f"--zone {zone.key}", f"this Zone is {type_of(zone)}, and --{flag} excludes it"
+            )
+        elif alike[zone.spec.domain_name, type_of(zone)] > 1:
             words = "a pipeline has one Zone of a domain and type. Translate once for each, with --name"
-            draft.note(Fate.REFUSED, f"--zone {key}", words)
+            draft.note(SettingOutcome.REFUSED, f"--zone {zone.key}", words)
     if text(draft.spec, f"config.{FLAG}") == "any" and {type_ for _, type_ in alike} != BOTH:
         words = "ExternalDNS served public and private hosted zones. One that has no Zone here gets no more updates"
-        draft.note(Fate.REMARK, "--zone", words)
+        draft.note(SettingOutcome.REMARK, "--zone", words)

@@ -1,15 +1,17 @@
 """Keeps a pipeline from creating a second Zone for a zone that has one. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns import zone_types
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Option
+from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.providers.aws import MATCH_PARENT
-from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, text, texts
+from kubectl_dns.commands.migrate.external_dns.reading.shapes import mapping, texts
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, VARIABLES
 from kubectl_dns.commands.migrate.external_dns.target import Target
+from kubectl_dns.objects import reading, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
@@ -39,39 +41,61 @@ _PROTECT = '{"spec":{"protection":{}}}'
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 
 
-def use_named(draft: Draft, target: Target) -> None:
+def use_named_zones(draft: Draft, target: Target) -> None:
     """Publish into the Zones of `--zone`."""
-    known = {_key(one): one for one in target.zones}
-    keys = list(dict.fromkeys(draft.request.zones))
-    if not all(len(parts := key.split("/")) == 2 and all(parts) for key in keys):  # noqa: PLR2004 — namespace and name
-        raise CommandError("write --zone NAMESPACE/NAME")
+    keys = [_parse_zone_option(option) for option in dict.fromkeys(draft.request.zones)]
+    existing = reading.index_by_key(target.zones)
+    sees_all_zones = target.is_installed and not target.unchecked
     for key in keys:
-        if key not in known and target.is_installed and not target.unchecked:
-            draft.note(Fate.REFUSED, f"--zone {key}", "this Zone does not exist")
-        elif key in known and not _is_of_provider(known[key], draft):
-            draft.note(Fate.REFUSED, f"--zone {key}", "this Zone is at another provider")
-    zone_types.check_named(draft, {key: known[key] for key in keys if key in known})
-    use(draft, {"refs": [dict(zip(("namespace", "name"), key.split("/"), strict=True)) for key in keys]})
-    closed = [
-        key for key in keys if mapping(known.get(key), "metadata.annotations").get(ALLOW_ADOPTION_ANNOTATION) != "true"
-    ]
-    annotate = ["annotate", "--overwrite", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
-    lines = tuple(spell_kubectl(*annotate, *key.split("/"), f"{ALLOW_ADOPTION_ANNOTATION}=true") for key in closed)
-    draft.steps += [Step("Allow other namespaces to take over records in the Zones:", lines)] if lines else []
-    if draft.request.protect and (bare := [key for key in keys if at(known.get(key), "spec.protection") is None]):
-        patch = ["patch", "--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace"]
-        lines = tuple(spell_kubectl(*patch, *key.split("/"), "--type=merge", "--patch", _PROTECT) for key in bare)
-        draft.steps.append(Step("Protect the Zones, also in their manifests or in the pipeline that made them:", lines))
-    draft.note(Fate.REMARK, "--zone", "the Zones' allowedRecordSets must admit the namespaces, names and types")
+        if key not in existing:
+            if sees_all_zones:
+                draft.note(SettingOutcome.REFUSED, f"--zone {key}", "this Zone does not exist")
+        elif not _is_of_provider(existing[key], draft):
+            draft.note(SettingOutcome.REFUSED, f"--zone {key}", "this Zone is at another provider")
+    zone_types.check_named(draft, [existing[key] for key in keys if key in existing])
+
+    use(draft, {"refs": [{"namespace": key.namespace, "name": key.name} for key in keys]})
+    draft.steps += _list_zone_steps(keys, existing, protects=draft.request.protect)
+    draft.note(
+        SettingOutcome.REMARK, "--zone", "the Zones' allowedRecordSets must admit the namespaces, names and types"
+    )
+
+
+def _parse_zone_option(option: str) -> ObjectKey:
+    namespace, _, name = option.partition("/")
+    if not namespace or not name or "/" in name:
+        raise CommandError("write --zone NAMESPACE/NAME")
+    return ObjectKey(namespace, name)
+
+
+def _list_zone_steps(
+    keys: Sequence[ObjectKey], existing: Mapping[ObjectKey, Zone], *, protects: bool
+) -> Iterator[Step]:
+    """Yield the changes that the named Zones need. A Zone that could not be read gets all of them."""
+    annotations = []
+    patches = []
+    for key in keys:
+        zone = existing.get(key)
+        named = ["--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace", key.namespace, key.name]
+        if zone is None or zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION) != "true":
+            annotations.append(spell_kubectl("annotate", "--overwrite", *named, f"{ALLOW_ADOPTION_ANNOTATION}=true"))
+        if zone is None or not zone_facts.is_protected(zone):
+            patches.append(spell_kubectl("patch", *named, "--type=merge", "--patch", _PROTECT))
+
+    if annotations:
+        yield Step("Allow other namespaces to take over records in the Zones:", tuple(annotations))
+    if protects and patches:
+        yield Step("Protect the Zones, also in their manifests or in the pipeline that made them:", tuple(patches))
 
 
 def refuse_second_zones(draft: Draft, target: Target) -> None:
     """Refuse a managed pipeline if other Zones have its domains. Only the user knows if they are the same zones."""
-    others = (one for one in target.zones if mapping(one, "metadata.labels").get(PIPELINE_LABEL) != label_of(draft))
-    if found := [_key(one) for one in others if _is_of_provider(one, draft) and _would_find(draft, one)]:
+    others = [zone for zone in target.zones if zone.metadata.labels.get(PIPELINE_LABEL) != label_of(draft)]
+    found = [str(zone.key) for zone in others if _is_of_provider(zone, draft) and _would_find(draft, zone)]
+    if found:
         options = " ".join(f"--zone {key}" for key in found)
         words = f"the cluster has Zones for these domains, and a second one would conflict. Add {options}. {ANYWAY}"
-        draft.note(Fate.REFUSED, "Zones", words, *(Option("--zone", key) for key in found))
+        draft.note(SettingOutcome.REFUSED, "Zones", words, *(Option("--zone", key) for key in found))
 
 
 def use(draft: Draft, selection: Document) -> None:
@@ -84,23 +108,21 @@ def use(draft: Draft, selection: Document) -> None:
     words = "existing Zones have their own identity"
     for flag in (*_OF_IDENTITY, *_OF_SERVER):
         if flag in FLAGS and flag in draft.flags:
-            draft.revise(flag, Fate.NOT_NEEDED, words)
-    for note in [one for one in draft.notes if one.subject in VARIABLES and one.fate is Fate.TRANSLATED]:
+            draft.revise(flag, SettingOutcome.NOT_NEEDED, words)
+    for note in [
+        note for note in draft.notes if note.subject in VARIABLES and note.outcome is SettingOutcome.TRANSLATED
+    ]:
         draft.notes.remove(note)
-        draft.note(Fate.NOT_NEEDED, note.subject, words)
-
-
-def _key(zone: Document) -> str:
-    return f"{text(zone, 'metadata.namespace')}/{text(zone, 'metadata.name')}"
+        draft.note(SettingOutcome.NOT_NEEDED, note.subject, words)
 
 
 def label_of(draft: Draft) -> str:
     """Return the label that the Zones of a managed pipeline have."""
-    return hashed(pipeline_name(ObjectKey("", draft.name)))
+    return hashed(pipeline_name(draft.key))
 
 
-def _is_of_provider(zone: Document, draft: Draft) -> bool:
-    return text(zone, "spec.provider.name") == PIPELINE_PROVIDERS[draft.spec["type"]].group
+def _is_of_provider(zone: Zone, draft: Draft) -> bool:
+    return zone.spec.provider.name == PIPELINE_PROVIDERS[draft.spec["type"]].group
 
 
 def domains_of(draft: Draft) -> list[str]:
@@ -121,7 +143,7 @@ def finds_parents(draft: Draft) -> bool:
 
 def reach_of(draft: Draft) -> list[str]:
     """Return the highest domains at which a managed pipeline may find zones, including parent zones below a TLD."""
-    return [".".join(one.split(".")[-2:]) if finds_parents(draft) else one for one in domains_of(draft)]
+    return [".".join(domain.split(".")[-2:]) if finds_parents(draft) else domain for domain in domains_of(draft)]
 
 
 def is_in_any(domain: str, others: Sequence[str]) -> bool:
@@ -129,20 +151,29 @@ def is_in_any(domain: str, others: Sequence[str]) -> bool:
     return any(not other or is_subdomain(domain, other) for other in others)
 
 
-def _would_find(draft: Draft, zone: Document) -> bool:
-    domain, filters = text(zone, "spec.domainName"), mapping(draft.spec, "domainFilter")
+def list_id_ends(draft: Draft) -> list[str]:
+    """Return the entries of a pipeline's `zoneIDFilter`, each without a path such as /hostedzone/."""
+    return [id_.rpartition("/")[2] for id_ in texts(draft.spec, "zoneIDFilter")]
+
+
+def _would_find(draft: Draft, zone: Zone) -> bool:
+    domain = zone.spec.domain_name
     if zone_types.type_of(zone) not in zone_types.types_of(draft):
         return False
     if named := _named_domains(draft):
         return domain in named
-    ids, known = texts(draft.spec, "zoneIDFilter"), str((at(zone, "spec.adoption"), at(zone, "status.provider.data")))
-    if ids:
-        return any(f"{one.rpartition('/')[2]}'" in known for one in ids)
-    if finds_parents(draft) and (
-        "include" not in filters or any(is_subdomain(one, domain) for one in filters["include"])
-    ):
-        return not is_in_any(domain, filters.get("exclude", ()))
+    if id_ends := list_id_ends(draft):
+        # Providers have their own fields for the id, so any text of these payloads may end with it.
+        data = None if zone.status.provider is None else zone.status.provider.data
+        payloads = str((zone.spec.adoption, data))
+        return any(f"{end}'" in payloads for end in id_ends)
+
+    filters = mapping(draft.spec, "domainFilter")
+    if is_in_any(domain, filters.get("exclude", ())):
+        return False
+    if finds_parents(draft):
+        if "include" not in filters or any(is_subdomain(included, domain) for included in filters["include"]):
+            return True
     if "regexExclude" in filters and matches_anywhere(filters["regexExclude"], domain):
         return False
-    is_listed = is_in_any(domain, domains_of(draft)) and not is_in_any(domain, filters.get("exclude", ()))
-    return is_listed and matches_anywhere(filters.get("regexInclude", ""), domain)
+    return is_in_any(domain, domains_of(draft)) and matches_anywhere(filters.get("regexInclude", ""), domain)

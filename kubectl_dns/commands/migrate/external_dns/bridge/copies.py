@@ -10,7 +10,7 @@ from itertools import pairwise
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import text, texts
 from kubectl_dns.commands.migrate.external_dns.reading.workloads import TEMPLATES
 from kubectl_dns.terminal.commands import spell_kubectl
@@ -47,16 +47,17 @@ class Copies:
 
     def of_flag(self, flag: str, value: str) -> str:
         """Return `$(NAME)` for the value of a flag. It stands after `=`, or is the next word."""
-        name, size = "ARG_" + re.sub(r"\W", "_", flag.lstrip("-")).upper(), len(flag) + 1
+        name = "ARG_" + re.sub(r"\W", "_", flag.lstrip("-")).upper()
+        size = len(flag) + 1
         written = [*texts(self.original, "command"), *texts(self.original, "args")]
         is_there = f"{flag}={value}" in written or (flag, value) in pairwise(written)
-        one = (
+        of_word = (
             f'{{{{if eq $p "{flag}"}}}}{{{{printf "%q" .}}}}'
             f'{{{{else if and (ge (len .) {size}) (eq (slice . 0 {size}) "{flag}=")}}}}'
             f'{{{{printf "%q" (slice . {size})}}}}{{{{end}}}}{{{{$p = .}}}}'
         )
         loops = "".join(
-            f"{{{{range .{key}}}}}{one}{{{{end}}}}" for key in ("command", "args") if self.original.get(key)
+            f"{{{{range .{key}}}}}{of_word}{{{{end}}}}" for key in ("command", "args") if self.original.get(key)
         )
         can_copy = is_there and bool(flag) and not _EXPANDED.search(value)
         self.of_flags.append(self._moved(flag or "an argument", name, '{{$p := ""}}' + loops, can_copy=can_copy))
@@ -65,7 +66,7 @@ class Copies:
     def _moved(self, subject: str, key: str, template: str, *, can_copy: bool) -> Document:
         if not can_copy or key in self.inline or not re.fullmatch(r"[-.\w]{1,253}", key, re.ASCII):
             words = "may have a secret, and cannot be copied. Put it into a Secret, and let a variable refer to that"
-            self.draft.note(Fate.REFUSED, f"{subject[:253]} of the provider's container", words)
+            self.draft.note(SettingOutcome.REFUSED, f"{subject[:253]} of the provider's container", words)
         self.inline[key] = template
         return {"name": key, "valueFrom": {"secretKeyRef": {"name": self.prefix, "key": key}}}
 

@@ -10,7 +10,7 @@ from kubectl_dns.commands.migrate.external_dns.bridge.copies import Copies
 from kubectl_dns.commands.migrate.external_dns.bridge.sidecar import PORT
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, missing_variables, unresolved
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, objects, text
 from libdnsapi.api.bridge.names import INSTANCE_PATTERN
 from libdnsapi.api.externaldns._labels import hashed
@@ -47,16 +47,16 @@ def values(draft: Draft, container: Document, original: Document, port: int) -> 
     webhook: Document = {key: value for key, value in own.items() if value} | dict(_probes(draft, container))
     found = {"identityNamespaces": [draft.home], "webhook": webhook} | ({"extraVolumes": mounted} if mounted else {})
     if problem := unresolved(printed := json.dumps(found).replace("$(", "")):
-        draft.note(Fate.REFUSED, "the provider's container", problem, *missing_variables(printed))
-    _surroundings(draft, container)
-    _short_names(draft, [*arguments, *(text(one, "value") for one in webhook.get("env", ()))])
+        draft.note(SettingOutcome.REFUSED, "the provider's container", problem, *missing_variables(printed))
+    _check_pod(draft, container)
+    _short_names(draft, [*arguments, *(text(variable, "value") for variable in webhook.get("env", ()))])
     draft.steps += copies.steps()
     return found
 
 
 def _image(draft: Draft, container: Document) -> Document:
     if (match := _IMAGE.fullmatch(text(container, "image"))) is None:
-        draft.note(Fate.REFUSED, "the provider's container", "its image is missing or not valid")
+        draft.note(SettingOutcome.REFUSED, "the provider's container", "its image is missing or not valid")
         return {}
     found = {**match.groupdict(), "pullPolicy": text(container, "imagePullPolicy")}
     found["tag"] = match["tag"] or ("" if match["digest"] else "latest")
@@ -65,32 +65,40 @@ def _image(draft: Draft, container: Document) -> Document:
 
 def _probes(draft: Draft, container: Document) -> Iterator[tuple[str, Document]]:
     """Yield the probes, with numbers for named ports. An empty one turns off the chart's default."""
-    ports = {text(one, "name"): one.get("containerPort") for one in objects(container, "ports") if one.get("name")}
+    ports = {text(port, "name"): port.get("containerPort") for port in objects(container, "ports") if port.get("name")}
     for key in ("livenessProbe", "readinessProbe", "startupProbe"):
         probe = mapping(container, key)
         if "exec" in probe or at(probe, "httpGet.httpHeaders"):
-            draft.note(Fate.UNSUPPORTED, key, "is not copied, because its command or headers may have a secret")
+            draft.note(
+                SettingOutcome.UNSUPPORTED, key, "is not copied, because its command or headers may have a secret"
+            )
             probe = {}
         for kind in ("httpGet", "tcpSocket"):
             port = text(probe, f"{kind}.port")
             if number := int(port) if port.isdecimal() else ports.get(port):
                 probe = probe | {kind: probe[kind] | {"port": number}}
             elif port:
-                draft.note(Fate.UNSUPPORTED, key, f"is not copied, because the container has no port {port[:63]}")
+                draft.note(
+                    SettingOutcome.UNSUPPORTED, key, f"is not copied, because the container has no port {port[:63]}"
+                )
                 probe = {}
         if probe or key != "startupProbe":
             yield key, probe
 
 
-def _surroundings(draft: Draft, container: Document) -> None:
+def _check_pod(draft: Draft, container: Document) -> None:
     found = draft.installation
     if at(container, "securityContext.privileged"):
-        draft.note(Fate.REFUSED, "the provider's container", "is privileged, and could read the token of dnsapi")
+        draft.note(
+            SettingOutcome.REFUSED, "the provider's container", "is privileged, and could read the token of dnsapi"
+        )
     for key in (key for key in OF_POD if found.pod.get(key) not in (None, False, [], {}, "ClusterFirst")):
-        draft.note(Fate.UNSUPPORTED, f"the pod's {key}", "not copied. Check that the provider works without it")
+        draft.note(
+            SettingOutcome.UNSUPPORTED, f"the pod's {key}", "not copied. Check that the provider works without it"
+        )
     for key in found.annotations.keys() & _IDENTITIES:
         words = "not copied: the provider's container gets no token of the cluster, so give it a key"
-        draft.note(Fate.UNSUPPORTED, key, words)
+        draft.note(SettingOutcome.UNSUPPORTED, key, words)
 
 
 def _short_names(draft: Draft, printed: list[str]) -> None:
@@ -98,4 +106,4 @@ def _short_names(draft: Draft, printed: list[str]) -> None:
     if (own := draft.installation.namespace) != draft.release_namespace:
         for host in dict.fromkeys(host for value in printed for host in _SHORT_NAME.findall(value)):
             words = f"is now looked up in {draft.release_namespace}. For a Service, write {host}.{own or 'NAMESPACE'}"
-            draft.note(Fate.UNSUPPORTED, f"the host {host}", f"{words} in the values")
+            draft.note(SettingOutcome.UNSUPPORTED, f"the host {host}", f"{words} in the values")

@@ -8,7 +8,7 @@ from kubectl_dns.commands.migrate.external_dns import flags
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import version_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note, variable
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome, variable
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import objects, text, texts
 from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
 from kubectl_dns.commands.migrate.external_dns.versions import TAG
@@ -40,19 +40,20 @@ _CAUTIONS = {
 
 def container(draft: Draft, given: Mapping[str, Given]) -> Document | None:
     """Return the container with only the flags and variables that the provider uses."""
-    found, provider = draft.installation, draft.one("provider")
+    found = draft.installation
+    provider = draft.get_value("provider")
     if found.gap:
-        draft.revise("provider", Fate.REFUSED, found.gap)
+        draft.revise("provider", SettingOutcome.REFUSED, found.gap)
         return None
     kept = [name for name in given if _is_kept(name, provider, given)]
     arguments = [*_SERVER, f"--provider={provider}", *(word for name, word in _OFF.items() if name in given)]
     dropped = {flags.variable_of(name) for name in given if name not in kept} - found.referenced
-    variables = [one for one in objects(found.container, "env") if text(one, "name") not in dropped]
+    variables = [entry for entry in objects(found.container, "env") if text(entry, "name") not in dropped]
     _report(draft, given, kept)
     return {
         **found.container,
         "image": _image(draft),
-        "command": [one for one in texts(found.container, "command")[:1] if one.endswith("external-dns")],
+        "command": [word for word in texts(found.container, "command")[:1] if word.endswith("external-dns")],
         "args": [*arguments, *_arguments(draft, kept)],
         "env": variables,
         **{key: {"httpGet": {"path": "/healthz", "port": HEALTH_PORT}} for key in ("livenessProbe", "readinessProbe")},
@@ -78,32 +79,44 @@ def _arguments(draft: Draft, kept: list[str]) -> Iterator[str]:
 
 
 def _report(draft: Draft, given: Mapping[str, Given], kept: list[str]) -> None:
-    found, provider = draft.installation, draft.one("provider")
+    found = draft.installation
+    provider = draft.get_value("provider")
     copied = [given[name].subject for name in kept if name not in {*_FILTERS, "txt-owner-id"}]
     copied += [name for name in found.variables if flags.flag_of(name, found) is None]
-    caches = [one.subject for name, one in given.items() if name.endswith("-cache-duration")]
-    draft.notes = [one for one in draft.notes if one.subject not in {*copied, *caches} or one.fate is Fate.REFUSED]
-    draft.notes += [Note(Fate.TRANSLATED, subject, _COPIED) for subject in copied]
-    draft.notes += [Note(Fate.NOT_NEEDED, subject, "dnsapi must read what the provider has now") for subject in caches]
-    draft.revise("provider", Fate.TRANSLATED, f"spec.type webhook; ExternalDNS itself is {_COPIED}")
+    caches = [flag.subject for name, flag in given.items() if name.endswith("-cache-duration")]
+    draft.notes = [
+        note for note in draft.notes if note.subject not in {*copied, *caches} or note.outcome is SettingOutcome.REFUSED
+    ]
+    draft.notes += [Note(SettingOutcome.TRANSLATED, subject, _COPIED) for subject in copied]
+    draft.notes += [
+        Note(SettingOutcome.NOT_NEEDED, subject, "dnsapi must read what the provider has now") for subject in caches
+    ]
+    draft.revise("provider", SettingOutcome.TRANSLATED, f"spec.type webhook; ExternalDNS itself is {_COPIED}")
     if provider in _CAUTIONS:
-        draft.note(Fate.REMARK, f"the provider {provider}", _CAUTIONS[provider])
+        draft.note(SettingOutcome.REMARK, f"the provider {provider}", _CAUTIONS[provider])
 
 
 def _image(draft: Draft) -> str:
-    image, tag = text(draft.installation.container, "image"), draft.request.variable(TAG)
+    image = text(draft.installation.container, "image")
+    tag = draft.request.variable(TAG)
     repository = re.sub(r"(:[^/@]*)?(@.*)?$", "", image, count=1)
     image = f"{repository}:{tag}" if tag else image
     version = version_of(image)
     advice = "Add --var IMAGE_TAG=TAG with a version that has this provider"
     if image == repository:
         draft.note(
-            Fate.REFUSED, "the image", f"its tag is not known here. {advice}, such as the one that runs", variable(TAG)
+            SettingOutcome.REFUSED,
+            "the image",
+            f"its tag is not known here. {advice}, such as the one that runs",
+            variable(TAG),
         )
     elif not version:
-        draft.note(Fate.REMARK, "the image", "must be ExternalDNS v0.14.0 or later")
+        draft.note(SettingOutcome.REMARK, "the image", "must be ExternalDNS v0.14.0 or later")
     elif version < FIRST_VERSION:
         draft.note(
-            Fate.REFUSED, "the image", f"ExternalDNS can serve a provider only from v0.14.0. {advice}", variable(TAG)
+            SettingOutcome.REFUSED,
+            "the image",
+            f"ExternalDNS can serve a provider only from v0.14.0. {advice}",
+            variable(TAG),
         )
     return image

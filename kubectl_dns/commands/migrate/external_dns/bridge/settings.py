@@ -38,9 +38,10 @@ def is_harmless(name: str, value: str) -> bool:
 
 def variables(container: Document, copies: Copies) -> Iterator[Document]:
     """Yield the provider container's `env` entries, rewritten to refer to the copied Secrets and ConfigMaps."""
-    for one in objects(container, "env"):
-        name, value = text(one, "name"), text(one, "value")
-        if source := mapping(one, "valueFrom"):
+    for entry in objects(container, "env"):
+        name = text(entry, "name")
+        value = text(entry, "value")
+        if source := mapping(entry, "valueFrom"):
             yield {"name": name, "valueFrom": {key: _source(key, mapping(source, key), copies) for key in source}}
         elif is_harmless(name, value):
             yield {"name": name, "value": value}
@@ -56,15 +57,17 @@ def _source(key: str, reference: Document, copies: Copies) -> Document:
 
 def variable_sources(container: Document, copies: Copies) -> Iterator[Document]:
     """Yield the entries of `envFrom`."""
-    for one in objects(container, "envFrom"):
-        yield one | {
-            key: _source(key, mapping(one, key), copies) for key in ("secretRef", "configMapRef") if at(one, key)
+    for entry in objects(container, "envFrom"):
+        yield entry | {
+            key: _source(key, mapping(entry, key), copies) for key in ("secretRef", "configMapRef") if at(entry, key)
         }
 
 
 def words(container: Document, copies: Copies) -> tuple[list[str], list[str]]:
     """Return the command and the arguments. A value that may be a secret is replaced by a variable."""
-    command, found, flag = texts(container, "command"), [], ""
+    command = texts(container, "command")
+    found = []
+    flag = ""
     for word in (*command, *texts(container, "args")):
         match = None if _TAKES_SECRET.search(flag) else _FLAG.fullmatch(word)
         if match and match[2] is not None:

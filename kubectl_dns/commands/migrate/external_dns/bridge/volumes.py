@@ -3,7 +3,7 @@
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.bridge.copies import Copies
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import mapping, objects, text
 
 _RESERVED = {"tmp", "webhook-tmp", "api-token"}
@@ -15,8 +15,9 @@ _WITHOUT = "Remove it from a copy of the manifest, and translate that"
 
 def mounted(draft: Draft, container: Document, copies: Copies) -> tuple[list[Document], list[Document]]:
     """Return the mounts and their volumes."""
-    known = {text(one, "name"): one for one in objects(draft.installation.pod, "volumes")}
-    mounts, volumes = [], {}
+    known = {text(volume, "name"): volume for volume in objects(draft.installation.pod, "volumes")}
+    mounts = []
+    volumes = {}
     for mount in objects(container, "volumeMounts"):
         name = text(mount, "name")
         if text(mount, "mountPath").rstrip("/") == _TEMPORARY and "emptyDir" in known.get(name, ()):
@@ -29,24 +30,29 @@ def mounted(draft: Draft, container: Document, copies: Copies) -> tuple[list[Doc
 
 
 def _source(draft: Draft, name: str, volume: Document | None, copies: Copies) -> Document | None:
-    subject, kind = f"volume {name}", next((key for key in volume or () if key != "name"), "emptyDir")
+    subject = f"volume {name}"
+    kind = next((key for key in volume or () if key != "name"), "emptyDir")
     source = mapping(volume, kind)
     parts = objects(source, "sources")
     if volume is None:
-        draft.note(Fate.REFUSED, subject, "is mounted, but not known here. Translate the running Deployment")
-    elif any("serviceAccountToken" in one for one in parts):
-        draft.note(Fate.REFUSED, subject, f"the provider's container gets no token of the cluster. {_WITHOUT}")
+        draft.note(SettingOutcome.REFUSED, subject, "is mounted, but not known here. Translate the running Deployment")
+    elif any("serviceAccountToken" in part for part in parts):
+        draft.note(
+            SettingOutcome.REFUSED, subject, f"the provider's container gets no token of the cluster. {_WITHOUT}"
+        )
     elif kind in _KINDS:
         return {kind: copies.renamed(_KINDS[kind], source, "secretName" if kind == "secret" else "name")}
     elif kind == "projected":
-        return {kind: source | {"sources": [_part(one, copies) for one in parts]}}
+        return {kind: source | {"sources": [_part(part, copies) for part in parts]}}
     elif kind in {"emptyDir", "downwardAPI"}:
         return {kind: source}
     elif kind in {"csi", "persistentVolumeClaim"}:
-        draft.note(Fate.REMARK, subject, f"what it refers to must exist in the namespace {draft.release_namespace}")
+        draft.note(
+            SettingOutcome.REMARK, subject, f"what it refers to must exist in the namespace {draft.release_namespace}"
+        )
         return {kind: source}
     else:
-        draft.note(Fate.REFUSED, subject, f"a volume of the kind {kind[:63]} is not copied. {_WITHOUT}")
+        draft.note(SettingOutcome.REFUSED, subject, f"a volume of the kind {kind[:63]} is not copied. {_WITHOUT}")
     return None
 
 

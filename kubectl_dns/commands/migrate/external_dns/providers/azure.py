@@ -10,7 +10,7 @@ from kubectl_dns.commands.migrate.external_dns import domains
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import missing_variables, unresolved
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, setting
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome, setting
 from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.shared.accounts.providers.azure import POD_LABELS
@@ -19,7 +19,8 @@ from libdnsapi.api.azure import _pipeline as keys
 
 TTL = 300
 """ExternalDNS's default at Azure."""
-WORKLOAD_IDENTITY, ASSIGNED = "azure-use-workload-identity", "azure-user-assigned-identity-client-id"
+WORKLOAD_IDENTITY = "azure-use-workload-identity"
+ASSIGNED = "azure-user-assigned-identity-client-id"
 ZONE_NAMES = "zone-name-filter"
 _PREFIX = "azure.workload.identity"
 _CLOUDS = {"azurepubliccloud": "Public", "azurecloud": "Public", "azurechinacloud": "China"}
@@ -39,26 +40,29 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     subscription, group = _scope(draft)
     _shorten_ids(draft, subscription, group)
     if draft.request.zones:
-        for flag in filter(draft.many, (ZONE_NAMES, WORKLOAD_IDENTITY, ASSIGNED)):
-            draft.revise(flag, Fate.NOT_NEEDED, "--zone names the Zones, and these have their own identity")
+        for flag in filter(draft.get_values, (ZONE_NAMES, WORKLOAD_IDENTITY, ASSIGNED)):
+            draft.revise(flag, SettingOutcome.NOT_NEEDED, "--zone names the Zones, and these have their own identity")
         return
     _zones(draft)
     _setting(draft, keys.SUBSCRIPTION, subscription)
     _setting(draft, keys.GROUP, group)
-    if cloud := draft.one(keys.CLOUD):
+    if cloud := draft.get_value(keys.CLOUD):
         _setting(draft, keys.CLOUD, _CLOUDS.get(cloud.lower(), cloud))
     elif not draft.installation.file_flags:
         words = f"Public is assumed. If azure.json names another, add --set {keys.CLOUD}=USGovernment or China"
-        draft.note(Fate.REMARK, "the Azure cloud", words)
+        draft.note(SettingOutcome.REMARK, "the Azure cloud", words)
     _credentials(draft)
 
 
 def _scope(draft: Draft) -> tuple[str, str]:
     """Return the subscription and the resource group: those of the flags, or else those that all zone ids have."""
-    ids = (re.match(r"(?i)/subscriptions/([^/]+)/resourceGroups/([^/]+)/", one) for one in draft.many("zone-id-filter"))
-    named = {(one[1], one[2]) if one else ("", "") for one in ids}
+    ids = (
+        re.match(r"(?i)/subscriptions/([^/]+)/resourceGroups/([^/]+)/", id_)
+        for id_ in draft.get_values("zone-id-filter")
+    )
+    named = {(match[1], match[2]) if match else ("", "") for match in ids}
     subscription, group = named.pop() if len(named) == 1 else ("", "")
-    return draft.one(keys.SUBSCRIPTION) or subscription, draft.one(keys.GROUP) or group
+    return draft.get_value(keys.SUBSCRIPTION) or subscription, draft.get_value(keys.GROUP) or group
 
 
 def _shorten_ids(draft: Draft, subscription: str, group: str) -> None:
@@ -66,14 +70,16 @@ def _shorten_ids(draft: Draft, subscription: str, group: str) -> None:
     kind = "dnszones" if draft.spec["type"] == "azure" else "privatednszones"
     own = f"/subscriptions/{subscription}/resourcegroups/{group}/providers/microsoft.network/{kind}".lower()
     ids = []
-    for start, slash, domain in (one.rpartition("/") for one in draft.many("zone-id-filter")):
+    for start, slash, domain in (id_.rpartition("/") for id_ in draft.get_values("zone-id-filter")):
         if own.endswith(start.lower()) or not (subscription and group):
             ids.append(slash + domain)
         else:
             words = "names another subscription, resource group or kind of zone, so ExternalDNS found no zone for it"
-            draft.note(Fate.REMARK, f"--zone-id-filter for {domain[:253]}", words)
-    if not ids and draft.many("zone-id-filter"):
-        draft.revise("zone-id-filter", Fate.REFUSED, "matches no zone of the resource group. Correct it with --set")
+            draft.note(SettingOutcome.REMARK, f"--zone-id-filter for {domain[:253]}", words)
+    if not ids and draft.get_values("zone-id-filter"):
+        draft.revise(
+            "zone-id-filter", SettingOutcome.REFUSED, "matches no zone of the resource group. Correct it with --set"
+        )
     draft.spec.pop("zoneIDFilter", None)
     draft.put("spec.zoneIDFilter", list(dict.fromkeys(ids)))
 
@@ -96,47 +102,48 @@ def _setting(draft: Draft, key: str, value: str) -> None:
     shape = keys.SETTINGS[key]
     if not value:
         words = f"is not known here. Add --set {key}=VALUE with {_IN_FILE[key]} of azure.json"
-        draft.revise(key, Fate.REFUSED, words, setting(key))
+        draft.revise(key, SettingOutcome.REFUSED, words, setting(key))
     elif not re.fullmatch(shape.pattern, value):
         words = unresolved(value) or f"{shape.words}. Add --set {key}=VALUE"
-        draft.revise(key, Fate.REFUSED, words, *(missing_variables(value) or [setting(key)]))
+        draft.revise(key, SettingOutcome.REFUSED, words, *(missing_variables(value) or [setting(key)]))
     draft.put(f"spec.config.{key}", value)
 
 
 def _credentials(draft: Draft) -> None:
     tenant, client = (_known(draft, key) for key in (keys.TENANT, keys.CLIENT))
-    is_federated = draft.one(WORKLOAD_IDENTITY) or f"{_PREFIX}/client-id" in draft.installation.annotations
-    if draft.one(keys.MANAGED_IDENTITY) or (ASSIGNED in {*draft.flags, *draft.refused} and not is_federated):
+    is_federated = draft.get_value(WORKLOAD_IDENTITY) or f"{_PREFIX}/client-id" in draft.installation.annotations
+    if draft.get_value(keys.MANAGED_IDENTITY) or (ASSIGNED in {*draft.flags, *draft.refused} and not is_federated):
         _managed_identity(draft)
         return
     _setting(draft, keys.TENANT, tenant)
-    _setting(draft, keys.CLIENT, client or draft.one(ASSIGNED))
+    _setting(draft, keys.CLIENT, client or draft.get_value(ASSIGNED))
     if is_federated:
         _workload_identity(draft)
         return
     secrets.require(draft, {keys.SECRET_KEY: ""}, "aadClientSecret of azure.json")
     words = f"a client secret is assumed. Otherwise add --set {WORKLOAD_IDENTITY}=true or {keys.MANAGED_IDENTITY}=true"
     if not draft.installation.file_flags:
-        draft.note(Fate.REMARK, "the credentials", words)
-    draft.note(Fate.REMARK, "the rights", "the roles of ExternalDNS's application are enough")
+        draft.note(SettingOutcome.REMARK, "the credentials", words)
+    draft.note(SettingOutcome.REMARK, "the rights", "the roles of ExternalDNS's application are enough")
 
 
 def _known(draft: Draft, key: str) -> str:
     """Return the tenant or client id from the flag, the variable or the service account's annotation."""
-    found, name = draft.installation, key.removeprefix("azure-")
+    found = draft.installation
+    name = key.removeprefix("azure-")
     variable = key.upper().replace("-", "_")
     value = draft.request.variable(variable) or found.variables.get(variable)
-    return draft.one(key) or value or found.annotations.get(f"{_PREFIX}/{name}", "")
+    return draft.get_value(key) or value or found.annotations.get(f"{_PREFIX}/{name}", "")
 
 
 def _managed_identity(draft: Draft) -> None:
     draft.put(f"spec.config.{keys.MANAGED_IDENTITY}", "true")
     draft.put("azure.settings.runtimeIdentityNamespaces", [draft.home])
-    if client := draft.one(ASSIGNED):
+    if client := draft.get_value(ASSIGNED):
         _setting(draft, keys.CLIENT, client)
     elif not draft.installation.file_flags:
         words = f"the nodes' default one is assumed. If azure.json has userAssignedIdentityID, add --set {ASSIGNED}=ID"
-        draft.note(Fate.REMARK, "the managed identity", words)
+        draft.note(SettingOutcome.REMARK, "the managed identity", words)
     draft.rights.append(Step("The nodes of dnsapi's Azure controller need the managed identity of ExternalDNS."))
 
 

@@ -17,7 +17,7 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     del given
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or AUTO)
     for flag in ("cloudflare-proxied", "cloudflare-record-comment"):
-        draft.put(f"spec.config.{flag}", draft.one(flag))
+        draft.put(f"spec.config.{flag}", draft.get_value(flag))
     if draft.request.zones:
         return
     secrets.require(draft, {"token": "CF_API_TOKEN"}, "the API token")

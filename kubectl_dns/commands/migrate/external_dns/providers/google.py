@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, setting
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome, setting
 from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.commands.migrate.external_dns.table.google import KEY_VARIABLE
@@ -40,9 +40,9 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
 
 
 def _visibility(draft: Draft) -> None:
-    visibility = draft.one(VISIBILITY)
+    visibility = draft.get_value(VISIBILITY)
     if visibility not in {"", "public", "private"}:
-        draft.revise(VISIBILITY, Fate.REFUSED, "must be public or private")
+        draft.revise(VISIBILITY, SettingOutcome.REFUSED, "must be public or private")
     elif visibility or draft.request.zones:
         draft.put(f"spec.config.{VISIBILITY}", visibility)
     else:
@@ -51,16 +51,16 @@ def _visibility(draft: Draft) -> None:
             "ExternalDNS served them too; this pipeline serves only public zones. If you have private ones, translate "
             f"again with --set {VISIBILITY}=private and --name"
         )
-        draft.note(Fate.REMARK, "private managed zones", words)
+        draft.note(SettingOutcome.REMARK, "private managed zones", words)
 
 
 def _project(draft: Draft) -> None:
-    project = draft.one(PROJECT)
+    project = draft.get_value(PROJECT)
     if re.fullmatch(PROJECT_PATTERN, project):
         draft.put(f"spec.config.{PROJECT}", project)
     else:
         problem = PROJECT_WORDS if project else "is missing, so ExternalDNS used the project of its cluster"
-        draft.revise(PROJECT, Fate.REFUSED, f"{problem}. Add --set {PROJECT}=ID", setting(PROJECT))
+        draft.revise(PROJECT, SettingOutcome.REFUSED, f"{problem}. Add --set {PROJECT}=ID", setting(PROJECT))
 
 
 def _key(draft: Draft) -> None:
@@ -76,7 +76,8 @@ def _key(draft: Draft) -> None:
 
 def _workload_identity(draft: Draft) -> None:
     draft.put("google.settings.runtimeIdentityNamespaces", [draft.home])
-    own, linked = f"{draft.release_namespace}/dnsapi-google", draft.installation.annotations.get(LINK, "")
+    own = f"{draft.release_namespace}/dnsapi-google"
+    linked = draft.installation.annotations.get(LINK, "")
     if not re.fullmatch(SERVICE_ACCOUNT_PATTERN, linked):
         draft.rights.append(Step(f"Give the service account {own} the role of ExternalDNS, with Workload Identity."))
         return

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from kubectl_dns.commands.migrate.external_dns import domains
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given, variable_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, setting
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome, setting
 from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.shared.accounts.providers.rfc2136 import ALGORITHM, allow_transfer
@@ -29,31 +29,36 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     draft.put("spec.defaults.ttl", ttl or DEFAULT_TTL)
     if not ttl:
         words = f"ExternalDNS wrote 0, which dnsapi corrects to {DEFAULT_TTL}. For another, add --set min-ttl=60s"
-        draft.note(Fate.REMARK, "TTL", words)
+        draft.note(SettingOutcome.REMARK, "TTL", words)
     if not any("true" in given[flag].values for flag in ("rfc2136-axfr", "rfc2136-tsig-axfr") if flag in given):
         words = (
             "ExternalDNS had none, so it only added records. dnsapi also changes and deletes them, as spec.policy says"
         )
-        draft.note(Fate.REMARK, "zone transfers", words)
+        draft.note(SettingOutcome.REMARK, "zone transfers", words)
     if draft.spec.pop("zoneIDFilter", None):
-        draft.revise("zone-id-filter", Fate.NOT_NEEDED, "ExternalDNS ignores it with this provider")
+        draft.revise("zone-id-filter", SettingOutcome.NOT_NEEDED, "ExternalDNS ignores it with this provider")
     if not draft.request.zones:
         _server(draft)
 
 
 def _server(draft: Draft) -> None:
     for flag, (pattern, words) in _SHAPES.items():
-        if not re.fullmatch(pattern, draft.one(flag)):
-            draft.revise(flag, Fate.REFUSED, f"{words}. Add --set {flag}=VALUE", setting(flag))
-        draft.put(f"spec.config.{flag}", draft.one(flag))
-    if len(draft.many(HOST)) > 1:
-        draft.note(Fate.UNSUPPORTED, f"further values of --{HOST}", "dnsapi sends all updates to the first server")
+        if not re.fullmatch(pattern, draft.get_value(flag)):
+            draft.revise(flag, SettingOutcome.REFUSED, f"{words}. Add --set {flag}=VALUE", setting(flag))
+        draft.put(f"spec.config.{flag}", draft.get_value(flag))
+    if len(draft.get_values(HOST)) > 1:
+        draft.note(
+            SettingOutcome.UNSUPPORTED, f"further values of --{HOST}", "dnsapi sends all updates to the first server"
+        )
     zones = domains.listed(draft, ZONE)
     if not zones:
         draft.revise(
-            ZONE, Fate.REFUSED, f"dnsapi must know the server's zones. Add --set {ZONE}=DOMAIN for each", setting(ZONE)
+            ZONE,
+            SettingOutcome.REFUSED,
+            f"dnsapi must know the server's zones. Add --set {ZONE}=DOMAIN for each",
+            setting(ZONE),
         )
     draft.put(f"spec.config.{ZONE}", ",".join(zones))
     secrets.require(draft, {"secret": variable_of("rfc2136-tsig-secret")}, "the TSIG secret")
     words = "The key must be allowed to update and to transfer each zone, from the addresses of dnsapi's pods. In BIND:"
-    draft.rights.append(Step(words, (allow_transfer(draft.one(KEY_NAME)),)))
+    draft.rights.append(Step(words, (allow_transfer(draft.get_value(KEY_NAME)),)))

@@ -16,7 +16,8 @@ _CONTAINERS = "{{range .spec.template.spec.containers}}%s{{end}}"
 
 def require(draft: Draft, variables: Mapping[str, str], what: str) -> None:
     """Give the pipeline a Secret. `variables` has the variable of ExternalDNS for each of its keys."""
-    name, found = f"{draft.name[:240].rstrip('.-')}-credentials", draft.installation
+    name = f"{draft.name[:240].rstrip('.-')}-credentials"
+    found = draft.installation
     draft.put("spec.credentialsRef.name", name)
     draft.put(f"{PIPELINE_PROVIDERS[draft.spec['type']].name}.settings.secretNamespaces", [draft.home])
     create = create_command(name, draft.home)
@@ -71,9 +72,11 @@ def _written(found: Installation, variable: str) -> str:
 def _copies(found: Installation, stored: Mapping[str, SecretKey], name: str, home: str) -> list[str]:
     """Return a copy command for each source Secret. Each has its own field manager, to keep the others' keys."""
     commands = []
-    for number, source in enumerate(dict.fromkeys(one.name for one in stored.values()), 1):
+    for number, source in enumerate(dict.fromkeys(secret.name for secret in stored.values()), 1):
         data = (
-            f'"{key}":"{{{{index .data {json.dumps(one.key)}}}}}"' for key, one in stored.items() if one.name == source
+            f'"{key}":"{{{{index .data {json.dumps(secret.key)}}}}}"'
+            for key, secret in stored.items()
+            if secret.name == source
         )
         head = json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}}, separators=(",", ":"))
         template = f'{head[:-1]},"data":{{{",".join(data)}}}}}'

@@ -2,7 +2,7 @@
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.installation import Version, version_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, merged, nested
 
 _TAGS: dict[Version, str] = {
@@ -49,19 +49,27 @@ _BITNAMI: dict[Version, Version] = {(6, 20, 4): (0, 13, 4), (9, 0, 4): (0, 18, 0
 """The newest ExternalDNS of Bitnami's chart, up to each version. Between two rows, no flag changed its meaning."""
 
 
-def as_read(values: Document, version: Version, notes: list[Note]) -> Document:
+def convert_values(values: Document, version: Version, notes: list[Note]) -> Document:
     """Convert the Helm values for this chart version to values with the same effect in the newest chart."""
     if not min(_TAGS) <= version <= _NEWEST:
         return values
-    ignored = [key for key, first in _SINCE.items() if version < first and values.get(key)]
-    words = "this version of the chart does not read it, so ExternalDNS never got it, and it is not translated"
-    notes += [Note(Fate.UNSUPPORTED, f"values {key}", words) for key in ignored]
-    values = {key: value for key, value in values.items() if key not in ignored}
+
+    values = dict(values)
+    for key, first in _SINCE.items():
+        if version < first and values.get(key):
+            del values[key]
+            words = "this version of the chart does not read it, so ExternalDNS never got it, and it is not translated"
+            notes.append(Note(SettingOutcome.UNSUPPORTED, f"values {key}", words))
+
     if not at(values, "image.tag"):
-        values = merged(values, nested("image.tag", _TAGS[max(one for one in _TAGS if one <= version)]))
+        last_change = max(since for since in _TAGS if since <= version)
+        values = merged(values, nested("image.tag", _TAGS[last_change]))
+
     if version < (1, 15) and at(values, "provider.webhook"):  # http-webhook was then the port of the protocol
-        for path in (f"provider.webhook.{probe}.httpGet.port" for probe in ("livenessProbe", "readinessProbe")):
-            values = merged(values, nested(path, 8888)) if at(values, path) in (None, "http-webhook") else values
+        for probe in ("livenessProbe", "readinessProbe"):
+            path = f"provider.webhook.{probe}.httpGet.port"
+            if at(values, path) in (None, "http-webhook"):
+                values = merged(values, nested(path, 8888))
     return values
 
 

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, Installation, version_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note, Option
+from kubectl_dns.commands.migrate.external_dns.notes import Note, Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading import bitnami, chart_versions, official
 from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.commands.migrate.external_dns.reading.object_finder import ObjectFinder
 from kubectl_dns.commands.migrate.external_dns.reading.origins import CHART_FILE, Origin
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import as_text, at, mapping, objects, text, texts
-from kubectl_dns.commands.migrate.external_dns.reading.surroundings import Surroundings
-from kubectl_dns.commands.migrate.external_dns.reading.workloads import installation_of
+from kubectl_dns.commands.migrate.external_dns.reading.workloads import read_installation
 from kubectl_dns.commands.migrate.external_dns.request import BITNAMI, OFFICIAL, Request
 from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
 from kubectl_dns.terminal.errors import CommandError
@@ -38,12 +38,14 @@ def are_values(document: Document) -> bool:
 
 def detected(values: Document) -> str:
     """Return which ExternalDNS chart these Helm values are for, or "" if a wrong guess would change their meaning."""
-    official, other = CHARTS[OFFICIAL].keys, CHARTS[BITNAMI].keys
+    official = CHARTS[OFFICIAL].keys
+    other = CHARTS[BITNAMI].keys
     if isinstance(values.get("provider"), dict):
         return OFFICIAL
     if "bitnami" in str(values.get("image")):
         return BITNAMI
-    is_official, is_bitnami = bool(values.keys() & official - other), bool(values.keys() & other - official)
+    is_official = bool(values.keys() & official - other)
+    is_bitnami = bool(values.keys() & other - official)
     if is_official != is_bitnami:
         return OFFICIAL if is_official else BITNAMI
     if not is_official and text(values, "provider") in SERVED.keys() & values.keys():
@@ -51,7 +53,7 @@ def detected(values: Document) -> str:
     return "" if is_official or text(values, "provider") in BITNAMI_DEFAULTS else OFFICIAL
 
 
-def from_values(given: Document, origin: Origin, release: str, around: Surroundings, request: Request) -> Installation:
+def from_values(given: Document, origin: Origin, release: str, finder: ObjectFinder, request: Request) -> Installation:
     """Return the installation of a release in the namespace of the request."""
     values = unwrapped(given)
     notes = list(_chart_notes(origin) if values is given else _parent_notes(origin))
@@ -59,10 +61,10 @@ def from_values(given: Document, origin: Origin, release: str, around: Surroundi
         origin = origin.dependencies[0] if len(set(origin.dependencies)) == 1 else Origin()
     if not (chart := request.chart or origin.chart or detected(values)):
         words = "fit both charts of ExternalDNS, which read them differently. Add --chart official or --chart bitnami"
-        notes.append(Note(Fate.REFUSED, "these values", words, (Option("--chart", "<OFFICIAL_OR_BITNAMI>"),)))
+        notes.append(Note(SettingOutcome.REFUSED, "these values", words, (Option("--chart", "<OFFICIAL_OR_BITNAMI>"),)))
     version = origin.version if chart == OFFICIAL else ()
-    values = chart_versions.as_read(values, version, notes)
-    found = _rendered(values, chart or OFFICIAL, release, around, request)
+    values = chart_versions.convert_values(values, version, notes)
+    found = _render_installation(values, chart or OFFICIAL, release, finder, request)
     tag = text(values, "image.tag")
     default = chart_versions.of_bitnami(origin.version) if chart == BITNAMI else chart_versions.at_least(version)
     found.version = found.version or (version_of(f":{tag}") if tag else default)
@@ -72,52 +74,87 @@ def from_values(given: Document, origin: Origin, release: str, around: Surroundi
 
 def _chart_notes(origin: Origin) -> Iterator[Note]:
     if origin.is_folder and not origin.chart:
-        yield Note(Fate.WIDER, "the chart", f"has its own templates, which may set any flag. {_RENDER}")
+        yield Note(SettingOutcome.WIDER, "the chart", f"has its own templates, which may set any flag. {_RENDER}")
     elif origin.is_folder or origin.name not in {"", NAME}:
         words = "is read as a copy of ExternalDNS's chart. If it was changed, translate the running Deployment"
-        yield Note(Fate.REMARK, "the chart", words)
+        yield Note(SettingOutcome.REMARK, "the chart", words)
 
 
 def _parent_notes(origin: Origin) -> Iterator[Note]:
     if origin.dependencies:
-        yield Note(Fate.REMARK, "the chart and its version", f"are read from the parent chart's {CHART_FILE}")
+        yield Note(SettingOutcome.REMARK, "the chart and its version", f"are read from the parent chart's {CHART_FILE}")
     if not origin.has_defaults:
         words = "may set any flag in its own values.yaml. Translate the running Deployment"
-        yield Note(Fate.WIDER, "the parent chart", words)
+        yield Note(SettingOutcome.WIDER, "the parent chart", words)
     if len(origin.dependencies) > 1:
-        yield Note(Fate.NARROWER, "the parent chart", f"has ExternalDNS several times, and only one is read. {_RENDER}")
+        yield Note(
+            SettingOutcome.NARROWER,
+            "the parent chart",
+            f"has ExternalDNS several times, and only one is read. {_RENDER}",
+        )
 
 
-def _rendered(values: Document, chart: str, release: str, around: Surroundings, request: Request) -> Installation:
-    own = text(values, "nameOverride") or NAME
-    name = text(values, "fullnameOverride") or (release if own in release else f"{release}-{own}")[:63].rstrip("-")
+def _render_installation(
+    values: Document, chart: str, release: str, finder: ObjectFinder, request: Request
+) -> Installation:
+    name = _name_workload(values, release)
     namespace = text(values, "namespaceOverride") or request.namespace
     provider = text(values, "provider.name" if isinstance(values.get("provider"), dict) else "provider")
-    arguments = [*([f"--provider={provider}"] if provider else ()), *_flags(values, chart), *_extra(values, chart)]
-    if values.get("namespaced" if chart == OFFICIAL else "watchReleaseNamespace"):
-        watched = (chart == OFFICIAL and text(values, "sourceNamespace")) or namespace or "$(RELEASE_NAMESPACE)"
-        arguments = [*(one for one in arguments if not one.startswith("--namespace=")), f"--namespace={watched}"]
+
+    arguments = _render_arguments(values, chart, provider, namespace)
     container = {"name": NAME, "args": arguments, "volumeMounts": objects(values, "extraVolumeMounts")}
-    container |= bitnami.container(values, name, provider or "aws") if chart == BITNAMI else official.container(values)
-    others = objects(values, "sidecars") if chart == BITNAMI else official.sidecars(values, provider)
+    if chart == BITNAMI:
+        container |= bitnami.container(values, name, provider or "aws")
+        sidecars = objects(values, "sidecars")
+        volumes = bitnami.volumes(values)
+        secrets = []
+        kind = "DaemonSet" if values.get("useDaemonset") else "Deployment"
+    else:
+        container |= official.container(values)
+        sidecars = official.sidecars(values, provider)
+        volumes = official.volumes(values, name)
+        secrets = official.secrets(values, name)
+        kind = "Deployment"
+
     pod = {
         "metadata": {"annotations": mapping(values, "podAnnotations") | mapping(values, "serviceAccount.annotations")},
         "spec": {
             "serviceAccountName": text(values, "serviceAccount.name") or name,
-            "containers": [container, *others],
-            "volumes": bitnami.volumes(values) if chart == BITNAMI else official.volumes(values, name),
+            "containers": [container, *sidecars],
+            "volumes": volumes,
             **{key: values[key] for key in OF_POD if key in values},
         },
     }
-    kind = "DaemonSet" if chart == BITNAMI and values.get("useDaemonset") else "Deployment"
     workload = {"kind": kind, "metadata": {"name": name, "namespace": namespace}, "spec": {"template": pod}}
-    made = official.secrets(values, name) if chart == OFFICIAL else []
-    found = installation_of(workload, container, replace(around, documents=[*made, *around.documents]), request)
+    found = read_installation(workload, container, replace(finder, documents=[*secrets, *finder.documents]), request)
+
+    # In Bitnami's chart, `args` replaces all arguments of the chart.
     if not (chart == BITNAMI and values.get("args")):
         found.defaults = _defaults(values, chart, provider)
-    found.gap = bitnami.GAP if chart == BITNAMI else ""
-    found.notes += _notes(values, chart)
+    if chart == BITNAMI:
+        found.gap = bitnami.GAP
+    found.notes += _report_values(values, chart)
     return found
+
+
+def _name_workload(values: Document, release: str) -> str:
+    chart_name = text(values, "nameOverride") or NAME
+    default = release if chart_name in release else f"{release}-{chart_name}"
+    return text(values, "fullnameOverride") or default[:63].rstrip("-")
+
+
+def _render_arguments(values: Document, chart: str, provider: str, namespace: str) -> list[str]:
+    arguments = [f"--provider={provider}"] if provider else []
+    arguments += _flags(values, chart)
+    arguments += _extra(values, chart)
+
+    is_namespaced = values.get("namespaced" if chart == OFFICIAL else "watchReleaseNamespace")
+    if not is_namespaced:
+        return arguments
+    chosen = text(values, "sourceNamespace") if chart == OFFICIAL else ""
+    watched = chosen or namespace or "$(RELEASE_NAMESPACE)"
+    others = [argument for argument in arguments if not argument.startswith("--namespace=")]
+    return [*others, f"--namespace={watched}"]
 
 
 def _defaults(values: Document, chart: str, provider: str) -> dict[str, list[str]]:
@@ -153,21 +190,38 @@ def _words(value: object, path: str) -> list[str]:
     if path == "txtOwnerId" and isinstance(value, int | float) and value >= _SCIENTIFIC:
         message = f"{path} is a large number without quotes, which Helm may have written as 1.2e+11"
         raise CommandError(message, "Translate the running Deployment, or quote the id exactly as it is written there.")
-    return [as_text(one, path) for one in (value if isinstance(value, list) else [value])]
+    return [as_text(item, path) for item in (value if isinstance(value, list) else [value])]
 
 
-def _notes(values: Document, chart: str) -> Iterator[Note]:
-    own, (other,) = CHARTS[chart], (one for name, one in CHARTS.items() if name != chart)
-    yield Note(Fate.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another")
-    unread = [key for key in values if key not in own.keys and key not in {"fullnameOverride", "nameOverride", "image"}]
-    if foreign := [key for key in unread if key in other.keys]:
+def _report_values(values: Document, chart: str) -> Iterator[Note]:
+    """Yield which chart the values were read for, and which of them give no flag."""
+    own = CHARTS[chart]
+    other = CHARTS[BITNAMI if chart == OFFICIAL else OFFICIAL]
+    yield Note(
+        SettingOutcome.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another"
+    )
+
+    read = own.keys | {"fullnameOverride", "nameOverride", "image"}
+    foreign = []
+    unneeded = []
+    for key in values:
+        if key in read:
+            continue
+        if key in other.keys:
+            foreign.append(key)
+        else:
+            unneeded.append(key)
+    if foreign:
         words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
-        yield Note(Fate.UNSUPPORTED, f"values {', '.join(foreign)}", words)
-    if rest := [key for key in unread if key not in foreign]:
-        yield Note(
-            Fate.NOT_NEEDED, f"values {', '.join(rest)}", "the chart turns them into no flag that dnsapi could use"
-        )
+        yield Note(SettingOutcome.UNSUPPORTED, f"values {', '.join(foreign)}", words)
+    if unneeded:
+        words = "the chart turns them into no flag that dnsapi could use"
+        yield Note(SettingOutcome.NOT_NEEDED, f"values {', '.join(unneeded)}", words)
+
     if at(values, "provider.webhook") and at(values, "provider.name") != official.WEBHOOK:
-        yield Note(Fate.NOT_NEEDED, "values provider.webhook", "the chart reads them only for the provider webhook")
-    if chart == BITNAMI and (unknown := list(bitnami.unknown(values))):
-        yield Note(Fate.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")
+        yield Note(
+            SettingOutcome.NOT_NEEDED, "values provider.webhook", "the chart reads them only for the provider webhook"
+        )
+    if chart == BITNAMI:
+        if unknown := list(bitnami.unknown(values)):
+            yield Note(SettingOutcome.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")

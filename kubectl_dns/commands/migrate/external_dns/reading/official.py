@@ -46,7 +46,8 @@ def secrets(values: Document, name: str) -> list[Document]:
 
 
 def _members(values: Document, repository: str) -> Document:
-    repository, tag = text(values, "image.repository") or repository, text(values, "image.tag")
+    repository = text(values, "image.repository") or repository
+    tag = text(values, "image.tag")
     return {
         "image": f"{repository}:{tag}" if tag and repository else repository,
         "imagePullPolicy": at(values, "image.pullPolicy"),

@@ -56,7 +56,7 @@ class Origin:
 def dependencies_of(chart: Document) -> tuple[Origin, ...]:
     """Return the charts of ExternalDNS that a Chart.yaml depends on."""
     found = (
-        Origin(text(one, "name"), text(one, "repository"), text(one, "version"))
-        for one in objects(chart, "dependencies")
+        Origin(text(dependency, "name"), text(dependency, "repository"), text(dependency, "version"))
+        for dependency in objects(chart, "dependencies")
     )
-    return tuple(one for one in found if one.is_external_dns({}))
+    return tuple(origin for origin in found if origin.is_external_dns({}))

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.migrate.external_dns.reading import surroundings
+from kubectl_dns.commands.migrate.external_dns.reading import parsing
 from kubectl_dns.commands.migrate.external_dns.reading.patches import FILES
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, text, texts
 from kubectl_dns.commands.migrate.external_dns.reading.value_files import inside
@@ -27,12 +27,14 @@ class Kustomization:
     is_flux: bool
 
     @classmethod
-    def of(cls, file: Path, document: Document, root: Path) -> "Kustomization":
+    def read(cls, file: Path, document: Document, root: Path) -> "Kustomization":
         """Read a document. Flux's paths begin at `root`."""
         spec = mapping(document, "spec")
         folder = root / text(spec, "path").lstrip("/") if spec else file.parent
-        names = [one for key in ("resources", "bases", "components") for one in texts(spec or document, key)]
-        listed = tuple(Path(os.path.normpath(folder / one)) for one in ([".", *names] if spec else names))
+        names = ["."] if spec else []
+        for key in ("resources", "bases", "components"):
+            names += texts(spec or document, key)
+        listed = tuple(Path(os.path.normpath(folder / name)) for name in names)
         return cls(file, spec or document, folder, listed, is_flux=bool(spec))
 
     def names(self, file: Path) -> bool:
@@ -60,21 +62,26 @@ def in_checkout(root: Path) -> Iterator[Kustomization | Unreadable]:
     """Yield the Kustomizations of a Git checkout. Hidden folders and nested checkouts are skipped."""
     closed: list[OSError] = []
     for folder, below, names in os.walk(root, onerror=closed.append):
-        below[:] = sorted(one for one in below if one[0] != "." and not os.path.lexists(f"{folder}/{one}/.git"))
-        for name in sorted(one for one in names if one.endswith((".yaml", ".yml"))):
+        below[:] = sorted(child for child in below if child[0] != "." and not os.path.lexists(f"{folder}/{child}/.git"))
+        for name in sorted(file for file in names if file.endswith((".yaml", ".yml"))):
             yield from in_file(Path(folder, name), root)
-    yield from (Unreadable(Path(one.filename)) for one in closed)
+    yield from (Unreadable(Path(error.filename)) for error in closed)
 
 
 def in_file(path: Path, root: Path) -> list[Kustomization] | list[Unreadable]:
     """Return the Kustomizations of a file. A link that leads out of `root` is not followed."""
-    is_named, content = path.name in FILES, b""
+    is_named = path.name in FILES
+    content = b""
     if (file := inside(root, str(path))) is None:
         return [Unreadable(path)] if is_named and os.path.lexists(path) else []
     try:
         content = file.read_bytes()
-        read = surroundings.read([str(file)]) if is_named or _OF_FLUX in content else []
-        return [Kustomization.of(file, one, root) for _, one in read if is_named or at(one, "kind") == "Kustomization"]
+        read = parsing.read([str(file)]) if is_named or _OF_FLUX in content else []
+        return [
+            Kustomization.read(file, document, root)
+            for _, document in read
+            if is_named or at(document, "kind") == "Kustomization"
+        ]
     except (OSError, CommandError):
         return [Unreadable(path, content)]
 
@@ -84,9 +91,9 @@ def including(file: Path, found: Sequence[Kustomization]) -> Iterator[Kustomizat
 
     Flux includes all files of a folder that has no kustomization.yaml.
     """
-    listed: dict[Path, Sequence[Path]] = {one.parent: [one] for one in (file, *file.parents)[:-1]}
-    listed |= {one.folder: one.listed for one in found if not one.is_flux}
+    listed: dict[Path, Sequence[Path]] = {path.parent: [path] for path in (file, *file.parents)[:-1]}
+    listed |= {kustomization.folder: kustomization.listed for kustomization in found if not kustomization.is_flux}
     leading = {file}
     while more := {folder for folder, paths in listed.items() if not leading.isdisjoint(paths)} - leading:
         leading |= more
-    return (one for one in found if not leading.isdisjoint(one.listed))
+    return (kustomization for kustomization in found if not leading.isdisjoint(kustomization.listed))

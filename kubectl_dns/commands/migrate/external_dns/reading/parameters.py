@@ -22,7 +22,7 @@ def with_parameter(values: Document, path: str, text: str, *, is_string: bool = 
     steps = [int(index) if index else _plain(key) for index, key in re.findall(rf"\[(\d+)\]|({_KEY})", path)]
     is_list = text.startswith("{") and text.endswith("}") and not text.startswith("{{")
     parts = re.findall(r"(?:\\.|[^\\,])+", text[1:-1]) if is_list else [text]
-    items = [_plain(one) if is_string else _WORDS.get(one.lower(), _plain(one)) for one in parts]
+    items = [_plain(part) if is_string else _WORDS.get(part.lower(), _plain(part)) for part in parts]
     return dict(_placed(values, steps, items if is_list else items[0]))
 
 

@@ -7,8 +7,8 @@ from pathlib import Path
 from textwrap import indent
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.migrate.external_dns.reading.parsing import parsed
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, objects, text
-from kubectl_dns.commands.migrate.external_dns.reading.surroundings import parsed
 from kubectl_dns.commands.migrate.external_dns.reading.value_files import documents_of, inside
 from kubectl_dns.readers.expansion import Expansion
 from kubectl_dns.terminal.errors import CommandError
@@ -41,7 +41,7 @@ class Patched:
         """Yield the fields of a Kustomization that may change the object's flags."""
         for key in (*_KEYS, *_GENERATORS):
             entries = fields.get(key) or []
-            if not isinstance(entries, list) or any(self._may_change(key, one, folder) for one in entries):
+            if not isinstance(entries, list) or any(self._may_change(key, entry, folder) for entry in entries):
                 yield key
 
     def _may_change(self, key: str, entry: object, folder: Path) -> bool:
@@ -56,22 +56,22 @@ class Patched:
             targets = [] if key == "transformers" else self._targets(entry, folder)
         except CommandError:
             return True
-        return not targets or any(self._fits(*one) for one in targets)
+        return not targets or any(self._fits(*target) for target in targets)
 
     def _has_changes(self, file: Path | None) -> bool:
         if file and file not in self.components:
             self.components[file] = True  # also ends a cycle
-            self.components[file] = all(any(self.changes(one, file.parent)) for one in documents_of(file))
+            self.components[file] = all(any(self.changes(fields, file.parent)) for fields in documents_of(file))
         return file is None or self.components[file]
 
     def _targets(self, entry: object, folder: Path) -> list[tuple[str, str]]:
         """Return the kinds and names that a patch or replacement selects."""
-        selectors = [one.get("select") for one in objects(entry, "targets")] or [at(entry, "target")]
+        selectors = [target.get("select") for target in objects(entry, "targets")] or [at(entry, "target")]
         if any(selectors):
-            return [(text(one, "kind"), text(one, "name")) for one in selectors]
+            return [(text(selector, "kind"), text(selector, "name")) for selector in selectors]
         file = inside(self.root, f"{folder}/{text(entry, 'path') or entry}")
         found = documents_of(file) or parsed(text(entry, "patch"), "patch", Expansion())
-        return [(text(one, "kind"), text(one, "metadata.name")) for one in found]
+        return [(text(patch, "kind"), text(patch, "metadata.name")) for patch in found]
 
     def _fits(self, kind: str, name: str) -> bool:
         if kind in _REFERENCED:
@@ -86,7 +86,12 @@ def _is_about_rollout(entry: object) -> bool:
         return False
     found = parsed("patch:\n" + indent(text(entry, "patch"), " "), "patch", Expansion())[0]  # it may be a list
     if isinstance(found["patch"], list):
-        paths = [text(one, key) for one in objects(found, "patch") for key in ("path", "from") if key in one]
+        paths = [
+            text(operation, key)
+            for operation in objects(found, "patch")
+            for key in ("path", "from")
+            if key in operation
+        ]
     else:
         paths = [f"/spec/{key}" for key in mapping(found, "patch.spec")]
     return bool(paths) and all(map(_ROLLOUT.fullmatch, paths))

@@ -25,7 +25,7 @@ def mapping(document: object, path: str) -> Document:
 def objects(document: object, path: str) -> list[Document]:
     """Return the list of objects at a path."""
     found = at(document, path) or []
-    if not isinstance(found, list) or not all(isinstance(one, dict) for one in found):
+    if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
         raise CommandError(f"{path} must be a list of objects")
     return found
 
@@ -38,14 +38,16 @@ def text(document: object, path: str) -> str:
 def texts(document: object, path: str) -> list[str]:
     """Return the list of texts at a path. One text counts as a list."""
     found = at(document, path) or []
-    return [as_text(one, path) for one in (found if isinstance(found, list) else [found])]
+    return [as_text(item, path) for item in (found if isinstance(found, list) else [found])]
 
 
 def as_text(value: object, path: str) -> str:
     """Return a string, number or boolean as a string."""
     if isinstance(value, dict | list):
         raise CommandError(f"{path} has a list or an object where a text belongs", "Quote texts that contain `: `.")
-    return "" if value is None else str(value).lower() if isinstance(value, bool) else str(value)
+    if value is None:
+        return ""
+    return str(value).lower() if isinstance(value, bool) else str(value)
 
 
 def merged(below: Mapping[str, Any], above: Mapping[str, Any]) -> Document:

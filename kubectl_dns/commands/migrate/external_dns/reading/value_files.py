@@ -7,8 +7,8 @@ from functools import reduce
 from pathlib import Path
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
-from kubectl_dns.commands.migrate.external_dns.reading import surroundings
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading import parsing
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import merged
 from kubectl_dns.commands.migrate.external_dns.reading.substitution import substituted
 from kubectl_dns.terminal.errors import CommandError
@@ -28,7 +28,9 @@ class ValueFiles:
     def take(self, path: Path, purpose: str) -> Document:
         """Return the values of a file. It is read now, unless the user gave it."""
         if path not in self.given:
-            return reduce(merged, substituted([one for _, one in surroundings.read([str(path)])], self.variables), {})
+            return reduce(
+                merged, substituted([document for _, document in parsing.read([str(path)])], self.variables), {}
+            )
         if self.used.setdefault(path, purpose) != purpose:
             message = f"{path.name} could be the values of {self.used[path]} or of {purpose}"
             raise CommandError(message, "Pass each file of values at its path in the repository.")
@@ -39,7 +41,7 @@ class ValueFiles:
         return [
             path
             for path in self.given
-            if all(_shared(path.parts, release.parts) >= _shared(path.parts, one.parts) for one in self.releases)
+            if all(_shared(path.parts, release.parts) >= _shared(path.parts, other.parts) for other in self.releases)
         ]
 
     def named(self, wanted: str) -> Path | None:
@@ -49,8 +51,8 @@ class ValueFiles:
         return found[0] if len(found) == 1 else None
 
 
-def _shared(one: Sequence[str], other: Sequence[str]) -> int:
-    return sum(one[:length] == other[:length] for length in range(1, len(one) + 1))
+def _shared(parts: Sequence[str], other: Sequence[str]) -> int:
+    return sum(parts[:length] == other[:length] for length in range(1, len(parts) + 1))
 
 
 def inside(folder: Path | None, relative: str) -> Path | None:
@@ -70,7 +72,7 @@ def beside(file: Path | None, name: str) -> Document:
 def documents_of(file: Path | None) -> list[Document]:
     """Return the documents of a file that the user did not pass; none if it cannot be parsed."""
     try:
-        return [one for _, one in surroundings.read([str(file)])] if file else []
+        return [document for _, document in parsing.read([str(file)])] if file else []
     except CommandError:
         return []
 
@@ -91,7 +93,7 @@ def is_readable(folder: Path, file: Path) -> bool:
     if (found := inside(folder, str(file))) is None:
         return False
     try:
-        surroundings.read([str(found)])
+        parsing.read([str(found)])
     except CommandError:
         return False
     return True
@@ -101,10 +103,12 @@ def skipped(file: Path, *, may_matter: bool) -> Note:
     """Return the note on a file that the user did not pass, and that cannot be read."""
     if may_matter:
         words = "cannot be read, and may change any flag. Repair it, or translate the running Deployment"
-        return Note(Fate.WIDER, str(file), words)
-    return Note(Fate.REMARK, str(file), "cannot be read, and is skipped. It does not seem to include the installation")
+        return Note(SettingOutcome.WIDER, str(file), words)
+    return Note(
+        SettingOutcome.REMARK, str(file), "cannot be read, and is skipped. It does not seem to include the installation"
+    )
 
 
 def checkout_of(file: Path) -> Path | None:
     """Return the root of the Git checkout that has a file."""
-    return next((one for one in file.parents if (one / ".git").exists()), None) if file.is_file() else None
+    return next((folder for folder in file.parents if (folder / ".git").exists()), None) if file.is_file() else None

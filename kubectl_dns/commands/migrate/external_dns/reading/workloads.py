@@ -5,10 +5,10 @@ import shlex
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.installation import Installation, SecretKey, version_of
-from kubectl_dns.commands.migrate.external_dns.notes import Fate, Note
+from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading import azure_file
+from kubectl_dns.commands.migrate.external_dns.reading.object_finder import ObjectFinder
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import as_text, at, mapping, objects, text, texts
-from kubectl_dns.commands.migrate.external_dns.reading.surroundings import Surroundings
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.inputs.limits import SUBSTITUTED_CHARACTERS
 from kubectl_dns.terminal.errors import CommandError
@@ -28,13 +28,13 @@ def container_of(workload: Document) -> Document | None:
     if (path := TEMPLATES.get(str(workload.get("kind")))) is None:
         return None
     containers = objects(workload, f"{path}.spec.containers")
-    found = [one for one in containers if _has_flags(one)]
-    found = found or [one for one in containers if _IMAGE.search(text(one, "image"))]
+    found = [container for container in containers if _has_flags(container)]
+    found = found or [container for container in containers if _IMAGE.search(text(container, "image"))]
     return found[0] if len(found) == 1 else _only_controller(found, workload)
 
 
 def _only_controller(found: list[Document], workload: Document) -> Document | None:
-    controllers = [one for one in found if "--webhook-server" not in texts(one, "args")]
+    controllers = [container for container in found if "--webhook-server" not in texts(container, "args")]
     if len(controllers) > 1:
         name = text(workload, "metadata.name")
         raise CommandError(f"{name} runs ExternalDNS in several containers", "Pass a manifest for each of them.")
@@ -46,40 +46,52 @@ def _has_flags(container: Document) -> bool:
     return all(re.search(rf"--{flag}[= ']|EXTERNAL_DNS_{flag.upper()}'", words) for flag in ("source", "provider"))
 
 
-def installation_of(workload: Document, container: Document, around: Surroundings, request: Request) -> Installation:
+def read_installation(workload: Document, container: Document, finder: ObjectFinder, request: Request) -> Installation:
     """Return the arguments and variables of a container, with `$(NAME)` replaced."""
     namespace = text(workload, "metadata.namespace") or request.namespace
     found = Installation(text(workload, "metadata.name") or "external-dns", namespace, workload["kind"])
-    request, found.version = request.of(found.name, found.title), version_of(text(container, "image"))
+    request = request.select_options(found.name, found.title)
+    found.version = version_of(text(container, "image"))
     pod = mapping(workload, TEMPLATES[found.kind])
-    for source in objects(container, "envFrom"):
-        _add_all(found, source, around)
-    for name in found.variables.keys() & request.variables.keys():
-        found.variables[name] = request.variable(name) or ""
-    for variable in objects(container, "env"):
-        _add(found, variable, around, request)
-    found.pod, found.container, found.words = mapping(pod, "spec"), container, _arguments(container, found)
+
+    # The arguments can refer to the variables, so those come first.
+    _add_variables(found, container, finder, request)
+    found.pod = mapping(pod, "spec")
+    found.container = container
+    found.words = _arguments(container, found)
     found.arguments = [_expanded(word, found, request) for word in found.words]
     found.literals = {*texts(container, "command"), *texts(container, "args")}
-    found.literals |= {f"{text(one, 'name')}={text(one, 'value')}" for one in objects(container, "env")}
-    found.mounts = [text(one, "mountPath") for one in objects(container, "volumeMounts")]
-    account = around.find("ServiceAccount", text(pod, "spec.serviceAccountName") or "default", namespace)
+    found.literals |= {f"{text(entry, 'name')}={text(entry, 'value')}" for entry in objects(container, "env")}
+    found.mounts = [text(mount, "mountPath") for mount in objects(container, "volumeMounts")]
+
+    account = finder.find("ServiceAccount", text(pod, "spec.serviceAccountName") or "default", namespace)
     annotations = mapping(pod, "metadata.annotations") | mapping(account, "metadata.annotations")
     found.annotations = {key: str(value) for key, value in annotations.items()}
-    others = (one for key in ("containers", "initContainers") for one in objects(pod, f"spec.{key}"))
-    for other in (one for one in others if one is not container):
-        found.notes.append(Note(Fate.UNSUPPORTED, f"container {text(other, 'name')}", SIDECAR))
-    azure_file.read(found, around, request)
+
+    for other in (*objects(pod, "spec.containers"), *objects(pod, "spec.initContainers")):
+        if other is not container:
+            found.notes.append(Note(SettingOutcome.UNSUPPORTED, f"container {text(other, 'name')}", SIDECAR))
+    azure_file.read(found, finder, request)
     return found
 
 
-def _add_all(found: Installation, source: Document, around: Surroundings) -> None:
+def _add_variables(found: Installation, container: Document, finder: ObjectFinder, request: Request) -> None:
+    """Add a container's variables. --var overrides those of `envFrom`, and `env` overrides both."""
+    for source in objects(container, "envFrom"):
+        _add_all(found, source, finder)
+    for name in found.variables.keys() & request.variables.keys():
+        found.variables[name] = request.variable(name) or ""
+    for variable in objects(container, "env"):
+        _add(found, variable, finder, request)
+
+
+def _add_all(found: Installation, source: Document, finder: ObjectFinder) -> None:
     """Add the variables of one entry of `envFrom`. Of a Secret, only the keys are used."""
     kind, path = ("Secret", "secretRef") if "secretRef" in source else ("ConfigMap", "configMapRef")
     name = text(source, f"{path}.name")
-    if (data := around.data(kind, name, found.namespace)) is None:
+    if (data := finder.data(kind, name, found.namespace)) is None:
         words = "cannot be read, and its variables may set any flag. Add its manifest with --filename"
-        found.notes.append(Note(Fate.WIDER, f"envFrom {kind} {name}", words))
+        found.notes.append(Note(SettingOutcome.WIDER, f"envFrom {kind} {name}", words))
         found.unread_secrets += [name] if kind == "Secret" else []
     for key, value in (data or {}).items():
         variable = text(source, "prefix") + key
@@ -89,13 +101,14 @@ def _add_all(found: Installation, source: Document, around: Surroundings) -> Non
             found.secrets[variable] = SecretKey(name, key)
 
 
-def _add(found: Installation, variable: Document, around: Surroundings, request: Request) -> None:
-    name, value = text(variable, "name"), None
+def _add(found: Installation, variable: Document, finder: ObjectFinder, request: Request) -> None:
+    name = text(variable, "name")
+    value = None
     found.secrets.pop(name, None)
     if secret := mapping(variable, "valueFrom.secretKeyRef"):
         found.secrets[name] = SecretKey(text(secret, "name"), text(secret, "key"))
     elif source := mapping(variable, "valueFrom.configMapKeyRef"):
-        value = (around.data("ConfigMap", text(source, "name"), found.namespace) or {}).get(text(source, "key"))
+        value = (finder.data("ConfigMap", text(source, "name"), found.namespace) or {}).get(text(source, "key"))
     elif at(variable, "valueFrom.fieldRef.fieldPath") == "metadata.namespace":
         value = found.namespace or None
     elif not variable.get("valueFrom"):
@@ -133,5 +146,7 @@ def _arguments(container: Document, found: Installation) -> list[str]:
     start = next((number for number, word in enumerate(words) if word.rpartition("/")[2] == "external-dns"), 0)
     start = start if all(not word.startswith("--") or word == "--" for word in words[:start]) else 0
     if words[:start] not in ([], ["exec"]):
-        found.notes.append(Note(Fate.WIDER, "command", "runs something before ExternalDNS, which may set any flag"))
+        found.notes.append(
+            Note(SettingOutcome.WIDER, "command", "runs something before ExternalDNS, which may set any flag")
+        )
     return words[start + 1 :]

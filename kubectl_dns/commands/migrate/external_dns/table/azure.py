@@ -1,6 +1,6 @@
 """The flags and variables of ExternalDNS's two providers for Azure."""
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes, coded
 
 NOTHING, ONE, MANY = Takes
@@ -20,26 +20,26 @@ FLAGS = (
     coded("azure-use-workload-identity", "azure", NOTHING, "azure", _OF_FILE.format("useWorkloadIdentityExtension")),
     Row(
         "azure-config-file",
-        Fate.NOT_NEEDED,
+        SettingOutcome.NOT_NEEDED,
         "its ids are read if its Secret is known; otherwise the report asks for them",
     ),
     Row(
         "azure-activedirectory-authority-host",
-        Fate.UNSUPPORTED,
+        SettingOutcome.UNSUPPORTED,
         "dnsapi knows the hosts of the three clouds. Add --set azure-cloud=USGovernment or China",
         only="azure",
     ),
     Row(
         "azure-maxretries-count azure-zones-cache-duration",
-        Fate.NOT_NEEDED,
+        SettingOutcome.NOT_NEEDED,
         "dnsapi sizes, paces and repeats its calls itself",
     ),
 )
 VARIABLES = (
-    Row("AZURE_TENANT_ID AZURE_CLIENT_ID", Fate.TRANSLATED, "spec.config", only="azure"),
+    Row("AZURE_TENANT_ID AZURE_CLIENT_ID", SettingOutcome.TRANSLATED, "spec.config", only="azure"),
     Row(
         "AZURE_AUTHORITY_HOST AZURE_FEDERATED_TOKEN_FILE AZURE_SDK_MAX_RETRIES",
-        Fate.NOT_NEEDED,
+        SettingOutcome.NOT_NEEDED,
         "the controller gets its own token, and chooses its endpoints",
     ),
 )

@@ -1,6 +1,6 @@
 """The flags of ExternalDNS for a webhook provider, and its built-in providers that the bridge reaches."""
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, coded
 from libdnsapi.api.bridge._pipeline import TYPE
 
@@ -10,7 +10,7 @@ FLAGS = (
     Row(
         "webhook-provider-idle-timeout webhook-provider-max-body-size webhook-provider-read-header-timeout "
         "webhook-provider-read-timeout webhook-provider-write-timeout",
-        Fate.NOT_NEEDED,
+        SettingOutcome.NOT_NEEDED,
         "the bridge has its own limits",
     ),
 )

@@ -1,11 +1,13 @@
 """The flags that do not belong to one provider."""
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes, coded, copied
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 
 NOTHING, ONE, MANY = Takes
-_WIDER, _UNSUPPORTED, _NOT_NEEDED = Fate.WIDER, Fate.UNSUPPORTED, Fate.NOT_NEEDED
+_WIDER = SettingOutcome.WIDER
+_UNSUPPORTED = SettingOutcome.UNSUPPORTED
+_NOT_NEEDED = SettingOutcome.NOT_NEEDED
 _SETTINGS = "sources.settings"
 WITHOUT_MARKERS = (
     "To take over equal records instead, regardless of who created them, add --set {}, and replace takeOver by "
@@ -37,14 +39,14 @@ MARKERS = (
     copied("txt-wildcard-replacement", "spec.takeOver.txtWildcardReplacement"),
     Row(
         "registry",
-        Fate.REFUSED,
+        SettingOutcome.REFUSED,
         f"only the registry txt has markers that dnsapi can read. {WITHOUT_MARKERS.format('registry=txt')}",
         idle=("txt",),
         instead="txt",
     ),
     Row(
         "txt-encrypt-enabled",
-        Fate.REFUSED,
+        SettingOutcome.REFUSED,
         f"dnsapi cannot read encrypted markers. {WITHOUT_MARKERS.format('txt-encrypt-enabled=false')}",
         NOTHING,
         instead="false",
@@ -143,7 +145,7 @@ SOURCES = (
     copied("expose-internal-ipv6", "spec.compatibility.exposeInternalIPv6", NOTHING, "service"),
     Row(
         "exclude-unschedulable",
-        Fate.TRANSLATED,
+        SettingOutcome.TRANSLATED,
         "spec.compatibility.excludeUnschedulable",
         NOTHING,
         "service",
@@ -160,7 +162,7 @@ SOURCES = (
 )
 PROCESS = (
     Row("kubeconfig server", _WIDER, "dnsapi publishes the objects of the cluster that it runs in; install it there"),
-    Row("webhook-server", Fate.REFUSED, "this process only serves a provider; translate its client", NOTHING),
+    Row("webhook-server", SettingOutcome.REFUSED, "this process only serves a provider; translate its client", NOTHING),
     Row("once", _UNSUPPORTED, "dnsapi keeps running, and publishes each change", NOTHING),
     Row("events listen-endpoint-events", _NOT_NEEDED, "dnsapi always watches for changes", NOTHING),
     Row(

@@ -1,11 +1,13 @@
 """The flags of single providers, and the variables that are not flags."""
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table import clouds
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes, coded
 
 NOTHING, ONE, MANY = Takes
-_UNSUPPORTED, _NOT_NEEDED, _TRANSLATED = Fate.UNSUPPORTED, Fate.NOT_NEEDED, Fate.TRANSLATED
+_UNSUPPORTED = SettingOutcome.UNSUPPORTED
+_NOT_NEEDED = SettingOutcome.NOT_NEEDED
+_TRANSLATED = SettingOutcome.TRANSLATED
 _PACES = "dnsapi sizes, paces and repeats its calls itself"
 _SECRET = "the Secret of spec.credentialsRef"  # noqa: S105 — words about a Secret
 _NEW_KEY = (
@@ -21,7 +23,7 @@ AWS = (
     coded("aws-zone-type", "spec.config", only="aws", remark="without the flag it is any, as in ExternalDNS"),
     Row(
         "aws-zone-tags",
-        Fate.WIDER,
+        SettingOutcome.WIDER,
         "dnsapi uses hosted zones whatever their tags are. Add --set aws-zone-tags= --set zone-id-filter=ID",
         MANY,
         "aws",
@@ -64,11 +66,25 @@ RFC2136 = (
     coded("rfc2136-tsig-secret-alg", "spec.config", only="rfc2136", remark="hmac-sha256, -sha384 or -sha512"),
     Row("rfc2136-tsig-secret", _TRANSLATED, _SECRET, only="rfc2136", is_secret=True),
     coded("rfc2136-min-ttl", "spec.defaults.ttl", only="rfc2136", remark="a lower TTL of an annotation is not raised"),
-    Row("rfc2136-insecure", Fate.REFUSED, _NEW_KEY.format("rfc2136-insecure"), NOTHING, "rfc2136", instead="false"),
-    Row("rfc2136-gss-tsig", Fate.REFUSED, _NEW_KEY.format("rfc2136-gss-tsig"), NOTHING, "rfc2136", instead="false"),
+    Row(
+        "rfc2136-insecure",
+        SettingOutcome.REFUSED,
+        _NEW_KEY.format("rfc2136-insecure"),
+        NOTHING,
+        "rfc2136",
+        instead="false",
+    ),
+    Row(
+        "rfc2136-gss-tsig",
+        SettingOutcome.REFUSED,
+        _NEW_KEY.format("rfc2136-gss-tsig"),
+        NOTHING,
+        "rfc2136",
+        instead="false",
+    ),
     Row(
         "rfc2136-use-tls",
-        Fate.REFUSED,
+        SettingOutcome.REFUSED,
         "updates and transfers are signed, but not encrypted. To accept that, add --set rfc2136-use-tls=false "
         "--set rfc2136-port=53",
         NOTHING,
@@ -97,10 +113,12 @@ _OF_EXTERNAL_DNS = (
     *("godaddy-", "google-", "ibmcloud-", "infoblox-", "inmemory-", "ns1-", "oci-", "ovh-", "pdns-", "pihole-"),
     *("plural-", "rcodezero-", "tencent-cloud-", "transip-", "zone-name-filter"),
 )
-OTHER_PROVIDERS = tuple(one for one in _OF_EXTERNAL_DNS if one.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS})
+OTHER_PROVIDERS = tuple(
+    name for name in _OF_EXTERNAL_DNS if name.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS}
+)
 """The flag prefixes of providers that only the bridge reaches."""
 OF_ANOTHER = Row("", _NOT_NEEDED, "only for another provider", MANY)
-UNKNOWN = Row("", Fate.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
+UNKNOWN = Row("", SettingOutcome.WIDER, "not known here, so it may restrict what ExternalDNS publishes", MANY)
 
 VARIABLES = (
     Row("AWS_ACCESS_KEY_ID AWS_SECRET_ACCESS_KEY AWS_ACCESS_KEY AWS_SECRET_KEY", _TRANSLATED, _SECRET, only="aws"),

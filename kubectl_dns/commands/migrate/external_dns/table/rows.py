@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from enum import Enum, auto
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 
 
 class Takes(Enum):
@@ -20,7 +20,7 @@ class Row:
 
     names: str
     """Their names, separated by spaces and without leading dashes."""
-    fate: Fate
+    outcome: SettingOutcome
     text: str
     """For a translated flag: the field of the pipeline (`spec.`) or the chart value. Otherwise: what it means."""
     takes: Takes = Takes.ONE
@@ -43,9 +43,9 @@ class Row:
 
 def copied(name: str, field: str, takes: Takes = Takes.ONE, only: str = "", remark: str = "") -> Row:
     """Return the row of a flag whose value goes to a field as it is."""
-    return Row(name, Fate.TRANSLATED, field, takes, only, remark=remark, is_copied=True)
+    return Row(name, SettingOutcome.TRANSLATED, field, takes, only, remark=remark, is_copied=True)
 
 
 def coded(name: str, field: str, takes: Takes = Takes.ONE, only: str = "", remark: str = "") -> Row:
     """Return the table row for an ExternalDNS flag whose value is translated by code, and not just copied."""
-    return Row(name, Fate.TRANSLATED, field, takes, only, remark=remark)
+    return Row(name, SettingOutcome.TRANSLATED, field, takes, only, remark=remark)

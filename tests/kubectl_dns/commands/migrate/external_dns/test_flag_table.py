@@ -6,7 +6,7 @@ from functools import cache
 import pytest
 import yaml
 
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.providers.aws import MISSING_ACTIONS
 from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at
@@ -88,10 +88,10 @@ def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
     after = translated(base, options=f"{WITNESS} --set {flag}={value}")
 
     assert f"--{flag} (from --set)" in after.report
-    assert after.status == (1 if row.fate in {Fate.WIDER, Fate.REFUSED} else 0)
-    if row.fate is Fate.REFUSED:
+    assert after.status == (1 if row.outcome in {SettingOutcome.WIDER, SettingOutcome.REFUSED} else 0)
+    if row.outcome is SettingOutcome.REFUSED:
         assert after.out == ""
-    elif row.fate is not Fate.TRANSLATED or row.is_secret:
+    elif row.outcome is not SettingOutcome.TRANSLATED or row.is_secret:
         assert (after.spec, after.values) == (before.spec, before.values)
     else:
         old, new = (at({"spec": one.spec, **one.values}, row.text) for one in (before, after))
@@ -107,7 +107,9 @@ def test_a_variable_is_named(variable: str) -> None:
 
 def test_the_samples_use_every_translated_flag() -> None:
     used = str(SAMPLES).replace("--no-", "--")
-    translated_flags = {name for name, row in FLAGS.items() if row.fate is Fate.TRANSLATED and not row.is_secret}
+    translated_flags = {
+        name for name, row in FLAGS.items() if row.outcome is SettingOutcome.TRANSLATED and not row.is_secret
+    }
 
     assert {name for name in translated_flags if f"--{name}" not in used} == {"txt-suffix", "rfc2136-min-ttl"}
 

@@ -7,8 +7,8 @@ import pytest
 from kubectl_dns.commands.migrate.external_dns import chart_values
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted, printed
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
-from kubectl_dns.commands.migrate.external_dns.reading.search import in_files
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading.search import find_in_files
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
@@ -18,7 +18,7 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import BASES,
 from tests.kubectl_dns.commands.migrate.external_dns.test_flag_table import VALUES
 
 REQUEST = Request(witnesses=["example.com=_dnsapi/TXT", "example.org=_dnsapi/TXT"])
-TRANSLATED = [name for name, row in FLAGS.items() if row.fate is Fate.TRANSLATED and name != "provider"]
+TRANSLATED = [name for name, row in FLAGS.items() if row.outcome is SettingOutcome.TRANSLATED and name != "provider"]
 OF_ZONES = {"zones", "config", "credentialsRef", "allowedNamespaces", "allowedRecords"}
 READ_BY = {"traefik": "traefik-proxy", "openshift": "openshift-route"}
 CONFLICTS = {"Zones", "--fqdn-template", "--combine-fqdn-annotation", "--ignore-hostname-annotation"}
@@ -42,7 +42,7 @@ def drawn(chance: random.Random, name: str, flag: str, *, has_flag: bool) -> Doc
 
 
 def call(*documents: Document) -> tuple[dict[str, Draft], Document]:
-    drafts = drafted(in_files(documents, None, REQUEST), REQUEST, Target())
+    drafts = drafted(find_in_files(documents, None, REQUEST), REQUEST, Target())
     return {one.name: one for one in drafts}, chart_values.joined(printed(drafts), Target()) if printed(drafts) else {}
 
 
@@ -68,10 +68,12 @@ def test_a_pipeline_selects_what_it_would_alone_or_is_refused_for_a_named_confli
         together, values = call(*documents.values())
         for name, draft in together.items():
             alone, own_values = call(documents[name])
-            if alone[name].has(Fate.REFUSED):
-                assert draft.has(Fate.REFUSED), seed
-            elif draft.has(Fate.REFUSED):
-                assert {one.subject.split()[0] for one in draft.notes if one.fate is Fate.REFUSED} <= CONFLICTS, seed
+            if alone[name].has(SettingOutcome.REFUSED):
+                assert draft.has(SettingOutcome.REFUSED), seed
+            elif draft.has(SettingOutcome.REFUSED):
+                assert {
+                    one.subject.split()[0] for one in draft.notes if one.outcome is SettingOutcome.REFUSED
+                } <= CONFLICTS, seed
             else:
                 assert selection(draft, values) == selection(alone[name], own_values), seed
                 config, own = (one.spec.get("config", {}).items() for one in (draft, alone[name]))

@@ -9,9 +9,12 @@ import yaml
 from kubectl_dns.client.cluster import ClusterAnswer
 from kubectl_dns.commands.migrate.external_dns import chart_values, target
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted
-from kubectl_dns.commands.migrate.external_dns.notes import Fate
-from kubectl_dns.commands.migrate.external_dns.reading.search import in_files
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading.search import find_in_files
 from kubectl_dns.commands.migrate.external_dns.request import Request
+from kubectl_dns.objects.models import Zone
+from kubectl_dns.objects.pipelines import ClusterDNSProvider
+from kubectl_dns.shared.installation.kinds import Pod
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, Document, deployment, with_sidecar
@@ -62,10 +65,12 @@ def test_without_a_cluster_a_file_is_translated_and_the_report_says_what_was_not
 
 def running(*arguments: str) -> target.Target:
     metadata = {"labels": {"app.kubernetes.io/component": "sources"}}
-    return target.Target(pods=[{"metadata": metadata, "spec": {"containers": [{"args": [*arguments]}]}}])
+    return target.Target(pods=[Pod.read({"metadata": metadata, "spec": {"containers": [{"args": [*arguments]}]}})])
 
 
-OTHER = target.Target(pipelines=[{"metadata": {"name": "other"}, "spec": {"sources": ["ingress"]}}])
+OTHER = target.Target(
+    pipelines=[ClusterDNSProvider.read({"metadata": {"name": "other"}, "spec": {"sources": ["ingress"]}})]
+)
 
 
 @pytest.mark.parametrize(
@@ -82,40 +87,42 @@ OTHER = target.Target(pipelines=[{"metadata": {"name": "other"}, "spec": {"sourc
 def test_a_template_that_would_also_hold_for_others_is_a_warning(
     arguments: tuple[str, ...], installed: target.Target, is_wider: bool
 ) -> None:
-    drafts = drafted(in_files([deployment(*AWS, *arguments)], None, Request()), Request(), installed)
+    drafts = drafted(find_in_files([deployment(*AWS, *arguments)], None, Request()), Request(), installed)
     chart_values.joined(drafts, installed)
 
-    assert drafts[0].has(Fate.WIDER) is is_wider
+    assert drafts[0].has(SettingOutcome.WIDER) is is_wider
 
 
-def zone(name: str) -> Document:
+def zone(name: str) -> Zone:
     spec = {"domainName": "example.com", "provider": {"name": "route53.dns.appthrust.io"}}
     status = {"visibility": "Private"} if name.startswith("private") else {}
-    return {"metadata": {"namespace": "dns", "name": name}, "spec": spec, "status": status}
+    return Zone.read({"metadata": {"namespace": "dns", "name": name}, "spec": spec, "status": status})
 
 
 @pytest.mark.parametrize(
-    ("zone_type", "existing", "named", "fate", "words"),
+    ("zone_type", "existing", "named", "outcome", "words"),
     [
         ("private", "public", False, None, ""),
         ("public", "private", False, None, ""),
-        ("private", "public private", False, Fate.REFUSED, "Add --zone dns/private. "),
-        ("", "public private", False, Fate.REFUSED, "Add --zone dns/public --zone dns/private. "),
+        ("private", "public private", False, SettingOutcome.REFUSED, "Add --zone dns/private. "),
+        ("", "public private", False, SettingOutcome.REFUSED, "Add --zone dns/public --zone dns/private. "),
         ("", "public private", True, None, ""),
-        ("", "public", True, Fate.REMARK, "One that has no Zone here gets no more updates"),
-        ("public", "private", True, Fate.REFUSED, "this Zone is private, and --aws-zone-type excludes it"),
-        ("private", "private-a private-b", True, Fate.REFUSED, "Translate once for each"),
+        ("", "public", True, SettingOutcome.REMARK, "One that has no Zone here gets no more updates"),
+        ("public", "private", True, SettingOutcome.REFUSED, "this Zone is private, and --aws-zone-type excludes it"),
+        ("private", "private-a private-b", True, SettingOutcome.REFUSED, "Translate once for each"),
     ],
 )
 def test_existing_zones_count_only_if_external_dns_served_their_type(
-    zone_type: str, existing: str, fate: Fate | None, words: str, *, named: bool
+    zone_type: str, existing: str, outcome: SettingOutcome | None, words: str, *, named: bool
 ) -> None:
     request = Request(zones=tuple(f"dns/{name}" for name in existing.split() if named))
     installed = target.Target(is_installed=True, zones=[zone(name) for name in existing.split()])
-    (draft,) = drafted(in_files([deployment(*AWS, f"--aws-zone-type={zone_type}")], None, request), request, installed)
+    (draft,) = drafted(
+        find_in_files([deployment(*AWS, f"--aws-zone-type={zone_type}")], None, request), request, installed
+    )
 
-    assert draft.has(Fate.REFUSED) == (fate is Fate.REFUSED)
-    assert fate is None or any(one.fate is fate and words in one.text for one in draft.notes)
+    assert draft.has(SettingOutcome.REFUSED) == (outcome is SettingOutcome.REFUSED)
+    assert outcome is None or any(one.outcome is outcome and words in one.text for one in draft.notes)
 
 
 @pytest.mark.parametrize(
@@ -128,7 +135,7 @@ def test_existing_zones_count_only_if_external_dns_served_their_type(
     ],
 )
 def test_an_existing_zone_above_the_domains_counts_if_parents_match(flags: str, *, is_found: bool) -> None:
-    found = in_files([deployment(*AWS, *flags.split())], None, Request())
+    found = find_in_files([deployment(*AWS, *flags.split())], None, Request())
     (draft,) = drafted(found, Request(), target.Target(is_installed=True, zones=[zone("public")]))
 
     assert any("Add --zone dns/public" in one.text for one in draft.notes) == is_found
@@ -137,7 +144,7 @@ def test_an_existing_zone_above_the_domains_counts_if_parents_match(flags: str, 
 @pytest.mark.parametrize(("lease", "is_named"), [("dnsapi-bridge-external-dns", True), ("dnsapi-bridge-other", False)])
 def test_an_instance_that_the_values_would_change_is_named(lease: str, is_named: bool) -> None:
     request, installed = Request(witnesses=["example.com=@/A"]), target.Target(leases=[lease])
-    drafts = drafted(in_files([with_sidecar()], None, request), request, installed)
+    drafts = drafted(find_in_files([with_sidecar()], None, request), request, installed)
     chart_values.joined(drafts, installed)
 
     assert ("the instance external-dns" in [one.subject for one in drafts[0].notes]) is is_named
@@ -145,8 +152,8 @@ def test_an_instance_that_the_values_would_change_is_named(lease: str, is_named:
 
 def test_a_bridged_zone_that_exists_gets_no_second_one() -> None:
     spec = {"domainName": "example.com", "provider": {"name": "bridge.dns.appthrust.io"}}
-    installed = target.Target(zones=[{"metadata": {"namespace": "dns", "name": "home"}, "spec": spec}])
+    installed = target.Target(zones=[Zone.read({"metadata": {"namespace": "dns", "name": "home"}, "spec": spec})])
     requests = [Request(witnesses=[f"{domain}=@/A"]) for domain in ("example.com", "example.org")]
-    drafts = [drafted(in_files([with_sidecar()], None, one), one, installed)[0] for one in requests]
+    drafts = [drafted(find_in_files([with_sidecar()], None, one), one, installed)[0] for one in requests]
 
-    assert [one.has(Fate.REFUSED) for one in drafts] == [True, False]
+    assert [one.has(SettingOutcome.REFUSED) for one in drafts] == [True, False]
