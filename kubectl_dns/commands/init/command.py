@@ -23,11 +23,11 @@ class _Suggested(click.Choice):  # type: ignore[type-arg]  # generic in new rele
 
 
 def _provider_options(function: F) -> F:
-    for key, (row, one) in reversed(OPTIONS.items()):
+    for key, (row, option) in reversed(OPTIONS.items()):
         kind: dict[str, Any] = (
-            {"metavar": one.metavar, "multiple": one.is_repeatable} if one.metavar else {"is_flag": True}
+            {"metavar": option.metavar, "multiple": option.is_repeatable} if option.metavar else {"is_flag": True}
         )
-        function = click.option(one.flag, key.replace("-", "_"), help=f"{row.name}: {one.help}", **kind)(function)
+        function = click.option(option.flag, key.replace("-", "_"), help=f"{row.name}: {option.help}", **kind)(function)
     return function
 
 
@@ -102,4 +102,6 @@ def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one arg
 
 def _text(value: object) -> str:
     """Return an option's value as a pipeline's `spec.config` has it."""
-    return ",".join(value) if isinstance(value, tuple) else "true" if value is True else str(value)
+    if isinstance(value, tuple):
+        return ",".join(value)
+    return "true" if value is True else str(value)

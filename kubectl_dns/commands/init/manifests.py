@@ -42,7 +42,8 @@ def _identity(request: ZoneRequest) -> Document:
 
     A Zone cannot change its class. So the cluster refuses a second call that would move the Zone to another account.
     """
-    row, setup = request.provider, SETUPS[request.provider]
+    row = request.provider
+    setup = SETUPS[row]
     spec = {key: value for key, value in setup.identity(request.as_pipeline).items() if value is not None}
     found = _document(request, row.identity_kind, request.name, spec) | {"apiVersion": row.api_version}
     account = modelled(setup.model, found).account or request.secret

@@ -48,7 +48,9 @@ class InitOptions:
 
 def read(options: InitOptions) -> ZoneRequest:
     """Turn the options of `init` into a ZoneRequest. Raises CommandError with a line for each mistake."""
-    domain, owners, row = _domain(options.domain or ""), list[ImportOwner](), _provider(options.provider or "")
+    domain = _domain(options.domain or "")
+    row = _provider(options.provider or "")
+    owners: list[ImportOwner] = []
     problems = [*_name_problems(options, domain), *_rule_problems(options, domain)]
     for text in options.owners:
         try:
@@ -80,9 +82,10 @@ def _provider(text: str) -> ProviderRow | None:
 
 def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequence[ImportOwner]) -> ZoneRequest:
     default = f"{domain}-{row.name}" if options.follows else domain
-    setup, name = SETUPS[row], options.name or fitted_name(default, LABEL_MAX_LENGTH)
-    own = {key: value for key, value in options.config.items() if OPTIONS[key][0] == row}
-    pipeline_config = {key: value for key, value in own.items() if OPTIONS[key][1].pipeline_effect}
+    setup = SETUPS[row]
+    name = options.name or fitted_name(default, LABEL_MAX_LENGTH)
+    own = {key: value for key, value in options.config.items() if OPTIONS[key].provider == row}
+    pipeline_config = {key: value for key, value in own.items() if OPTIONS[key].option.pipeline_effect}
     secret = options.secret or ("" if setup.runtime_values else fitted_name(f"{name}-credentials", NAME_LENGTH))
     has_namespace = bool(options.follows) or options.namespace in _EXISTING_NAMESPACES
     return ZoneRequest(
@@ -135,7 +138,8 @@ def _rule_problems(options: InitOptions, domain: str) -> Iterator[str]:
 
 
 def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[str]:
-    setup, name = SETUPS[request.provider], request.provider.name
+    setup = SETUPS[request.provider]
+    name = request.provider.name
     for row, option in (OPTIONS[key] for key in options.config):
         if row != request.provider:
             yield f"{option.flag} is for the provider {row.name}, not for {name}"
@@ -151,7 +155,8 @@ def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[s
 
 
 def _signing_problems(request: ZoneRequest) -> Iterator[str]:
-    setup, name = SETUPS[request.provider], request.provider.name
+    setup = SETUPS[request.provider]
+    name = request.provider.name
     if request.dnssec and setup.dnssec is None:
         yield f"--dnssec is not for the provider {name}: dnsapi can neither start nor watch signing there"
     if request.dnssec and setup.key_parameters:
@@ -174,8 +179,11 @@ def _follower_problems(request: ZoneRequest) -> Iterator[str]:
 
 def _config_problems(request: ZoneRequest) -> Iterator[str]:
     """Apply admission's rules for a managed pipeline, and name options in place of its settings."""
-    setup, found = SETUPS[request.provider], dict[str, str]()
-    admission = ((one.path.removeprefix(f"{PATH}."), one.message) for one in config_problems(request.as_pipeline))
+    setup = SETUPS[request.provider]
+    found: dict[str, str] = {}
+    admission = (
+        (problem.path.removeprefix(f"{PATH}."), problem.message) for problem in config_problems(request.as_pipeline)
+    )
     for key, words in (*setup.problems(request), *admission):
         found.setdefault(key, words.removesuffix(" without spec.zones"))
     flags = {option.key: option.flag for option in setup.options}
@@ -186,4 +194,4 @@ def _config_problems(request: ZoneRequest) -> Iterator[str]:
 def _refusal(problems: Sequence[str]) -> CommandError:
     if len(problems) == 1:
         return CommandError(problems[0])
-    return CommandError(f"the command has {len(problems)} problems:", *(f"  - {one}" for one in problems))
+    return CommandError(f"the command has {len(problems)} problems:", *(f"  - {problem}" for problem in problems))

@@ -33,9 +33,12 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
         )
     if other := request.config.get(IMPERSONATE):
         yield Step(f"Give {own} roles/iam.serviceAccountTokenCreator on {other}.")
-    permissions = ", ".join(
-        (*_FOR_RECORDS, *(() if request.zone_id else _FOR_NEW_ZONES), *_FOR_SIGNING * request.dnssec)
-    )
+    needed = list(_FOR_RECORDS)
+    if not request.zone_id:
+        needed += _FOR_NEW_ZONES
+    if request.dnssec:
+        needed += _FOR_SIGNING
+    permissions = ", ".join(needed)
     yield Step(f"Give {other or own} roles/dns.admin in the project, or a role with these permissions: {permissions}.")
 
 

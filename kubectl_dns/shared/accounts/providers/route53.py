@@ -13,7 +13,8 @@ from libdnsapi.api.route53._account import REGIONS, ROLE_ACCOUNT, account_id, id
 from libdnsapi.api.route53.identity import Route53Identity
 from libdnsapi.api.route53.payloads import HOSTED_ZONE_ID_PATTERN, ZoneClassParameters
 
-ROLE, REGION = "aws-assume-role", "aws-region"
+ROLE = "aws-assume-role"
+REGION = "aws-region"
 _ACTIONS = {
     "*": ("ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"),
     "hostedzone/*": (
@@ -26,13 +27,14 @@ _FOR_SIGNING = (
     *("GetDNSSEC", "EnableHostedZoneDNSSEC", "DisableHostedZoneDNSSEC"),
     *(f"{verb}KeySigningKey" for verb in ("Create", "Activate", "Deactivate", "Delete")),
 )
-_KEY_USES, _KEY_GRANT = ("kms:DescribeKey", "kms:GetPublicKey", "kms:Sign"), "kms:CreateGrant"
+_KEY_USES = ("kms:DescribeKey", "kms:GetPublicKey", "kms:Sign")
+_KEY_GRANT = "kms:CreateGrant"
 _KEYS = ("aws_access_key_id", "aws_secret_access_key")
 
 
 def actions_without(*omitted: str) -> dict[str, list[str]]:
     """Return the IAM actions that the controller uses for public zones, by resource, except the omitted ones."""
-    return {part: [f"route53:{one}" for one in names if one not in omitted] for part, names in _ACTIONS.items()}
+    return {part: [f"route53:{name}" for name in names if name not in omitted] for part, names in _ACTIONS.items()}
 
 
 def policy(actions: Mapping[str, Sequence[str]], partition: str) -> tuple[str, ...]:
@@ -43,7 +45,7 @@ def policy(actions: Mapping[str, Sequence[str]], partition: str) -> tuple[str, .
     *first, last = (
         json.dumps({"Effect": "Allow", "Action": actions[part], "Resource": resources[part]}) for part in actions
     )
-    return ('{"Version": "2012-10-17", "Statement": [', *(f"  {one}," for one in first), f"  {last}", "]}")
+    return ('{"Version": "2012-10-17", "Statement": [', *(f"  {statement}," for statement in first), f"  {last}", "]}")
 
 
 def _key_statements(request: ZoneRequest) -> tuple[str, ...]:

@@ -1,10 +1,28 @@
 """The providers that `init` knows, and their options."""
 
-from kubectl_dns.shared.accounts.model import ProviderSetup
+from typing import NamedTuple
+
+from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup
 from libdnsapi.api._providers import ProviderRow, own_modules
+
+
+class OwnedOption(NamedTuple):
+    """An option, and the provider that it is for."""
+
+    provider: ProviderRow
+    option: ProviderOption
+
+
+def _index_options(setups: dict[ProviderRow, ProviderSetup]) -> dict[str, OwnedOption]:
+    options = {}
+    for row, setup in setups.items():
+        for option in setup.options:
+            options[option.key] = OwnedOption(row, option)
+    return options
+
 
 SETUPS: dict[ProviderRow, ProviderSetup] = {
     row: module.SETUP for row, module in own_modules(f"{__package__}.{{}}").items()
 }
-OPTIONS = {option.key: (row, option) for row, setup in SETUPS.items() for option in setup.options}
+OPTIONS = _index_options(SETUPS)
 NAMES = ", ".join(row.name for row in SETUPS)
