@@ -11,6 +11,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract._follower_copies import HOST_TYPES
+from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.ownership import conflict
 
@@ -95,11 +96,10 @@ class NamePair:
 
     def find_overrides(self, original: RecordSetItem) -> list[Entry]:
         """Return the follower's own items that rightly stand in the place of an original's copy."""
-        # Any other namespace could otherwise take a team's name at the follower.
-        allowed = (original.key.namespace, self.follower.namespace)
         overrides = []
         for entry in self.own_entries:
-            if entry.item.key.namespace not in allowed or entry.ends:
+            is_rightful = may_override(entry.item.key.namespace, original.key.namespace, self.follower.namespace)
+            if not is_rightful or entry.ends:
                 continue
             if conflict(self._as_copy(original), [ItemOwner(entry.item)], self.zones.rules):
                 overrides.append(entry)

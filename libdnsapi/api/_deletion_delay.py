@@ -18,6 +18,7 @@ REVERT_TIME = timedelta(seconds=10)
 """Without protection: how long a record outlasts its blocked successor. Some tools prune before they apply."""
 MAX_WAITING = 500
 """A namespace with this many waiting deletions in a Zone gets no new record sets there."""
+DELETE: Final = "Delete"
 IMMEDIATE: Final = "Immediate"
 WITHDRAWAL: Final = "Withdrawal"
 MOVED_SEPARATOR = "~"
@@ -37,6 +38,11 @@ def delay_of(deletion_delay: object) -> timedelta:
     """Return the delay for a value of `deletionDelay`. A wrong value gives the longest, so that nothing goes early."""
     delay = DEFAULT_DELAY if deletion_delay is None else duration_of(deletion_delay)
     return LONGEST_DELAY if delay is None else min(delay, LONGEST_DELAY)
+
+
+def asks_for_deletion(annotations: Mapping[str, str]) -> bool:
+    """Return True if a RecordSet's deletion policy lets its record go with it. A misspelt one does not."""
+    return annotations.get(DELETION_POLICY_ANNOTATION, DELETE) in (DELETE, IMMEDIATE)
 
 
 def delay_for(delay: timedelta, annotations: Mapping[str, str]) -> timedelta:

@@ -1,9 +1,10 @@
-"""Which entries of `Zone.spec.quotas` apply to a namespace."""
+"""Which entries of `Zone.spec.quotas` apply to a namespace, and which limits count a record set."""
 
 from collections.abc import Collection, Iterable, Mapping
 from typing import Literal, NamedTuple
 
 from libdnsapi.api.dns.zone import Quota, Zone
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 
 _MESSAGES = {
     "namespace": "This namespace has reached its quota of record sets in Zone {zone} ({entry}perNamespace: {most}).",
@@ -21,6 +22,10 @@ class Limit(NamedTuple):
     most: int
     entry: str = ""
     """For the limit of a namespace: the name of the entry that sets it."""
+
+    def is_full(self, used: int) -> bool:
+        """Return True if there is no room for another item beside this many."""
+        return used >= self.most
 
 
 def select_quotas(
@@ -62,6 +67,21 @@ def list_limits(selected: Collection[Quota], namespace: str) -> tuple[Limit, ...
     own = find_namespace_limit(selected, namespace)
     totals = list_totals(selected)
     return totals if own is None else (own, *totals)
+
+
+def select_stored_totals(totals: Iterable[Limit], item: RecordSetItem) -> tuple[Limit, ...]:
+    """Return the totals that an item names."""
+    return tuple(total for total in totals if total.name in (item.quotas or ()))
+
+
+def add_stored_totals(limits: tuple[Limit, ...], totals: Iterable[Limit], item: RecordSetItem) -> tuple[Limit, ...]:
+    """Return the limits of an item's namespace. An item without a RecordSet also stays in the totals that it names.
+
+    The labels may be those of a new namespace of the same name, which often starts without any.
+    """
+    if not (item.kept or item.orphaned or item.is_delayed):
+        return limits
+    return (*limits, *(total for total in select_stored_totals(totals, item) if total not in limits))
 
 
 def describe_full_limit(limit: Limit, zone: str) -> str:

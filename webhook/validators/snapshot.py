@@ -14,6 +14,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns._followers import Classes
+from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.visibility import Visibility
 from webhook.validators.pipeline_conflicts import Selected
 
@@ -57,7 +58,9 @@ class KnownRecordSet:
 
     def gives_way_to(self, other: "KnownRecordSet") -> bool:
         """Return True for a follower's copy that the other RecordSet's namespace may replace."""
-        return self.original is not None and other.key.namespace in (self.original.namespace, self.zone.namespace)
+        if self.original is None:
+            return False
+        return may_override(other.key.namespace, self.original.namespace, self.zone.namespace)
 
     def to_json(self) -> JsonObject:
         """Return the known part of its ledger item."""

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._quotas import Limit
+from libdnsapi.dns._quotas import Limit, add_stored_totals, select_stored_totals
 
 MAX_CHALLENGE_RECORDS = 300
 """For each namespace with a limit. It is enough for 60 Challenges at once, each with four copies of a wildcard."""
@@ -42,16 +42,10 @@ class QuotaFacts:
             return ()  # other teams must not wait for the owner's decision
         limits = () if is_preview(item.adoption) else self.namespaces.get(item.record_set_namespace)
         if limits is None:
-            return self._find_stored_totals(item)
+            return select_stored_totals(self.totals, item)
         if limits and item.acme_tokens:
             return (Limit("challenges", item.record_set_namespace, MAX_CHALLENGE_RECORDS),)
-        if item.kept or item.orphaned or item.is_delayed:
-            # The labels may be those of a new namespace of the same name, which often starts without any.
-            return (*limits, *(total for total in self._find_stored_totals(item) if total not in limits))
-        return limits
-
-    def _find_stored_totals(self, item: RecordSetItem) -> tuple[Limit, ...]:
-        return tuple(limit for limit in self.totals if limit.name in (item.quotas or ()))
+        return add_stored_totals(limits, self.totals, item)
 
 
 class QuotaRoom:
@@ -72,8 +66,11 @@ class QuotaRoom:
         self.asked.append(request)
         if request in self.granted:
             return []
-        full = [limit for limit in request.limits if self._used.get(limit, 0) + self._taken.get(limit, 0) >= limit.most]
+        full = [limit for limit in request.limits if limit.is_full(self._count(limit))]
         if not full:
             self.granted.add(request)
             self._taken.update({limit: self._taken.get(limit, 0) + 1 for limit in request.limits})
         return full
+
+    def _count(self, limit: Limit) -> int:
+        return self._used.get(limit, 0) + self._taken.get(limit, 0)

@@ -1,8 +1,8 @@
 # Retain, the guard, the pause, and what adapters send and read
 - rule: A misspelt deletion policy deletes nothing
   function: core.plan.acceptance.deletion_policy:outcome_in
-  old: asked in (DELETE, IMMEDIATE)
-  new: asked != RETAIN
+  old: asks_for_deletion(annotations)
+  new: annotations.get(DELETION_POLICY_ANNOTATION) != RETAIN
   provider: rules
 - rule: A released deletion waits again
   function: core.plan.deletion.choices:apply_choice
@@ -45,7 +45,7 @@
 - rule: A restored ledger writes nothing during its review
   story: test_the_review_holds_an_old_record_set_that_had_no_item
   function: ledger._restores:is_in_review
-  old: '"review"'
+  old: REVIEW
   new: '"never"'
   provider: route53-restores
 
@@ -266,7 +266,7 @@
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
 - rule: Retain keeps a record
   function: core.plan.acceptance.deletion_policy:outcome_in
-  old: 'if asked in (DELETE, IMMEDIATE):'
+  old: 'if asks_for_deletion(annotations):'
   new: 'if True:'
   provider: cloudflare
 
@@ -282,8 +282,8 @@
 - rule: Overwriting needs the permission of the Zone's owner
   seed: 32
   function: core.plan.acceptance.adoption:lacks_permission
-  old: if zone is None or
-  new: if True or
+  old: if zone is None
+  new: if True
   provider: rfc2136
 - rule: A withdrawn permission stops an overwrite that waits
   story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn

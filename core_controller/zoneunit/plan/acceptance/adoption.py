@@ -2,12 +2,12 @@
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._adoption import is_preview, needs_permission
-from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
+from libdnsapi.dns._permissions import lacks_adoption_permission
 
 
 def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSetItem) -> Verdict | None:
@@ -28,9 +28,9 @@ def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSe
 def lacks_permission(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> bool:
     """Return whether an item's adoption needs the permission of the Zone's owner, and does not have it."""
     zone = snapshot.zone
-    if zone is None or facts.claim.metadata.namespace == zone.metadata.namespace:
+    if zone is None:
         return False
-    return needs_permission(item.adoption) and not is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+    return lacks_adoption_permission(zone, facts.claim.metadata.namespace, item.adoption)
 
 
 def as_permitted(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> RecordSetItem:

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from enum import Enum
 
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PolicyMark, UnitSnapshot
-from libdnsapi.api._deletion_delay import IMMEDIATE, is_acme_challenge
+from libdnsapi.api._deletion_delay import DELETE, IMMEDIATE, asks_for_deletion, is_acme_challenge
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import is_true, listed_uids
@@ -21,7 +21,6 @@ from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTAT
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 
-DELETE = "Delete"
 RETAIN = "Retain"
 PERMITTED = "true"
 
@@ -42,10 +41,10 @@ def outcome_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> Outcome |
     """Decide whether a deleted RecordSet's record is deleted or retained. `zone` is None if the Zone is missing."""
     if zone is not None and _is_kept(zone, claim):
         return Outcome.RETAINED
-    asked = claim.metadata.annotations.get(DELETION_POLICY_ANNOTATION, DELETE)
-    if asked in (DELETE, IMMEDIATE):
+    annotations = claim.metadata.annotations
+    if asks_for_deletion(annotations):
         return Outcome.DELETED
-    if asked != RETAIN:
+    if annotations.get(DELETION_POLICY_ANNOTATION) != RETAIN:
         message = (
             f"The annotation {DELETION_POLICY_ANNOTATION} must be {DELETE} or {RETAIN} or {IMMEDIATE}. "
             "Correct or remove it."

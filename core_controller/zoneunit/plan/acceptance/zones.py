@@ -24,8 +24,9 @@ from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns._active_passive import check_active_passive
 from libdnsapi.dns._followers import follows_problems, leader_problems
+from libdnsapi.dns._permissions import find_domain_refusal, find_namespace_refusal
 from libdnsapi.dns._team_names import list_team_patterns
-from libdnsapi.dns.names import domain_name_problem, is_subdomain
+from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
 
 NO_PROVIDER = "The Provider does not exist; install its package."
@@ -132,11 +133,11 @@ def _provider_matches(check: ZoneCheck) -> Verdict | None:
 
 def _class_allows_namespace(check: ZoneCheck) -> Verdict | None:
     labels, namespace = check.snapshot.zone_namespace_labels, check.zone.metadata.namespace
-    if check.zone_class.allows_namespace(namespace, labels):
+    message = find_namespace_refusal(check.zone_class, namespace, labels)
+    if message is None:
         return None
     if labels is None and check.zone_class.spec.allowed_zones.namespaces.from_ == "Selector":
         return unknown_labels(namespace)
-    message = f"ZoneClass {check.zone_class.key} does not allow Zones of namespace {namespace}."
     return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
 
 
@@ -146,11 +147,8 @@ def unknown_labels(namespace: str) -> Verdict:
 
 
 def _class_allows_domain(check: ZoneCheck) -> Verdict | None:
-    suffixes, domain = check.zone_class.spec.allowed_zones.domain_names, check.zone.spec.domain_name
-    if suffixes is None or any(is_subdomain(domain, suffix) for suffix in suffixes):
-        return None
-    message = f"ZoneClass {check.zone_class.key} does not allow the domain {domain}."
-    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message)
+    message = find_domain_refusal(check.zone_class, check.zone.spec.domain_name)
+    return refused(Reason.NOT_ALLOWED_BY_ZONE_CLASS, message) if message else None
 
 
 def _class_is_accepted(check: ZoneCheck) -> Verdict | None:

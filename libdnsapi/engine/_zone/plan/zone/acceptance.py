@@ -6,12 +6,11 @@ from enum import IntEnum
 from hashlib import sha256
 
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition, is_current
-from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import accepted, refused, undecided, unprogrammed
-from libdnsapi.dns.names import is_subdomain
+from libdnsapi.dns._permissions import find_domain_refusal
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import ACCOUNT_FORM
 from libdnsapi.engine.adapter import Dialect, InvalidPayloadError, ZonePolicy
@@ -177,7 +176,7 @@ def _class_allows(snapshot: ZoneSnapshot) -> Acceptance | None:
     zone_class, unit = snapshot.zone_class, snapshot.unit
     if zone_class is None or (
         zone_class.allows_namespace(unit.metadata.namespace, snapshot.namespace_labels)
-        and _serves_domain(zone_class, unit.spec.zone.domain_name)
+        and find_domain_refusal(zone_class, unit.spec.zone.domain_name) is None
     ):
         return None
     message = f"ZoneClass {zone_class.key} does not allow this zone; existing records stay unchanged."
@@ -194,12 +193,6 @@ def _private_class_is_limited(snapshot: ZoneSnapshot) -> Acceptance | None:
         return None
     message = f"ZoneClass {zone_class.key} is private and open to other namespaces: it needs allowedZones.domainNames."
     return _denied(Reason.ZONE_CLASS_NOT_ACCEPTED, message)
-
-
-def _serves_domain(zone_class: ZoneClass, domain: str) -> bool:
-    """Return True if the class allows this domain: it equals or is below one of domainNames, or these are omitted."""
-    suffixes = zone_class.spec.allowed_zones.domain_names
-    return suffixes is None or any(is_subdomain(domain, suffix) for suffix in suffixes)
 
 
 def _tags_are_free(snapshot: ZoneSnapshot) -> Acceptance | None:
