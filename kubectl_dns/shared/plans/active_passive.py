@@ -4,36 +4,61 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kubectl_dns.objects import active_passive
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import items
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.shared.plans.manifests import Manifests
-from kubectl_dns.shared.plans.surroundings import Surroundings
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, is_made
+from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.meta import ObjectKey
 
 REMOVED = "Without spec.activePassive, a passive cluster creates missing names and obeys adoption. Uninstall it first."
 JOINS = "Only the active cluster of this group publishes the Zone's records, and that may be another or none."
 
 
-def note_role(change: PlannedChange, around: Surroundings) -> PlannedChange:
-    """Return a change with what this cluster's role means for it."""
-    if change.is_refused or change.action is PlannedAction.NONE or not (change.place or change.key[0] == "Zone"):
+def add_role_notes(draft: PlanDraft) -> None:
+    """Say what this cluster's role means for each change of a Zone or RecordSet."""
+    for change in filter(is_made, draft.list_changes()):
+        if change.place:
+            zone = _find_zone(change.place.zone, change.key.namespace, draft.context)
+            draft.put(_mark_passive(change, active_passive.explain_passive(zone, change.place.name)))
+        elif change.key.kind == "Zone":
+            draft.put(_note_zone(change, draft.context))
+
+
+def _note_zone(change: PlannedChange, context: PlanContext) -> PlannedChange:
+    group = _read_group(change.new_zone)
+    if change.after and group != _read_group(change.old_zone):
+        return change.noted(JOINS) if group else change.warned(REMOVED)
+
+    passive = active_passive.explain_passive(_find_zone(change.key.object_key, change.key.namespace, context))
+    if passive and change.after:
+        return change.noted(passive)  # an edit of ownNames does publish records
+    return _mark_passive(change, passive)
+
+
+def _read_group(zone: Zone | None) -> str:
+    return zone.spec.active_passive.group if zone and zone.spec.active_passive else ""
+
+
+def _find_zone(key: ObjectKey, namespace: str, context: PlanContext) -> Zone | None:
+    return context.zone(key) or context.known_zones(namespace).get(key)
+
+
+def _mark_passive(change: PlannedChange, explanation: str) -> PlannedChange:
+    """Return a change as one without effect here, if there is an explanation for that."""
+    if not explanation:
         return change
-    old, new = (list(items(spec, "activePassive", "group")) for spec in (change.before, change.after))
-    if change.after and old != new:
-        return change.noted(JOINS) if new else change.warned(REMOVED)
-    key, name, _ = change.place or (change.key[1:], "", "")
-    passive = active_passive.explain_passive(around.zone(key) or around.known_zones(change.key[1]).get(key), name)
-    if not passive or (change.after and not change.place):  # an edit of ownNames does publish records
-        return change.noted(passive) if passive else change
     notes = (note for note in change.notes if RECORD_STAYS not in note)
-    return replace(change, is_passive=True, notes=(f"{passive} Here, this changes nothing in DNS.", *notes))
+    return replace(change, is_passive=True, notes=(f"{explanation} Here, this changes nothing in DNS.", *notes))
 
 
-def warn_of_pipelines(new: Manifests, around: Surroundings) -> Iterator[PlannedChange]:
+def warn_of_pipelines(new: Manifests, context: PlanContext) -> Iterator[PlannedChange]:
     """Yield a change for each pipeline that takes the field from its Zones. Its other edits are not planned."""
     for kind in (CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS):
-        for key, manifest in new.inputs.get((kind.group, kind.plural), {}).items():
-            before = around.find_previous(kind, key)
+        for key, manifest in new.inputs.get(InputResource(kind.group, kind.plural), {}).items():
+            before = context.find_previous(kind, key)
             if items(before, "spec", "activePassive") and not items(manifest, "spec", "activePassive"):
-                yield PlannedChange(PlannedAction.CHANGE, (kind.kind, *key)).warned(REMOVED)
+                yield PlannedChange(PlannedAction.CHANGE, ManifestKey(kind.kind, *key)).warned(REMOVED)

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import forms, schema_rules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.shared.plans.spelling import closest

@@ -3,27 +3,34 @@
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import cast
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, members
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.contents import content_of
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans import differences
-from kubectl_dns.shared.plans.changes import PlannedAction
-from kubectl_dns.shared.plans.pairs import PairRules, RecordSet, provider_field
+from kubectl_dns.shared.plans.changes import KeyedSpec, PlannedAction
+from kubectl_dns.shared.plans.manifests import ManifestKey
+from kubectl_dns.shared.plans.pairs import PairRules
 from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._addresses import address_owner
+from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.ownership import MAX_MEMBERS
+
+
+def make_keyed_spec(claim: RecordSet) -> KeyedSpec:
+    """Return a RecordSet in the form that a Provider's rules for pairs take."""
+    return KeyedSpec(ManifestKey("RecordSet", *claim.key), claims.spec_document(claim))
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Claim:
     """A RecordSet, or the record of a deleted one, in the form that core's ownership rules need."""
 
-    key: ObjectKey
-    spec: Document
+    model: RecordSet
+    """Only its key and its spec count."""
     since: str = ""
     """A text that sorts by age."""
     position: int = -1
@@ -38,39 +45,47 @@ class Claim:
     """True if its deletion policy or the Zone's owner skips the delay."""
     is_held: bool = False
     """True for a deletion that waits for something that no plan changes, such as a confirmation."""
-    original: str = ""
-    """For a follower's copy, namespace/name of its original."""
+    is_reserved: bool = False
+    """True for a record that the Zone's owner has kept for its namespace."""
+    original: ObjectKey | None = None
+    """For a follower's copy, the key of its original."""
     leaving = False
+
+    @property
+    def key(self) -> ObjectKey:
+        """The key of the RecordSet."""
+        return self.model.key
+
+    @property
+    def spec(self) -> Document:
+        """The spec as JSON."""
+        return claims.spec_document(self.model)
 
     @property
     def type(self) -> RecordType:
         """The record type. The manifest may be invalid."""
-        return cast("RecordType", str(self.spec.get("type")))
+        return self.model.spec.type
 
     @property
     def set_identifier(self) -> str:
         """The set identifier; empty for a simple record set."""
-        return members.identifier(self.spec)
+        return self.model.spec.set_identifier or ""
 
     @property
     def is_preview(self) -> bool:
         """True if it is only compared with the provider."""
-        return isinstance(self.spec.get("adoption"), dict) and claims.is_preview({"spec": self.spec})
-
-    @property
-    def is_reserved(self) -> bool:
-        """True for a record that the Zone's owner has kept for its namespace."""
-        return bool(self.spec.get("reserved"))
+        return claims.is_preview(self.model)
 
     @property
     def is_standby(self) -> bool:
         """True for a member that gets clients only if the others fail."""
-        return is_standby(provider_field(self.spec, "name"), members.routing(self.spec))
+        spec = self.model.spec
+        return is_standby(spec.provider.name, members.read_routing(spec.set_identifier, spec.options))
 
     @property
-    def record_set(self) -> RecordSet:
+    def record_set(self) -> KeyedSpec:
         """Its key in the plan, and its spec."""
-        return ("RecordSet", *self.key), self.spec
+        return make_keyed_spec(self.model)
 
     def to_json(self) -> JsonObject:
         """Return nothing: `PairRules` runs the Provider's rules."""
@@ -78,8 +93,9 @@ class Claim:
 
     def overrides(self, other: "Claim") -> bool:
         """Return True if the other is a copy that must make room for this RecordSet."""
-        is_rightful = self.key.namespace in {other.key.namespace, other.original.partition("/")[0]}
-        return bool(other.original) and is_rightful and not (self.original or self.is_preview)
+        if other.original is None or self.original is not None or self.is_preview:
+            return False
+        return may_override(self.key.namespace, other.original.namespace, other.key.namespace)
 
     def shares_group(self, other: "Claim") -> bool:
         """Return True if both are members of one routing group."""
@@ -91,7 +107,7 @@ class Claim:
 class Contest:
     """The RecordSets at one name. `play` moves them between the lists."""
 
-    zone: ZoneKey
+    zone: ObjectKey
     name: str
     rules: PairRules
     is_protected: bool = False
@@ -117,109 +133,143 @@ class Contest:
 
     def play(self) -> None:
         """Apply the manifests and prune. Then admit the oldest RecordSets, until no more records go."""
-        self.unpublished = [one for one in self.owners if self.predecessors(one)]
+        self.unpublished = [owner for owner in self.owners if self.predecessors(owner)]
         self._admit()
-        self.leaving += [one for one in self.pruned if one in self.owners and one not in self.unpublished]
-        self.owners = [one for one in self.owners if one not in self.pruned]
-        self.asking.sort(key=lambda one: (one in self.previews, one.since))
-        self.previews = [one for one in self.previews if one not in self.pruned]
-        while True:
+        self._prune()
+        self._admit()
+        while self._remove_free_records():
             self._admit()
-            free = [old for old in self.leaving if not self.awaited(old)]
-            self.replaced += filter(self._is_replaced, free)
-            gone = [old for old in free if old in self.replaced or not (old.is_delayed or old.is_held)]
-            if not gone:
-                break
-            self.gone += gone
-            self.leaving = [old for old in self.leaving if old not in gone]
         self._find_losers()
 
-    def excludes(self, one: Claim, other: Claim) -> bool:
+    def _prune(self) -> None:
+        """Delete the pruned RecordSets. Only one that had a record leaves it behind."""
+        for claim in self.pruned:
+            if claim in self.owners and claim not in self.unpublished:
+                self.leaving.append(claim)
+        self.owners = [owner for owner in self.owners if owner not in self.pruned]
+        self.asking.sort(key=lambda claim: (claim in self.previews, claim.since))
+        self.previews = [preview for preview in self.previews if preview not in self.pruned]
+
+    def _remove_free_records(self) -> bool:
+        """Remove the deleted records that are replaced, or that nothing keeps. Return True if there were any."""
+        gone = []
+        for old in self.leaving:
+            if self.awaited(old):
+                continue
+            if self._is_replaced(old):
+                self.replaced.append(old)
+                gone.append(old)
+            elif not (old.is_delayed or old.is_held):
+                gone.append(old)
+        self.gone += gone
+        self.leaving = [old for old in self.leaving if old not in gone]
+        return bool(gone)
+
+    def excludes(self, claim: Claim, other: Claim) -> bool:
         """Return True if two record sets cannot share the name."""
-        return other is not one and self.rules.exclude(self.zone, other.record_set, one.record_set)
+        return other is not claim and self.rules.exclude(self.zone, other.record_set, claim.record_set)
 
-    def blocker(self, one: Claim, others: Iterable[Claim]) -> Claim | None:
+    def blocker(self, claim: Claim, others: Iterable[Claim]) -> Claim | None:
         """Return the first of these that keeps a RecordSet out of the ledger, by its type or as an address record."""
-        known = [other for other in (*self._rivals(one), *self.leaving) if other is not one]
-        own = [other for other in known if other.key.namespace == one.key.namespace]
-        listed = [other for other in others if other is not one and not self._gives_way(other, one)]
-        if any(one.overrides(other) and other.type == one.type for other in listed):
-            listed = [other for other in listed if not other.original]  # it shares the name as its original does
-        listed = [other for other in listed if not one.overrides(other)]
-        found = next((other for other in listed if self.excludes(one, other)), None)
-        return found or (address_owner(one, [*listed, *own]) if self.is_protected else None)
+        obstacles = self._select_obstacles(claim, others)
+        for other in obstacles:
+            if self.excludes(claim, other):
+                return other
+        if not self.is_protected:
+            return None
 
-    def _rivals(self, one: Claim) -> list[Claim]:
+        # A namespace that has this address type already may go on, so its own records count, too.
+        known = (*self._list_rivals(claim), *self.leaving)
+        own = [other for other in known if other is not claim and other.key.namespace == claim.key.namespace]
+        return address_owner(claim, [*obstacles, *own])
+
+    def _select_obstacles(self, claim: Claim, others: Iterable[Claim]) -> list[Claim]:
+        """Return those that make no way for a RecordSet, as a deleted record or a copy can."""
+        staying = [other for other in others if other is not claim and not self._gives_way(other, claim)]
+        if any(claim.overrides(other) and other.type == claim.type for other in staying):
+            return [other for other in staying if other.original is None]  # it shares the name as its original does
+        return [other for other in staying if not claim.overrides(other)]
+
+    def _list_rivals(self, claim: Claim) -> list[Claim]:
         """Return the RecordSets that can block this one for good."""
-        return [*self.owners, *(self.previews if one.is_preview else ())]
+        return [*self.owners, *(self.previews if claim.is_preview else ())]
 
-    def conflict(self, one: Claim) -> str:
+    def conflict(self, claim: Claim) -> str:
         """Return the cluster's conflict, unless it names a RecordSet that is known not to keep the name."""
-        named = {word.rstrip(".") for word in re.findall(r"[\w.-]+/[\w.-]+", one.conflict)}
-        others = (*self.pruned, *self.leaving, *self.previews, *self.gone, *filter(one.overrides, self.owners))
-        return one.conflict if named.isdisjoint(str(other.key) for other in others) else ""
+        named = {word.rstrip(".") for word in re.findall(r"[\w.-]+/[\w.-]+", claim.conflict)}
+        others = (*self.pruned, *self.leaving, *self.previews, *self.gone, *filter(claim.overrides, self.owners))
+        return claim.conflict if named.isdisjoint(str(other.key) for other in others) else ""
 
-    def is_full(self, one: Claim) -> bool:
+    def is_full(self, claim: Claim) -> bool:
         """Return True if a RecordSet's group has no room for it."""
-        return sum(other.type == one.type for other in self.owners) >= MAX_MEMBERS
+        return sum(owner.type == claim.type for owner in self.owners) >= MAX_MEMBERS
 
     def awaited(self, old: Claim) -> Claim | None:
         """Return the refused RecordSet for which a deleted record stays, or None. One refused member is enough."""
-        successors = self._successors(old)
-        if any(one in self.owners for one in successors):
-            successors = [one for one in successors if one in self.faulty and one.set_identifier]
-        return min(successors, key=lambda one: one.key, default=None)
+        successors = self._list_successors(old)
+        if any(new in self.owners for new in successors):
+            successors = [new for new in successors if new in self.faulty and new.set_identifier]
+        return min(successors, key=lambda new: new.key, default=None)
 
-    def predecessors(self, one: Claim) -> list[Claim]:
+    def predecessors(self, claim: Claim) -> list[Claim]:
         """Return the deleted records that must go before an owner can be published."""
-        return [old for old in self.leaving if self.excludes(old, one)]
+        return [old for old in self.leaving if self.excludes(old, claim)]
 
     def _is_replaced(self, old: Claim) -> bool:
         """Return True if a record has successors. Standbys alone wait until a main record is due."""
-        successors = self._successors(old)
+        successors = self._list_successors(old)
         if old.is_delayed and not (old.is_standby or old.is_reserved or old.is_immediate):
-            return any(not one.is_standby or one.set_identifier == old.set_identifier for one in successors)
+            return any(not new.is_standby or new.set_identifier == old.set_identifier for new in successors)
         return bool(successors)
 
     def _gives_way(self, old: Claim, new: Claim) -> bool:
         """Return True if a deleted record lets a RecordSet in. A reserved one does so only for a successor."""
         if old not in self.leaving or old.key.namespace != new.key.namespace:
             return False
-        return not old.is_reserved or bool(self._successors(old))
+        return not old.is_reserved or bool(self._list_successors(old))
 
     def _admit(self) -> None:
-        for one in list(self.asking):
-            if self.conflict(one) or self.is_full(one) or self.blocker(one, [*self._rivals(one), *self.leaving]):
+        for claim in list(self.asking):
+            if self.conflict(claim) or self.is_full(claim):
                 continue
-            self.asking.remove(one)
-            self.previews = [other for other in self.previews if other is not one]
-            (self.previews if one.is_preview else self.owners).append(one)
-            self.admitted.append(one)
+            if self.blocker(claim, [*self._list_rivals(claim), *self.leaving]):
+                continue
+            self.asking.remove(claim)
+            self.previews = [preview for preview in self.previews if preview is not claim]
+            if claim.is_preview:
+                self.previews.append(claim)
+            else:
+                self.owners.append(claim)
+            self.admitted.append(claim)
 
     def _find_losers(self) -> None:
         lasting = [old for old in self.leaving if old.is_held or (self.awaited(old) and not old.is_reserved)]
+        previews = [claim for claim in self.previews if claim.is_preview]
         next_owners: list[Claim] = []
-        for one in (*(each for each in self.previews if each.is_preview), *self.asking):
-            if winner := self.blocker(one, [*self._rivals(one), *lasting, *next_owners]):
-                self.lost_to[one] = winner
-            elif not (one.is_preview or self.conflict(one)):
-                next_owners.append(one)
+        for claim in (*previews, *self.asking):
+            if winner := self.blocker(claim, [*self._list_rivals(claim), *lasting, *next_owners]):
+                self.lost_to[claim] = winner
+            elif not (claim.is_preview or self.conflict(claim)):
+                next_owners.append(claim)
 
-    def _successors(self, old: Claim) -> list[Claim]:
-        new = (one for one in (*self.admitted, *self.unpublished, *self.asking, *self.faulty) if one not in self.pruned)
-        near = [one for one in new if one.key.namespace == old.key.namespace and not one.is_preview]
-        conflicting = [one for one in near if self.excludes(old, one)]
-        joining = [one for one in near if one.shares_group(old)]
+    def _list_successors(self, old: Claim) -> list[Claim]:
+        candidates = []
+        for new in (*self.admitted, *self.unpublished, *self.asking, *self.faulty):
+            if new.key.namespace == old.key.namespace and not new.is_preview and new not in self.pruned:
+                candidates.append(new)
+        conflicting = [new for new in candidates if self.excludes(old, new)]
+        joining = [new for new in candidates if new.shares_group(old)]
         if not old.is_delayed:
             return conflicting + joining
-        return conflicting or [one for one in joining if self._renames(one, old)]
+        return conflicting or [new for new in joining if self._renames(new, old)]
 
     def _renames(self, new: Claim, old: Claim) -> bool:
         """Return True if a member is a deleted one under a new set identifier. Any other is published beside it."""
         if new in self.owners and old in self.pruned:
             return False  # it has entered the ledger before the deletion
-        others = (one for one in (*self.owners, *self.leaving, *self.gone) if one is not new and one.type == new.type)
-        if any(one.set_identifier == new.set_identifier for one in others):
-            return False
-        before, after = (content_of({"spec": one.spec}) for one in (old, new))
-        return new in self.faulty or differences.action(before, after) is PlannedAction.NONE
+        for other in (*self.owners, *self.leaving, *self.gone):
+            if other is not new and other.type == new.type and other.set_identifier == new.set_identifier:
+                return False
+        if new in self.faulty:
+            return True
+        return differences.action(content_of(old.model), content_of(new.model)) is PlannedAction.NONE

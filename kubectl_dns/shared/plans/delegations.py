@@ -1,14 +1,14 @@
 """Checks how NS record sets affect others after the plan: a DS needs an NS, and an NS hides the names below it."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import ZoneKey
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, values_of
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
+from kubectl_dns.shared.plans.draft import PlanDraft, is_made
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.owners import RETAINED
-from kubectl_dns.shared.plans.surroundings import Surroundings
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.visibility import visibility
@@ -54,64 +54,66 @@ class _Zone:
         return False
 
 
-def noted(
-    changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings
-) -> list[PlannedChange]:
+def add_delegation_notes(draft: PlanDraft) -> None:
     """Add warnings about a DS without an NS, and about names that a delegation hides. The verdicts must be final."""
-    planned = {one.key: one for one in changes}
-    members = {one.key: member for one in changes if (member := _member(one))}
-    zones = {one.place[0]: _Zone(domains.get(one.place[0], "")) for one in changes if one.place}
-    for key, member in members.items():
-        if place := planned[key].place:
-            zones[place[0]].members.setdefault(member.name, []).append(member)
-    result = list(changes)
-    for number, one in enumerate(changes):
-        if one.place and not one.is_refused and one.action is not PlannedAction.NONE:
-            zone = zones[one.place[0]]
-            notes = [*_signed(one, zone, planned, around), *_hidden(members.get(one.key), zone, planned, around)]
-            result[number] = one.noted(*notes)
-    return result
+    changes = draft.list_changes()
+    zones: dict[ObjectKey, _Zone] = {}
+    members: dict[ManifestKey, _Member] = {}
+    for change in changes:
+        if change.place is None:
+            continue
+        zone = zones.setdefault(change.place.zone, _Zone(draft.domains.get(change.place.zone, "")))
+        if member := _make_member(change, change.place):
+            members[change.key] = member
+            zone.members.setdefault(member.name, []).append(member)
+
+    for change in changes:
+        if change.place and is_made(change):
+            zone = zones[change.place.zone]
+            notes = list(_warn_of_lone_ds(change, change.place, zone, draft))
+            if change.key in members:
+                notes += _warn_if_hidden(members[change.key], zone, draft)
+            draft.put(change.noted(*notes))
 
 
-def _member(change: PlannedChange) -> _Member | None:
-    """Return a RecordSet after the plan, or None. A refused change leaves the stored one as it is."""
-    is_kept = change.is_refused and change.stored is not None and change.action is not PlannedAction.NONE
-    spec = change.before if is_kept else None if change.is_refused else change.after
-    if spec is None or change.place is None or change.place[2] not in RecordType.__members__:
+def _make_member(change: PlannedChange, place: Place) -> _Member | None:
+    claim = _find_record_set_after(change)
+    if claim is None or place.type not in RecordType.__members__:
         return None
-    _, name, type_ = change.place
-    is_listed = type_ == "NS" and claims.child_of(spec, change.key[1]) is None
-    servers = tuple(one.rstrip(".").lower() for one in values_of(spec)) if is_listed else ()
-    return _Member(ObjectKey(*change.key[1:]), name, RecordType(type_), servers)
+    servers = tuple(server.rstrip(".").lower() for server in claim.name_servers)
+    return _Member(claim.key, place.name, RecordType(place.type), servers)
 
 
-def _signed(
-    change: PlannedChange, zone: _Zone, planned: Mapping[Key, PlannedChange], around: Surroundings
-) -> Iterator[str]:
+def _find_record_set_after(change: PlannedChange) -> RecordSet | None:
+    """Return a RecordSet after the plan, or None. A refused change leaves the stored one as it is."""
+    if not change.is_refused:
+        return change.new_record_set
+    if change.stored is not None and change.action is not PlannedAction.NONE:
+        return change.old_record_set
+    return None
+
+
+def _warn_of_lone_ds(change: PlannedChange, place: Place, zone: _Zone, draft: PlanDraft) -> Iterator[str]:
     """Yield a warning if the change leaves a DS without an NS."""
-    assert change.place is not None  # noqa: S101 — only RecordSets come here
-    zone_key, name, type_ = change.place
-    is_watched = (change.action, type_) in {(PlannedAction.CREATE, "DS"), (PlannedAction.DELETE, "NS")}
+    is_watched = (change.action, place.type) in {(PlannedAction.CREATE, "DS"), (PlannedAction.DELETE, "NS")}
     if not is_watched or RETAINED in change.notes:
         return
-    after = {str(one.type): str(one.key) for one in zone.at(name)}
-    for one in around.record_sets(zone_key, name, change.key[1]):
-        key = claims.key_of(one)
-        if ("RecordSet", *key) not in planned and claims.has_name(one) and "deletionTimestamp" not in one["metadata"]:
-            after[one["spec"]["type"]] = "/".join(key)
-    if "DS" in after and "NS" not in after:
-        yield WAITS if type_ == "DS" else ORPHANS.format(after["DS"])
+    owners = {member.type: member.key for member in zone.at(place.name)}
+    for claim in draft.context.record_sets(place.zone, place.name, change.key.namespace):
+        is_planned = ManifestKey("RecordSet", *claim.key) in draft.by_key
+        if not is_planned and claims.has_name(claim) and not claim.metadata.deleting:
+            owners[claim.spec.type] = claim.key
+    if RecordType.DS in owners and RecordType.NS not in owners:
+        yield WAITS if place.type == RecordType.DS else ORPHANS.format(owners[RecordType.DS])
 
 
-def _hidden(
-    mine: _Member | None, zone: _Zone, planned: Mapping[Key, PlannedChange], around: Surroundings
-) -> Iterator[str]:
+def _warn_if_hidden(member: _Member, zone: _Zone, draft: PlanDraft) -> Iterator[str]:
     """Yield a warning if a delegation of the plan hides a record set. The cluster warns about existing delegations."""
-    above = visibility(mine, zone).hidden_by if mine else None
-    if mine is None or above is None:
+    above = visibility(member, zone).hidden_by
+    if above is None:
         return
     # Without the domain, the address of a name server cannot be told from other addresses.
-    may_be_glue = not zone.domain and any(server.startswith(f"{mine.name}.") for server in above.servers)
-    is_new = planned["RecordSet", above.key.namespace, above.key.name].action is PlannedAction.CREATE
-    if not may_be_glue and (is_new or not around.is_online):
+    may_be_glue = not zone.domain and any(server.startswith(f"{member.name}.") for server in above.servers)
+    is_new = draft.by_key[ManifestKey("RecordSet", *above.key)].action is PlannedAction.CREATE
+    if not may_be_glue and (is_new or not draft.context.is_online):
         yield HIDDEN.format(above.key, above.name)

@@ -1,19 +1,27 @@
 """Says what a plan means for DNSSEC: for the signing of a Zone, and for the chain between parent and child."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from kubectl_dns.objects import claims, ledgers, sharing, zone_facts
+from kubectl_dns.objects import claims, sharing, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans import differences, holds
 from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, PlanVerdict, values_of
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
+from kubectl_dns.shared.plans.context import Absent
+from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_field_edited
+from kubectl_dns.shared.plans.manifests import ManifestKey
+from kubectl_dns.shared.plans.references import read_new_class
+from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api._dnssec import SIGNED, UNSIGNED
 from libdnsapi.api._domains import is_below, relative_name
 from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
 from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns._followers import class_visibility
+from libdnsapi.dns._other_zones import ZoneVisibility
 from libdnsapi.dns.names import fqdn
 
 EFFECTS = {
@@ -37,138 +45,212 @@ DS_STAYS = "Delete the DS, or let its rdata.fromZone name the new Zone."
 INSECURE = "{} is signed, but names that move to {} become insecure until that zone is signed and has a DS."
 
 
-def noted(
-    changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings
-) -> list[PlannedChange]:
+def add_dnssec_notes(draft: PlanDraft) -> None:
     """Add the notes about DNSSEC. The verdicts must be final."""
-    chains = _Chains([one for one in changes if one.verdict is PlanVerdict.ACCEPTED], domains, around)
-    return [chains.noted(one) if one.verdict is PlanVerdict.ACCEPTED and not one.is_passive else one for one in changes]
+    accepted = [change for change in draft.list_changes() if change.verdict is PlanVerdict.ACCEPTED]
+    chains = _Chains(accepted, draft)
+    for change in accepted:
+        if not change.is_passive:
+            draft.put(chains.add_notes(change))
 
 
-def _state(spec: Document) -> str | None:
-    return (spec.get("dnssec") or {}).get("state")
+def _read_state(zone: Zone | None) -> str | None:
+    return zone.spec.dnssec.state if zone and zone.spec.dnssec else None
 
 
-def _token(zone: Document | None) -> str | None:
-    return ledgers.annotations(zone).get(DS_REMOVED_ANNOTATION) if zone else None
+def _read_token(zone: Zone | None) -> str | None:
+    return zone.metadata.annotations.get(DS_REMOVED_ANNOTATION) if zone else None
 
 
-def _signs(zone: Document | None) -> bool:
+def _is_signed_afterwards(zone: Zone | None) -> bool:
     """Return True if a Zone is known to be signed after the plan."""
-    state = zone and _state(zone["spec"])
+    state = _read_state(zone)
     return state == SIGNED if state else zone_facts.is_signed(zone)
 
 
-def _fits(ds: Sequence[str], zone: Document) -> bool | None:
+def _fits_keys(ds: Sequence[str], zone: Zone) -> bool | None:
     """Return whether DS values fit a Zone, or None if its keys are unknown."""
-    signing = zone_facts.signing(zone)
-    return None if signing is None or signing.keys is None else fits(zone["spec"]["domainName"], ds, signing.keys)
+    signing = zone.status.dnssec
+    if signing is None or signing.keys is None:
+        return None
+    return fits(zone.spec.domain_name, ds, signing.keys)
+
+
+def _list_published_ds(parent: Zone | None, domain: str) -> list[str]:
+    """Return the DS values that a Zone reports for a child's domain."""
+    reports = parent.status.child_zones if parent else None
+    values: list[str] = []
+    for report in reports or ():
+        if report.domain_name == domain and report.dnssec is not None:
+            values += report.dnssec.ds or ()
+    return values
+
+
+class _DSRecords(NamedTuple):
+    """The DS RecordSets of one name."""
+
+    before: list[ClaimedRecord]
+    after: list[ObjectKey | None]
+    """For each one that exists after the plan, the child Zone that it follows, if any."""
 
 
 class _Chains:
     """The accepted changes of a plan. It reads other objects only for changes that can concern DNSSEC."""
 
-    def __init__(self, changes: Sequence[PlannedChange], domains: Mapping[ZoneKey, str], around: Surroundings) -> None:
-        self._domains, self._around, self._planned = domains, around, {one.key: one for one in changes}
-        self._ds, self._left = defaultdict[Place, list[PlannedChange]](list), dict[str, ZoneKey]()
-        for one in changes:
-            if (place := one.place) and place[2] == "DS":
-                self._ds[place].append(one)
-            elif place and one.action is PlannedAction.DELETE and place[0] in domains:
-                self._left[self._name(place)] = place[0]
+    def __init__(self, changes: Sequence[PlannedChange], draft: PlanDraft) -> None:
+        self._domains = draft.domains
+        self._context = draft.context
+        self._planned = index_changes(changes)
+        self._ds = defaultdict[Place, list[PlannedChange]](list)
+        self._left: dict[str, ObjectKey] = {}
+        """The Zone from which the plan deletes each full name."""
+        for change in changes:
+            place = change.place
+            if place is None:
+                continue
+            if place.type == "DS":
+                self._ds[place].append(change)
+            elif change.action is PlannedAction.DELETE and place.zone in self._domains:
+                self._left[self._spell_name(place)] = place.zone
 
-    def noted(self, one: PlannedChange) -> PlannedChange:
-        if one.key[0] == "Zone":
-            return self._of_zone(one)
-        if one.action is PlannedAction.NONE or (place := one.place) is None:
-            return one
-        if place[2] == "DS":
-            return self._of_ds(one, place)
-        if one.action is PlannedAction.CREATE and place[0] in self._domains:
-            if place[2] == "NS":
-                one = one.noted(*self._insecure(place[0], self._name(place), one.key[1]))
-            elif parent := self._left.get(self._name(place)):
-                one = one.noted(*self._insecure(parent, self._domains[place[0]], one.key[1]))
-        return self._of_ns(one, place, one.after) if place[2] == "NS" and one.after else one
+    def add_notes(self, change: PlannedChange) -> PlannedChange:
+        if change.key.kind == "Zone":
+            return self._note_zone(change)
+        place = change.place
+        if change.action is PlannedAction.NONE or place is None:
+            return change
+        claim = change.new_record_set
+        if place.type == "DS":
+            return self._note_ds(change, place, claim) if claim else self._note_deleted_ds(change, place)
 
-    def _of_zone(self, one: PlannedChange) -> PlannedChange:
-        if (spec := one.after) is None:
-            return one.noted(DELETED) if zone_facts.is_signed(one.stored) else one
-        if _state(spec) == UNSIGNED and _token(self._around.zone(one.key[1:])) not in (None, _token(one.stored)):
-            one = one.warned(DS_REMOVED)
-        if spec.get("dnssec") == (one.before or {}).get("dnssec"):
-            return one
-        if _state(spec) and (obstacle := self._obstacle(one, spec)):
-            return one.warned(NO_STATE.format(obstacle))
-        return one.noted(REMOVED if spec.get("dnssec") is None else EFFECTS[_state(spec)])
+        namespace = change.key.namespace
+        if change.action is PlannedAction.CREATE and place.zone in self._domains:
+            name = self._spell_name(place)
+            if place.type == "NS":
+                change = change.noted(*self._warn_of_insecure_names(place.zone, name, namespace))
+            elif parent := self._left.get(name):
+                change = change.noted(*self._warn_of_insecure_names(parent, self._domains[place.zone], namespace))
+        return self._note_ns(change, place) if place.type == "NS" and claim else change
 
-    def _obstacle(self, one: PlannedChange, spec: Document) -> str:
-        key = "ZoneClass", spec["zoneClassRef"].get("namespace") or one.key[1], spec["zoneClassRef"]["name"]
-        found = {"spec": self._planned[key].after or {}} if key in self._planned else self._around.stored(key)
-        parameters = {} if isinstance(found, Absent) else found["spec"].get("parameters") or {}
-        if zone_facts.is_private(one.stored) or parameters.get("zoneType") == zone_facts.PRIVATE:
+    def _note_zone(self, change: PlannedChange) -> PlannedChange:
+        zone = change.new_zone
+        if zone is None:
+            return change.noted(DELETED) if zone_facts.is_signed(change.stored_zone) else change
+
+        state = _read_state(zone)
+        if state == UNSIGNED:
+            token = _read_token(self._context.zone(zone.key))
+            if token is not None and token != _read_token(change.stored_zone):
+                change = change.warned(DS_REMOVED)
+        if not is_field_edited(change, "dnssec"):
+            return change
+        if zone.spec.dnssec is None:
+            return change.noted(REMOVED)
+        if state and (obstacle := self._find_obstacle(zone, change.stored_zone)):
+            return change.warned(NO_STATE.format(obstacle))
+        return change.noted(EFFECTS[state]) if state in EFFECTS else change  # a later release may have more states
+
+    def _find_obstacle(self, zone: Zone, stored: Zone | None) -> str:
+        """Return why a Zone cannot be signed: "private", "shared" or ""."""
+        planned = self._planned.get(ManifestKey("ZoneClass", *zone.class_key))
+        zone_class = read_new_class(planned) if planned else self._context.stored_class(zone.class_key)
+        if zone_facts.is_private(stored):
             return "private"
-        return "shared" if sharing.has_shared_tag(parameters) else ""
+        if isinstance(zone_class, Absent):
+            return ""
+        if class_visibility(zone_class) is ZoneVisibility.PRIVATE:
+            return "private"
+        return "shared" if sharing.has_shared_tag(zone_class.spec.parameters) else ""
 
-    def _of_ds(self, one: PlannedChange, place: Place) -> PlannedChange:
-        if one.after is None:
-            if one.is_replaced or not holds.has_record(one, self._around):
-                return one
-            stays = self._around.protected_zone(place[0]) and holds.is_delayed(one, self._around)
-            policy = claims.deletion_policy(one.stored) if one.stored else "Delete"
-            return one if policy == "Retain" else one.noted(DS_GOES, *[DELAYED] * bool(stays and policy != "Immediate"))
-        if key := claims.child_of(one.after, one.key[1]):
-            child = self._around.zone(key)
-            is_unwatched = child and child["spec"].get("dnssec") is None and not zone_facts.signing(child)
-            return one.warned(UNWATCHED) if is_unwatched and one.before is None else one
-        results = {_fits(values_of(one.after), child) for child in self._zones(self._name(place), one.key[1])}
-        return (
-            one.warned(UNFIT) if results == {False} and differences.values(one.before or {}, one.after).added else one
+    def _note_deleted_ds(self, change: PlannedChange, place: Place) -> PlannedChange:
+        stored = change.stored_record_set
+        if stored is None or change.is_replaced or not holds.has_record(change, self._context):
+            return change
+        policy = claims.deletion_policy(stored)
+        if policy == "Retain":
+            return change
+        is_protected = self._context.protected_zone(place.zone) is not None
+        if is_protected and holds.is_delayed(change, self._context) and policy != IMMEDIATE:
+            return change.noted(DS_GOES, DELAYED)
+        return change.noted(DS_GOES)
+
+    def _note_ds(self, change: PlannedChange, place: Place, claim: RecordSet) -> PlannedChange:
+        if claim.child_key is not None:
+            child = self._context.zone(claim.child_key)
+            is_unwatched = child is not None and child.spec.dnssec is None and child.status.dnssec is None
+            return change.warned(UNWATCHED) if is_unwatched and change.before is None else change
+
+        spec = claims.spec_document(claim)
+        children = self._list_public_zones(self._spell_name(place), change.key.namespace)
+        fits_none = {_fits_keys(values_of(spec), child) for child in children} == {False}
+        if fits_none and differences.values(change.before or {}, spec).added:
+            return change.warned(UNFIT)
+        return change
+
+    def _note_ns(self, change: PlannedChange, place: Place) -> PlannedChange:
+        """Say if an NS leads to another Zone, whose keys the published DS may not fit."""
+        name = self._spell_name(place)
+        earlier = {zone.key for zone in self._list_targets(change.old_record_set, name)}
+        child = next(
+            (zone for zone in self._list_targets(change.new_record_set, name) if zone.key not in earlier), None
         )
-
-    def _of_ns(self, one: PlannedChange, place: Place, spec: Document) -> PlannedChange:
-        name, namespace = self._name(place), one.key[1]
-        old = self._targets(one.before or {}, name, namespace)
-        child = next((zone for zone in self._targets(spec, name, namespace) if zone not in old), None)
         if child is None:
-            return one
-        key, (before, after) = claims.key_of(child), self._ds_at((place[0], place[1], "DS"), namespace)
-        reports = ((self._around.zone(place[0]) or {}).get("status") or {}).get("childZones") or ()
-        ds = [value for each in reports if each["domainName"] == name for value in each.get("dnssec", {}).get("ds", ())]
-        ds = ds or [value for each in before if each.from_zone != key for value in each.values]
-        if not ds or _fits(ds, child):
-            return one
-        goes = key in after or (before and not after)
-        return one.noted(NS_WAITS) if goes else one.warned(NS_WAITS, DS_STAYS)
+            return change
 
-    def _insecure(self, parent: ZoneKey, domain: str, namespace: str) -> Iterator[str]:
+        records = self._find_ds_records(Place(place.zone, place.name, "DS"), change.key.namespace)
+        ds = _list_published_ds(self._context.zone(place.zone), name)
+        if not ds:
+            for record in records.before:
+                if record.from_zone != child.key:
+                    ds += record.values
+        if not ds or _fits_keys(ds, child):
+            return change
+
+        is_deleted = bool(records.before) and not records.after
+        if is_deleted or child.key in records.after:
+            return change.noted(NS_WAITS)
+        return change.warned(NS_WAITS, DS_STAYS)
+
+    def _warn_of_insecure_names(self, parent: ObjectKey, domain: str, namespace: str) -> Iterator[str]:
         above = self._domains[parent]
-        if is_below(domain, above) and _signs(self._around.zone(parent)):
-            _, after = self._ds_at((parent, relative_name(domain, above), "DS"), namespace)
-            if not any(child is None or _signs(self._around.zone(child)) for child in after):
-                yield INSECURE.format(above, domain)
+        if not is_below(domain, above) or not _is_signed_afterwards(self._context.zone(parent)):
+            return
+        followed = self._find_ds_records(Place(parent, relative_name(domain, above), "DS"), namespace).after
+        if not any(child is None or _is_signed_afterwards(self._context.zone(child)) for child in followed):
+            yield INSECURE.format(above, domain)
 
-    def _ds_at(self, place: Place, namespace: str) -> tuple[list[ClaimedRecord], list[ZoneKey | None]]:
-        """Return the DS RecordSets before the plan, and for those after it the child Zone that they follow, if any."""
-        listed = (one for one in self._around.record_sets(*place[:2], namespace) if one["spec"]["type"] == "DS")
-        stay = [
-            one for one in listed if ("RecordSet", *claims.key_of(one)) not in self._planned and claims.has_name(one)
-        ]
-        old = [one.stored for one in self._ds[place] if one.stored and holds.has_record(one, self._around)]
-        after = [claims.child_of(one.after, one.key[1]) for one in self._ds[place] if one.after]
-        return claims.records(stay + old, {}), after + [one.from_zone for one in claims.records(stay, {})]
+    def _find_ds_records(self, place: Place, namespace: str) -> _DSRecords:
+        unplanned = []
+        for claim in self._context.record_sets(place.zone, place.name, namespace):
+            is_planned = ManifestKey("RecordSet", *claim.key) in self._planned
+            if claim.spec.type == place.type and not is_planned and claims.has_name(claim):
+                unplanned.append(claim)
 
-    def _targets(self, spec: Document, name: str, namespace: str) -> list[Document]:
+        before = list(unplanned)
+        after = []
+        for change in self._ds[place]:
+            if change.stored_record_set and holds.has_record(change, self._context):
+                before.append(change.stored_record_set)
+            if change.new_record_set:
+                after.append(change.new_record_set.child_key)
+        after += [claim.child_key for claim in unplanned]
+        return _DSRecords(claims.describe_records(before, {}), after)
+
+    def _list_targets(self, claim: RecordSet | None, name: str) -> list[Zone]:
         """Return the known Zones that an NS RecordSet leads to."""
-        if child := claims.child_of(spec, namespace):
-            return [*filter(None, [self._around.zone(child)])]
-        servers = server_names(values_of(spec))
-        return [one for one in self._zones(name, namespace) if servers & server_names(zone_facts.name_servers(one))]
+        if claim is None:
+            return []
+        if claim.child_key is not None:
+            child = self._context.zone(claim.child_key)
+            return [child] if child else []
+        servers = server_names(claim.name_servers)
+        zones = self._list_public_zones(name, claim.key.namespace)
+        return [zone for zone in zones if servers & server_names(zone_facts.name_servers(zone))]
 
-    def _zones(self, name: str, namespace: str) -> list[Document]:
-        domains = {**self._around.own_domains(namespace), **self._domains}
-        found = (self._around.zone(key) for key, domain in domains.items() if domain == name)
-        return [one for one in found if one and not zone_facts.is_private(one)]
+    def _list_public_zones(self, name: str, namespace: str) -> list[Zone]:
+        domains = {**self._context.own_domains(namespace), **self._domains}
+        zones = (self._context.zone(key) for key, domain in domains.items() if domain == name)
+        return [zone for zone in zones if zone and not zone_facts.is_private(zone)]
 
-    def _name(self, place: Place) -> str:
-        return fqdn(place[1], self._domains.get(place[0], ""))
+    def _spell_name(self, place: Place) -> str:
+        return fqdn(place.name, self._domains.get(place.zone, ""))

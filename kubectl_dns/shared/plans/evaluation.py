@@ -1,11 +1,12 @@
 """Judges manifests and deletions, first one by one and then together. `plan` and `undo` share it."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from typing import NamedTuple
 
-from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, grants, zone_facts
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects import claims, grants, reading, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.plans import (
     active_passive,
     children,
@@ -23,88 +24,150 @@ from kubectl_dns.shared.plans import (
     targets,
     texts,
 )
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.shared.plans.manifests import Key, Manifests
+from kubectl_dns.shared.plans.changes import PlannedChange
+from kubectl_dns.shared.plans.context import NAME_LABEL, PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_made
+from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.shared.plans.offline import compared, rechecked
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.shared.plans.surroundings import NAME_LABEL, Surroundings
+from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.meta import ObjectKey
 
-Planned = tuple[Sequence[PlannedChange], list[str], texts.Domains]
-"""The changes, the notes about whole Zones, and the domains."""
+STEPS: tuple[Callable[[PlanDraft], None], ...] = (
+    # Does core accept each Zone?
+    followers.check_relations,
+    rules.check_zones,
+    # Does each RecordSet fit its Zone, and the child Zone that it names?
+    rules.check_record_sets,
+    children.check_child_zones,
+    # Which of those get their name, and then room in the quotas?
+    owners.refuse_conflicts,
+    quotas.check_quotas,
+    # What do the accepted changes mean for other records?
+    delegations.add_delegation_notes,
+    groups.add_group_notes,
+    targets.add_dangling_notes,
+    # What reaches DNS, and when? The later two skip the changes that the first has marked as passive.
+    active_passive.add_role_notes,
+    protection.add_protection_notes,
+    dnssec.add_dnssec_notes,
+    # What does each follower get?
+    followers.check_copies,
+)
+"""The checks that follow admission. Each one sees the verdicts and notes of those before it."""
+
+
+class Planned(NamedTuple):
+    """The result of a plan."""
+
+    changes: Sequence[PlannedChange]
+    notes: list[str]
+    """The notes about whole Zones."""
+    domains: texts.Domains
 
 
 def offline(new: Manifests, old: Manifests) -> Planned:
     """Judge manifests without a cluster."""
-    providers, around = ProviderContracts(partial(_provider, new)), Surroundings(new, old)
-    allowed = rules.judged(followers.judged(compared(new, old, providers), {}, around), around)
-    domains = _domains(old) | _domains(new)
-    found, notes = _together(allowed, PairRules(providers, _zones(new)), domains, around)
-    others = [*other_kinds.refusals(new, old), *active_passive.warn_of_pipelines(new, around)]
-    return [*followers.noted(found, {}, providers, around), *others], notes, domains
+    context = PlanContext(new, old)
+    providers = ProviderContracts(partial(_find_provider, new))
+    changes = followers.drop_pruned_copies(compared(new, old, providers))
+
+    pairs = PairRules(providers, _index_zones(new))
+    domains = _index_domains(old) | _index_domains(new)
+    draft = PlanDraft(index_changes(changes), context, providers, pairs, domains)
+    for step in STEPS:
+        step(draft)
+
+    others = [*other_kinds.refusals(new, old), *active_passive.warn_of_pipelines(new, context)]
+    return Planned([*draft.list_changes(), *others], draft.zone_notes, domains)
 
 
-def _provider(found: Manifests, name: str) -> Document | None:
+def _find_provider(files: Manifests, name: str) -> Document | None:
     """Return a valid Provider among manifests."""
-    document = found.unplanned.get(("Provider", "", name))
+    document = files.unplanned.get(ManifestKey("Provider", "", name))
     return None if document is None or other_kinds.problems(document) else document
 
 
 def online(
-    cluster: Cluster, new: Manifests, old: Manifests, gone: Sequence[Key], *, ask: bool = False, by_others: bool = False
+    cluster: Cluster,
+    new: Manifests,
+    old: Manifests,
+    gone: Sequence[ManifestKey],
+    *,
+    ask: bool = False,
+    by_others: bool = False,
 ) -> Planned:
     """Judge changes against a cluster, and with `ask` against DNS. With `by_others`, the user need not make them."""
-    zones = claims.readable(cluster, "zones", [""])
-    around, webhook = Surroundings(new, old, cluster), dry_run.has_webhook(cluster, new)
-    providers = ProviderContracts(around.provider)
-    tried = dry_run.online(cluster, new, gone, webhook=webhook)
-    tried = [one.untried() if by_others and one.is_forbidden else one for one in tried]
-    tried = rechecked(tried, new, providers, around, webhook=webhook)
-    known = {claims.key_of(one): one for one in zones or _nearby_zones(cluster, tried)}
-    tried = rules.judged(followers.judged(tried, known, around), around)
-    pairs = PairRules(providers, {claims.key_of(one): one for one in zones} | _zones(new))
-    stored = [one.stored for one in tried if one.stored and one.place]
-    domains = claims.domains(zones, stored) | _domains(old) | _domains(new)
-    unnamed = (one.key[1] for one in tried if one.place and one.place[0] not in domains)
-    domains = grants.domains(cluster, unnamed) | domains
-    tried, notes = _together(tried, pairs, domains, around)
-    tried = followers.noted(tried, known, providers, around)
+    zones = reading.list_readable(cluster, Zone, [""])
+    context = PlanContext(new, old, cluster)
+    providers = ProviderContracts(context.provider)
+
+    has_webhook = dry_run.has_webhook(cluster, new)
+    changes = dry_run.online(cluster, new, gone, webhook=has_webhook)
+    if by_others:
+        changes = [change.untried() if change.is_forbidden else change for change in changes]
+    changes = rechecked(changes, new, providers, context, webhook=has_webhook)
+    stored_zones = reading.index_by_key(zones or _read_nearby_zones(cluster, changes))
+    changes = followers.drop_pruned_copies(changes)
+
+    pairs = PairRules(providers, {zone.key: zone.document for zone in zones} | _index_zones(new))
+    domains = _read_domains(cluster, zones, changes, _index_domains(old) | _index_domains(new))
+    draft = PlanDraft(index_changes(changes), context, providers, pairs, domains, stored_zones)
+    for step in STEPS:
+        step(draft)
+
+    changes = draft.list_changes()
     if ask:
         from kubectl_dns.shared.plans import existing_records  # noqa: PLC0415 — slow imports that other plans do not need
 
-        servers = {claims.key_of(one): zone_facts.name_servers(one) for one in zones}
-        tried = existing_records.noted(tried, domains, servers, around)
-    return [*tried, *active_passive.warn_of_pipelines(new, around)], notes, domains
+        servers = {zone.key: zone_facts.name_servers(zone) for zone in zones}
+        changes = existing_records.add_answer_notes(changes, domains, servers, context)
+    return Planned([*changes, *active_passive.warn_of_pipelines(new, context)], draft.zone_notes, domains)
 
 
-def _nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Document]:
+def _read_nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Zone]:
     """Yield what a user who may not list all Zones can know of them. A readable Zone comes after its ZoneGrants."""
-    made = [one for one in changes if one.action is not PlannedAction.NONE and not one.is_refused]
-    for team in sorted({one.key[1] for one in made}):
-        for grant in grants.granted(cluster, team):
-            rule = {"namespaces": {"selector": {"matchLabels": {NAME_LABEL: team}}}, "records": grant["records"]}
-            spec: Document = {name: grant[name] for name in ("domainName", "provider", "follows") if name in grant}
-            spec |= {"zoneClassRef": {"name": "unknown"}, "allowedRecordSets": [rule]}
-            yield {"metadata": grant["zoneRef"], "spec": spec}
-    yield from claims.readable(cluster, "zones", sorted({one.place[0][0] if one.place else one.key[1] for one in made}))
+    made = [change for change in changes if is_made(change)]
+    for team in sorted({change.key.namespace for change in made}):
+        for grant in grants.read_granted(cluster, team):
+            yield _make_granted_zone(grant, team)
+    zone_namespaces = {change.place.zone.namespace if change.place else change.key.namespace for change in made}
+    yield from reading.list_readable(cluster, Zone, sorted(zone_namespaces))
 
 
-def _together(
-    found: Sequence[PlannedChange], pairs: PairRules, domains: texts.Domains, around: Surroundings
-) -> tuple[list[PlannedChange], list[str]]:
-    """Evaluate how the changes affect each other."""
-    owned = owners.judged(children.judged(found, domains, around), pairs, around)
-    owned = quotas.judge_changes(owned, pairs, around)
-    noted = targets.noted(groups.noted(delegations.noted(owned, domains, around), around), domains, around)
-    noted, notes = protection.noted([active_passive.note_role(change, around) for change in noted], pairs, around)
-    return dnssec.noted(noted, domains, around), notes
+def _make_granted_zone(grant: ZoneGrantSpec, team: str) -> Zone:
+    """Return a Zone whose only rule is what a grant allows its namespace."""
+    rule = {
+        "namespaces": {"selector": {"matchLabels": {NAME_LABEL: team}}},
+        "records": [entry.to_json() for entry in grant.records],
+    }
+    spec: Document = {"domainName": grant.domain_name, "provider": grant.provider.to_json()}
+    if grant.follows is not None:
+        spec["follows"] = grant.follows.to_json()
+    spec |= {"zoneClassRef": {"name": "unknown"}, "allowedRecordSets": [rule]}
+    return Zone.read({"metadata": grant.zone_ref.to_json(), "spec": spec})
 
 
-def _zones(found: Manifests) -> dict[ZoneKey, Document]:
-    return {key[1:]: one for key, one in found.objects.items() if key[0] == "Zone"}
+def _read_domains(
+    cluster: Cluster, zones: Sequence[Zone], changes: Sequence[PlannedChange], in_files: dict[ObjectKey, str]
+) -> dict[ObjectKey, str]:
+    """Return the domain of each Zone: from the files, else from stored objects, else from a ZoneGrant."""
+    stored = [change.stored_record_set for change in changes if change.stored_record_set]
+    domains = claims.index_domains(zones, stored) | in_files
+    teams = [change.key.namespace for change in changes if change.place and change.place.zone not in domains]
+    return grants.read_domains(cluster, teams) | domains
 
 
-def _domains(found: Manifests) -> dict[ZoneKey, str]:
-    """Return the domains of Zones among manifests."""
-    named = {key: manifests.spec_of(one).get("domainName") for key, one in _zones(found).items()}
-    return {key: domain for key, domain in named.items() if isinstance(domain, str)}
+def _index_zones(files: Manifests) -> dict[ObjectKey, Document]:
+    return {key.object_key: manifest for key, manifest in files.objects.items() if key.kind == "Zone"}
+
+
+def _index_domains(files: Manifests) -> dict[ObjectKey, str]:
+    """Return the domains of Zones among manifests. An invalid manifest may have none."""
+    domains = {}
+    for key, manifest in files.objects.items():
+        domain = manifests.spec_of(manifest).get("domainName")
+        if key.kind == "Zone" and isinstance(domain, str):
+            domains[key.object_key] = domain
+    return domains

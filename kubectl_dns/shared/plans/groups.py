@@ -1,84 +1,117 @@
 """Checks how the members of a group affect each other after the plan."""
 
 from collections.abc import Iterator, Sequence
+from typing import TypeAlias
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, members
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
-from kubectl_dns.shared.plans.manifests import Key
-from kubectl_dns.shared.plans.surroundings import Surroundings
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, is_made
+from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.meta import ObjectKey
 
 WAITS = "The provider refuses such a group, so the change waits with ProviderConflict."
 _EXCLUSIVE = ("failover", "latencyRegion", "geolocation")
 """The policies with one member for each value."""
 _SHOWN = 10
-Group = dict[Key, Document]
+Group: TypeAlias = dict[ObjectKey, RecordSetSpec]
 """The specs of the members."""
 
 
-def noted(changes: Sequence[PlannedChange], around: Surroundings) -> list[PlannedChange]:
+def add_group_notes(draft: PlanDraft) -> None:
     """Add notes to the first change of each group. The changes have their final verdicts."""
-    planned: dict[Place, list[PlannedChange]] = {}
-    for one in sorted(changes, key=lambda one: one.key):
-        if one.place and members.identifier(one.after or one.before or {}):
-            planned.setdefault(one.place, []).append(one)
-    result: dict[Key, PlannedChange] = {}
-    for place, own in planned.items():
-        if first := next((one for one in own if one.action is not PlannedAction.NONE and not one.is_refused), None):
-            before, after = _groups(place, own, first.key[1], around)
-            if misfits := list(_misfits(after)):
-                result[first.key] = first.warned(*misfits)
-            else:
-                result[first.key] = first.noted(*_shares(before, after)).warned(*_only_standbys(after))
-    return [result.get(one.key, one) for one in changes]
+    by_place: dict[Place, list[PlannedChange]] = {}
+    for change in sorted(draft.list_changes(), key=lambda change: change.key):
+        if change.place and members.identifier(change.after or change.before or {}):
+            by_place.setdefault(change.place, []).append(change)
+
+    for place, changes in by_place.items():
+        first = next(filter(is_made, changes), None)
+        if first is None:
+            continue
+        before = _read_group(place, changes, first.key.namespace, draft.context)
+        after = _apply_changes(before, changes)
+        if misfits := list(_list_misfits(after)):
+            draft.put(first.warned(*misfits))
+        else:
+            draft.put(first.noted(*_describe_shares(before, after)).warned(*_warn_of_only_standbys(after)))
 
 
-def _groups(place: Place, own: Sequence[PlannedChange], namespace: str, around: Surroundings) -> tuple[Group, Group]:
-    """Return a group before and after the plan. A refused change leaves the stored member as it is."""
-    before: Group = {
-        ("RecordSet", *claims.key_of(one)): one["spec"]
-        for one in around.record_sets(place[0], place[1], namespace)
-        if one["spec"]["type"] == place[2] and members.identifier(one["spec"]) and claims.has_name(one)
-        if "deletionTimestamp" not in one["metadata"]
-    }
-    if not around.is_online:
-        before = {one.key: one.before for one in own if one.stored and one.before and one.key[1] == namespace}
-    after = before | {one.key: one.after for one in own if one.after and not one.is_refused}
-    gone = {one.key for one in own if one.action is PlannedAction.DELETE and not one.is_refused}
-    return before, {key: spec for key, spec in after.items() if key not in gone}
+def _read_group(place: Place, changes: Sequence[PlannedChange], namespace: str, context: PlanContext) -> Group:
+    """Return a group before the plan. Without a cluster, the old manifests stand for it."""
+    group: Group = {}
+    if not context.is_online:
+        for change in changes:
+            if change.stored and change.old_record_set and change.key.namespace == namespace:
+                group[change.key.object_key] = change.old_record_set.spec
+        return group
+
+    for claim in context.record_sets(place.zone, place.name, namespace):
+        is_member = claim.spec.type == place.type and bool(claim.spec.set_identifier)
+        if is_member and claims.has_name(claim) and not claim.metadata.deleting:
+            group[claim.key] = claim.spec
+    return group
 
 
-def _misfits(group: Group) -> Iterator[str]:
-    routings = [members.routing(spec) for spec in group.values()]
-    policies = sorted({name for one in routings for name in members.POLICIES if name in one})
-    ttls = sorted({str(spec["ttl"]) for spec in group.values() if spec.get("ttl")})
+def _apply_changes(before: Group, changes: Sequence[PlannedChange]) -> Group:
+    """Return a group after the plan. A refused change leaves the stored member as it is."""
+    after = dict(before)
+    for change in changes:
+        if change.is_refused:
+            continue
+        if change.action is PlannedAction.DELETE:
+            after.pop(change.key.object_key, None)
+        elif change.new_record_set:
+            after[change.key.object_key] = change.new_record_set.spec
+    return after
+
+
+def _list_routings(group: Group) -> list[Document]:
+    return [members.read_routing(spec.set_identifier, spec.options) for spec in group.values()]
+
+
+def _list_misfits(group: Group) -> Iterator[str]:
+    routings = _list_routings(group)
+    policies = sorted(name for name in members.POLICIES if any(name in routing for routing in routings))
+    ttls = sorted({str(spec.ttl) for spec in group.values() if spec.ttl})
+    has_twins = len(set(map(members.described, routings))) < len(routings)
     if len(policies) > 1:
         yield f"The members have different routing policies: {', '.join(policies)}. {WAITS}"
     elif policies == ["weight"] and len(ttls) > 1:
         yield f"The weighted members have different TTLs: {', '.join(ttls)}. {WAITS}"
-    elif policies and policies[0] in _EXCLUSIVE and len(set(map(members.described, routings))) < len(routings):
+    elif policies and policies[0] in _EXCLUSIVE and has_twins:
         yield f"Two members have the same options.{policies[0]}. {WAITS}"
 
 
-def _shares(before: Group, after: Group) -> Iterator[str]:
+def _describe_shares(before: Group, after: Group) -> Iterator[str]:
     """Yield how weighted members divide the answers, if the plan changes that."""
-    old, new = _percentages(before), _percentages(after)
+    old = _compute_percentages(before)
+    new = _compute_percentages(after)
     if not new or old == new:
         return
     names = sorted(old | new)
-    parts = [f"{name} {f'{old.get(name, 0):g}% -> ' * bool(old)}{new.get(name, 0):g}%" for name in names[:_SHOWN]]
-    yield f"Shares of these members: {', '.join(parts)}{', ...' if names[_SHOWN:] else '.'}"
+    parts = []
+    for name in names[:_SHOWN]:
+        earlier = f"{old.get(name, 0):g}% -> " if old else ""
+        parts.append(f"{name} {earlier}{new.get(name, 0):g}%")
+    end = ", ..." if len(names) > _SHOWN else "."
+    yield f"Shares of these members: {', '.join(parts)}{end}"
 
 
-def _only_standbys(group: Group) -> Iterator[str]:
-    if _percentages(group) and not any(members.routing(spec).get("weight") for spec in group.values()):
+def _warn_of_only_standbys(group: Group) -> Iterator[str]:
+    routings = _list_routings(group)
+    if _compute_percentages(group) and not any(routing.get("weight") for routing in routings):
         yield "All weights are 0, so all members get traffic, unless another cluster has a member with a weight."
-    if [members.routing(spec).get("failover") for spec in group.values()] == ["Secondary"]:
+    if [routing.get("failover") for routing in routings] == ["Secondary"]:
         yield "There is only a Secondary, so it gets all traffic, unless the Primary is managed elsewhere."
 
 
-def _percentages(group: Group) -> dict[str, float]:
-    weights = {members.identifier(spec): members.routing(spec).get("weight") for spec in group.values()}
-    numbers = {name: weight for name, weight in weights.items() if isinstance(weight, int) and weight >= 0}
-    total = sum(numbers.values())
-    return {name: round(100 * (weight / total if total else 1 / len(numbers)), 1) for name, weight in numbers.items()}
+def _compute_percentages(group: Group) -> dict[str, float]:
+    """Return the share of each weighted member. If all weights are 0, the shares are equal."""
+    given = {}
+    for spec, routing in zip(group.values(), _list_routings(group), strict=True):
+        given[spec.set_identifier or ""] = routing.get("weight")
+    weights = {name: weight for name, weight in given.items() if isinstance(weight, int) and weight >= 0}
+    total = sum(weights.values())
+    return {name: round(100 * (weight / total if total else 1 / len(weights)), 1) for name, weight in weights.items()}

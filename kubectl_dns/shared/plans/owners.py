@@ -1,24 +1,23 @@
 """Decides who owns each name after the whole plan. A dry run alone sees neither other manifests nor deletions."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.rivals import RecordPlace
+from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.plans import holds, replies, rules
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, place_of
 from kubectl_dns.shared.plans.contests import Claim, Contest
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_field_edited
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.outcomes import outcome
-from kubectl_dns.shared.plans.pairs import PairRules
-from kubectl_dns.shared.plans.surroundings import Surroundings
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
 
 UNSEEN = "You may not list all RecordSets. A RecordSet with this name in another namespace can still block it."
@@ -27,138 +26,211 @@ _NEW = "~"
 """The age of an object that does not exist yet. It sorts after every time."""
 
 
-def judged(changes: Sequence[PlannedChange], pairs: PairRules, around: Surroundings) -> list[PlannedChange]:
+def refuse_conflicts(draft: PlanDraft) -> None:
     """Refuse each RecordSet that will not get its name, and add notes about gaps and records that stay."""
-    result = {one.key: one.noted(RETAINED) if _is_retained(one) else one for one in changes}
-    zones = {one.key[1:]: [one] for one in changes if one.key[0] == "Zone"}
-    names = defaultdict[tuple[ZoneKey, str], list[PlannedChange]](list)
-    for one in (one for one in changes if one.key[0] == "RecordSet"):
-        if spec := one.after if one.after and _is_applied(one) else one.before:
-            names[place_of(one.key, spec)[:2]].append(one)
-    positions = {one.key: n for n, one in enumerate(changes) if not one.lacks_permission or _arrival(one) == _NEW}
-    records = _deleted_records(changes, around)
-    for (zone, name), own in names.items():
-        contest = Contest(zone, name, pairs, around.protected_zone(zone) is not None, leaving=records[zone, name])
-        others = rules.judged([*zones.get(zone, ()), *_others(contest, own, around)], around)
-        entering = [*filter(_is_applied, own), *(one for one in others if one.place)]
-        entered = {
-            one.key: _enter(contest, one, positions.get(one.key, -1), around) for one in sorted(entering, key=_arrival)
-        }
+    context = draft.context
+    changes = draft.list_changes()
+    for change in filter(_is_retained, changes):
+        draft.put(change.noted(RETAINED))
+
+    positions = _index_positions(changes)
+    deleted = _index_deleted_records(changes, context)
+    for place, planned in _group_by_name(changes).items():
+        is_protected = context.protected_zone(place.zone) is not None
+        contest = Contest(place.zone, place.name, draft.pairs, is_protected, leaving=deleted[place])
+        entering = [*filter(_is_applied, planned), *_judge_others(contest, planned, draft)]
+        entered = {}
+        for change in sorted(entering, key=_find_arrival):
+            entered[change.key] = _enter(contest, change, positions.get(change.key, -1), context)
         contest.play()
-        for key in (one.key for one in own if not one.is_refused):
-            result[key] = outcome(contest, entered[key], result[key]).noted(*_doubts(contest, entered[key], around))
-    return list(result.values())
+
+        for change in planned:
+            if not change.is_refused:
+                claim = entered[change.key]
+                decided = outcome(contest, claim, draft.by_key[change.key])
+                draft.put(decided.noted(*_list_doubts(contest, claim, context)))
 
 
-def _is_applied(one: PlannedChange) -> bool:
+def _is_applied(change: PlannedChange) -> bool:
     """Return False if the API server refuses a change, so that the stored object stays as it is."""
-    return not one.is_refused or one.is_refused_by_core
+    return not change.is_refused or change.is_refused_by_core
 
 
-def _is_retained(one: PlannedChange) -> bool:
-    if one.action is not PlannedAction.DELETE or one.is_refused or one.place is None or one.stored is None:
+def _is_retained(change: PlannedChange) -> bool:
+    stored = change.stored_record_set
+    if change.action is not PlannedAction.DELETE or change.is_refused or stored is None:
         return False
-    return claims.deletion_policy(one.stored) == "Retain"
+    return claims.deletion_policy(stored) == "Retain"
 
 
-def _deleted_records(changes: Sequence[PlannedChange], around: Surroundings) -> dict[tuple[ZoneKey, str], list[Claim]]:
+def _index_positions(changes: Sequence[PlannedChange]) -> dict[ManifestKey, int]:
+    """Return each change's place in the files. A refused adoption that core has seen before gets none."""
+    positions = {}
+    for position, change in enumerate(changes):
+        if not change.lacks_permission or _find_arrival(change) == _NEW:
+            positions[change.key] = position
+    return positions
+
+
+def _group_by_name(changes: Sequence[PlannedChange]) -> dict[RecordPlace, list[PlannedChange]]:
+    """Return the changes of RecordSets by the name that each has after the plan, or had before its deletion."""
+    by_name = defaultdict[RecordPlace, list[PlannedChange]](list)
+    for change in changes:
+        spec = change.after if change.after and _is_applied(change) else change.before
+        if change.key.kind == "RecordSet" and spec:
+            by_name[place_of(change.key, spec).without_type].append(change)
+    return by_name
+
+
+def _index_deleted_records(changes: Sequence[PlannedChange], context: PlanContext) -> Mapping[RecordPlace, list[Claim]]:
     """Return the waiting and reserved records by name. A ledger is read only if somebody can meet them."""
-    found = defaultdict[tuple[ZoneKey, str], list[Claim]](list)
-    for zone in {one.place[0] for one in changes if one.place and not holds.is_settled(one, around)}:
-        for old in around.deleted(zone):
-            found[zone, old["spec"]["name"]].append(_deleted_record(old, around.zone(zone) or {}, around.now()))
-    return found
+    by_name = defaultdict[RecordPlace, list[Claim]](list)
+    for key in {change.place.zone for change in changes if change.place and not holds.is_settled(change, context)}:
+        for old in context.deleted(key):
+            by_name[RecordPlace(key, old.spec.name)].append(_read_deleted_record(old, context.zone(key), context.now()))
+    return by_name
 
 
-def _deleted_record(old: Document, zone: Document, now: datetime) -> Claim:
-    claim = Claim(ObjectKey(*claims.key_of(old)), old["spec"], is_delayed=True, can_wait=True)
-    if DUE_AT not in old:
-        return claim
-    since, due_at = waiting.since(old), datetime.fromisoformat(old[DUE_AT])
-    until = ended_until(ledgers.annotations(zone).get(END_DELAY_ANNOTATION, ""), old["spec"]["name"])
-    is_immediate = due_at <= since or (until is not None and since <= until)
-    return replace(claim, is_delayed=due_at > now or zone_facts.is_protected(zone), is_immediate=is_immediate)
+def _read_deleted_record(old: RecordSet, zone: Zone | None, now: datetime) -> Claim:
+    if not old.due_at:
+        return Claim(old, is_delayed=True, can_wait=True, is_reserved=True)
+
+    since = waiting.since(old)
+    due_at = datetime.fromisoformat(old.due_at)
+    annotations = zone.metadata.annotations if zone else {}
+    ended = ended_until(annotations.get(END_DELAY_ANNOTATION, ""), old.spec.name)
+    is_ended_by_owner = ended is not None and since <= ended
+    is_delayed = due_at > now or (zone is not None and zone_facts.is_protected(zone))
+    return Claim(old, is_delayed=is_delayed, can_wait=True, is_immediate=due_at <= since or is_ended_by_owner)
 
 
-def _others(name: Contest, own: Sequence[PlannedChange], around: Surroundings) -> Iterator[PlannedChange]:
-    """Yield the stored RecordSets at a name that the plan does not write, as changes that change nothing."""
-    found = {one.key: one.stored for one in own if one.stored and not _is_applied(one)}
-    for namespace in {one.key[1] for one in own if _depends_on_others(name, one, around)}:
-        listed = around.record_sets(name.zone, name.name, namespace)
-        found |= {("RecordSet", *claims.key_of(one)): one for one in listed if conditions(one) or claims.has_name(one)}
-    applied = {one.key for one in own if _is_applied(one)}
-    return (_unchanged(key, one) for key, one in found.items() if key not in applied)
+def _judge_others(contest: Contest, planned: Sequence[PlannedChange], draft: PlanDraft) -> list[PlannedChange]:
+    """Return the stored RecordSets at a name that the plan does not write, with their verdicts after the plan."""
+    others = _list_others(contest, planned, draft.context)
+    zone = draft.by_key.get(ManifestKey("Zone", *contest.zone))
+    local = PlanDraft(index_changes([zone, *others] if zone else others), draft.context)
+    rules.check_zones(local)
+    rules.check_record_sets(local)
+    return [local.by_key[change.key] for change in others]
 
 
-def _unchanged(key: Key, stored: Document) -> PlannedChange:
-    change = PlannedChange(PlannedAction.NONE, key, stored["spec"], stored["spec"], stored=stored)
+def _list_others(contest: Contest, planned: Sequence[PlannedChange], context: PlanContext) -> list[PlannedChange]:
+    """Return the stored RecordSets at a name that the plan does not write, as changes that change nothing."""
+    stored = {}
+    for change in planned:
+        if change.stored_record_set and not _is_applied(change):
+            stored[change.key] = change.stored_record_set
+    for namespace in {change.key.namespace for change in planned if _depends_on_others(contest, change, context)}:
+        for claim in context.record_sets(contest.zone, contest.name, namespace):
+            if claim.status.conditions or claims.has_name(claim):
+                stored[ManifestKey("RecordSet", *claim.key)] = claim
+    applied = {change.key for change in planned if _is_applied(change)}
+    return [_make_unchanged(key, claim) for key, claim in stored.items() if key not in applied]
+
+
+def _make_unchanged(key: ManifestKey, stored: RecordSet) -> PlannedChange:
+    spec = claims.spec_document(stored)
+    change = PlannedChange(PlannedAction.NONE, key, spec, spec, stored=stored)
     return replace(change, preview=replies.stored_verdict(change))
 
 
-def _depends_on_others(name: Contest, one: PlannedChange, around: Surroundings) -> bool:
+def _depends_on_others(contest: Contest, change: PlannedChange, context: PlanContext) -> bool:
     """Return True if the dry run does not show what becomes of a RecordSet.
 
     The webhook names only the first owner. It knows neither previews, nor ledgers, nor a Provider's rules for pairs.
     """
-    if one.is_refused or holds.is_settled(one, around):
+    if change.is_refused or holds.is_settled(change, context):
         return False
-    if one.after is None or "setIdentifier" in one.after:
+    claim = change.new_record_set
+    if claim is None or claim.spec.set_identifier is not None:
         return True
-    is_clear = one.preview is not None and not one.preview.conflict and not claims.is_preview({"spec": one.after})
-    return not holds.has_record(one, around) and (not is_clear or bool(name.leaving) or name.rules.has_rules(one.after))
+    if holds.has_record(change, context):
+        return False
+    is_clear = change.preview is not None and not change.preview.conflict and not claims.is_preview(claim)
+    return not is_clear or bool(contest.leaving) or contest.rules.has_rules(claims.spec_document(claim))
 
 
-def _since(one: PlannedChange) -> str:
-    return _NEW if one.stored is None else str(one.stored["metadata"].get("creationTimestamp", ""))
+def _spell_age(change: PlannedChange) -> str:
+    if change.stored is None:
+        return _NEW
+    created = change.stored.metadata.creation_timestamp
+    return spell_time(created) if created else ""
 
 
-def _arrival(one: PlannedChange) -> str:
+def _find_arrival(change: PlannedChange) -> str:
     """Return when core sees a RecordSet ask for its name. New ones and ended previews follow in the files' order."""
-    is_edited = one.before and one.after and one.before.get("adoption") != one.after.get("adoption")
-    return _NEW if is_edited else _since(one)
+    if change.before and change.after and is_field_edited(change, "adoption"):
+        return _NEW
+    return _spell_age(change)
 
 
-def _enter(name: Contest, change: PlannedChange, position: int, around: Surroundings) -> Claim:
-    """Add a RecordSet to the lists that it starts in. If core refuses an edit, the ledger keeps the old content."""
-    stored, is_pruned = change.stored or {}, change.action is PlannedAction.DELETE
-    is_deleted = "deletionTimestamp" in stored.get("metadata", ())
-    old = Claim(ObjectKey(*change.key[1:]), change.before or {}, _since(change), position)
-    is_owner = bool(stored) and _is_owner(name, old, stored, around)
-    one = replace(
-        old,
-        spec=old.spec if change.after is None or (is_owner and change.is_refused) else change.after,
-        conflict=change.preview.conflict if change.preview else "",
-        is_delayed=name.is_protected and holds.is_delayed(change, around),
-        can_wait=holds.is_delayed(change, around),
-        is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
-        original=followers.original(stored),
-        is_held=is_deleted and not is_pruned and not _waits_for_successor(stored),
-    )
-    if is_owner:
-        (name.leaving if is_deleted else name.owners).append(one)
-    elif stored and claims.has_finalizer(stored):
-        name.previews.append(one)
-    if is_pruned:
-        name.pruned.append(one)
+def _enter(contest: Contest, change: PlannedChange, position: int, context: PlanContext) -> Claim:
+    """Add a RecordSet to the lists that it starts in."""
+    stored = change.stored_record_set
+    is_owner = _is_owner(contest, change, context)
+    is_deleted = stored is not None and stored.metadata.deleting
+    claim = _make_claim(contest, change, position, context, is_owner=is_owner)
+
+    # What does the ledger have today?
+    if is_owner and is_deleted:
+        contest.leaving.append(claim)
+    elif is_owner:
+        contest.owners.append(claim)
+    elif stored is not None and claims.has_finalizer(stored):
+        contest.previews.append(claim)
+
+    # What does the plan ask for?
+    has_its_item = is_owner or (claim.is_preview and claim in contest.previews)
+    if change.action is PlannedAction.DELETE:
+        contest.pruned.append(claim)
     elif change.lacks_permission:
-        name.faulty.append(one)
-    elif not (is_owner or is_deleted or change.is_refused or (one.is_preview and one in name.previews)):
-        name.asking.append(one)
-    return one
+        contest.faulty.append(claim)
+    elif not (has_its_item or is_deleted or change.is_refused):
+        contest.asking.append(claim)
+    return claim
 
 
-def _waits_for_successor(stored: Document) -> bool:
-    waits_for = (stored.get("status") or {}).get("waitsFor") or {}
-    return waits_for.get("cause") in {WaitCause.SUCCESSOR, WaitCause.MEMBER}
+def _make_claim(
+    contest: Contest, change: PlannedChange, position: int, context: PlanContext, *, is_owner: bool
+) -> Claim:
+    """Return a RecordSet as it is after the plan. If core refuses an edit, the ledger keeps the old content."""
+    keeps_old_content = change.after is None or (is_owner and change.is_refused)
+    model = change.old_record_set if keeps_old_content else change.new_record_set
+    assert model is not None  # noqa: S101 — only RecordSets come here, and an owner or a deletion has an old spec
+    conflict = change.preview.conflict if change.preview else ""
+    claim = Claim(model, _spell_age(change), position, conflict)
+
+    stored = change.stored_record_set
+    if stored is None:
+        return claim
+    is_pruned = change.action is PlannedAction.DELETE
+    can_wait = holds.is_delayed(change, context)
+    return replace(
+        claim,
+        is_delayed=contest.is_protected and can_wait,
+        can_wait=can_wait,
+        is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
+        original=stored.original_key,
+        is_held=stored.metadata.deleting and not is_pruned and not _waits_for_successor(stored),
+    )
 
 
-def _is_owner(name: Contest, old: Claim, stored: Document, around: Surroundings) -> bool:
+def _waits_for_successor(stored: RecordSet) -> bool:
+    waits_for = stored.status.waits_for
+    return waits_for is not None and waits_for.cause in {WaitCause.SUCCESSOR, WaitCause.MEMBER}
+
+
+def _is_owner(contest: Contest, change: PlannedChange, context: PlanContext) -> bool:
     """Return True if a RecordSet owns its name. Without a cluster, it does unless an earlier one conflicts."""
-    if around.is_online:
-        return holds.is_owner(stored, around)
-    return not old.is_preview and not any(name.excludes(old, other) for other in name.owners)
+    stored = change.stored_record_set
+    if stored is None or change.old_record_set is None:
+        return False
+    if context.is_online:
+        return holds.is_owner(stored, context)
+    old = Claim(change.old_record_set)
+    return not old.is_preview and not any(contest.excludes(old, owner) for owner in contest.owners)
 
 
-def _doubts(name: Contest, one: Claim, around: Surroundings) -> Iterator[str]:
-    if not around.sees_all and one in name.admitted and any(old.type != one.type for old in name.gone):
+def _list_doubts(contest: Contest, claim: Claim, context: PlanContext) -> Iterator[str]:
+    if not context.sees_all and claim in contest.admitted and any(old.type != claim.type for old in contest.gone):
         yield UNSEEN

@@ -1,139 +1,157 @@
 """Says which deletions wait, and who takes their records over. Without protection, few records wait."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from kubectl_dns.objects import claims, members, sharing, zone_facts
-from kubectl_dns.objects.claimed_record import DUE_AT
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims, sharing, zone_facts
 from kubectl_dns.objects.contents import content_of
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans import differences, holds
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, place_of
-from kubectl_dns.shared.plans.manifests import Key
-from kubectl_dns.shared.plans.pairs import PairRules, RecordSet
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
-from libdnsapi.api._deletion_delay import delay_for, delay_of
+from kubectl_dns.shared.plans.changes import KeyedSpec, PlannedAction, PlannedChange, place_of
+from kubectl_dns.shared.plans.contests import make_keyed_spec
+from kubectl_dns.shared.plans.context import Absent, PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, is_field_edited
+from kubectl_dns.shared.plans.manifests import ManifestKey
+from libdnsapi.api._deletion_delay import DEFAULT_DELAY, delay_for
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 NEEDS_PERMISSION = f"It adopts nothing until the protected Zone has the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
 UNSEEN = "You may not read Zone {zone}. If it is protected, a waiting or kept record can block a new name."
 
 
-def noted(
-    changes: Sequence[PlannedChange], rules: PairRules, around: Surroundings
-) -> tuple[list[PlannedChange], list[str]]:
-    """Return the planned changes with notes on the effects of Zone protection, and the notes about whole Zones."""
-    result, notes = {one.key: one for one in changes}, list[str]()
-    by_zone = defaultdict[ZoneKey, list[PlannedChange]](list)
-    for one in changes:
-        if one.place and not one.is_refused and not one.is_passive:
-            by_zone[one.place[0]].append(one)
-    for key, own in by_zone.items():
-        zone = around.zone(key) if any(one.action is not PlannedAction.NONE or one.waits_for for one in own) else None
-        if zone and (zone_facts.is_protected(zone) or zone_facts.waiting_deletions(zone)):
-            found = _ProtectedZone(zone, rules, result)
-            lost = found.follow(own, around)
-            notes += holds.notes(zone, own, lost, around)
-        elif any(one.action is PlannedAction.CREATE for one in own) and _is_forbidden(key, around):
-            notes.append(UNSEEN.format(zone="/".join(key)))
-    return list(result.values()), notes
+def add_protection_notes(draft: PlanDraft) -> None:
+    """Add notes on the effects of Zone protection, to the changes and about whole Zones."""
+    context = draft.context
+    by_zone = defaultdict[ObjectKey, list[PlannedChange]](list)
+    for change in draft.list_changes():
+        if change.place and not change.is_refused and not change.is_passive:
+            by_zone[change.place.zone].append(change)
+
+    for key, changes in by_zone.items():
+        if all(change.action is PlannedAction.NONE and not change.waits_for for change in changes):
+            continue
+        zone = context.zone(key)
+        if zone and zone_facts.delays_deletions(zone):
+            lost = _ProtectedZone(zone, draft).note_changes(changes)
+            draft.zone_notes += holds.describe_deletions(zone, changes, lost, context)
+        elif any(change.action is PlannedAction.CREATE for change in changes) and _is_forbidden(key, context):
+            draft.zone_notes.append(UNSEEN.format(zone=key))
 
 
 @dataclass(frozen=True, slots=True)
 class _ProtectedZone:
     """Adds notes on the effects of one Zone's protection to the planned changes."""
 
-    zone: Document
-    rules: PairRules
-    result: dict[Key, PlannedChange]
+    zone: Zone
+    draft: PlanDraft
 
-    def follow(self, own: Sequence[PlannedChange], around: Surroundings) -> list[Document]:
+    def note_changes(self, changes: Sequence[PlannedChange]) -> list[RecordSet]:
         """Add notes on delays and takeovers. Return the deleted RecordSets and waiting records with no successor."""
-        is_protected = zone_facts.is_protected(self.zone)
-        deleted = [one.stored for one in own if is_protected and one.stored and holds.is_delayed(one, around)]
-        leaving = [*deleted, *around.waiting(claims.key_of(self.zone))]
-        by_name = defaultdict[str, list[Document]](list)
+        deleted = self._index_delayed_deletions(changes)
+        leaving = [*deleted.values(), *self.draft.context.waiting(self.zone.key)]
+        by_name = defaultdict[str, list[RecordSet]](list)
         for old in leaving:
-            by_name[place_of(*_pair(old))[1]].append(old)
-        taken = {id(one.stored) for one in own if one.is_replaced}
-        for one in own:
-            for blocker in one.waits_for:
-                self._note_wait(one.key, blocker, by_name[place_of(*blocker)[1]])
-            if one.place and one.after and holds.is_new(one, around):
-                olds = () if one.waits_for else by_name[one.place[1]]
-                taken.update(id(old) for old in self._enter((one.key, one.after), olds) if DUE_AT in old)
-            elif one.after and one.after.get("adoption") != (one.before or {}).get("adoption"):
-                self._note_adoption((one.key, one.after))
-        for old in deleted:
-            self._note(_pair(old)[0], "Another RecordSet takes its place." if id(old) in taken else self._delay(old))
+            by_name[old.spec.name].append(old)
+
+        # A waiting record can have the key of a RecordSet, so identity tells them apart.
+        taken = {id(change.stored) for change in changes if change.is_replaced}
+        for change in changes:
+            taken.update(id(old) for old in self._note_arrival(change, by_name) if old.due_at)
+
+        for key, old in deleted.items():
+            self._note(key, "Another RecordSet takes its place." if id(old) in taken else self._describe_delay(old))
         return [old for old in leaving if id(old) not in taken]
 
-    def _note_wait(self, key: Key, blocker: RecordSet, leaving: Sequence[Document]) -> None:
-        old = next((one for one in leaving if _pair(one) == blocker), None)
-        if old is None:
-            self._warn(key, f"It is not published while the name is kept for namespace {blocker[0][1]}.")
-        else:
-            self._warn(key, f"It waits for {_record(old)}. {self._delay(old)}")
+    def _index_delayed_deletions(self, changes: Sequence[PlannedChange]) -> dict[ManifestKey, RecordSet]:
+        if not zone_facts.is_protected(self.zone):
+            return {}
+        deleted = {}
+        for change in changes:
+            if change.stored_record_set and holds.is_delayed(change, self.draft.context):
+                deleted[change.key] = change.stored_record_set
+        return deleted
 
-    def _enter(self, new: RecordSet, leaving: Sequence[Document]) -> Iterator[Document]:
-        """Note and yield the deleted records that a new RecordSet takes over."""
-        own = (old for old in leaving if claims.key_of(old)[0] == new[0][1])
-        replaced = [old for old in own if self.rules.exclude(claims.key_of(self.zone), _pair(old), new)]
+    def _note_arrival(self, change: PlannedChange, leaving: Mapping[str, Sequence[RecordSet]]) -> list[RecordSet]:
+        """Note what a RecordSet waits for, takes over or adopts. Return the deleted records that it takes over."""
+        for blocker in change.waits_for:
+            self._note_wait(change.key, blocker, leaving.get(place_of(*blocker).name, ()))
+
+        claim = change.new_record_set
+        if claim is None:
+            return []
+        if not holds.is_new(change, self.draft.context):
+            if is_field_edited(change, "adoption"):
+                self._note_adoption(change.key, claim)
+            return []
+
+        replaced = [] if change.waits_for else self._select_replaced(claim, leaving.get(claim.spec.name, ()))
         for old in replaced:
-            verb, cost = ("takes over", " without a write") if _is_equal(old, new[1]) else ("replaces", "")
-            self._note(new[0], f"It {verb} {_record(old)}{cost}.")
-            yield old
+            if _is_equal(old, claim):
+                self._note(change.key, f"It takes over {_describe_record(old)} without a write.")
+            else:
+                self._note(change.key, f"It replaces {_describe_record(old)}.")
         if not replaced:
-            self._note_adoption(new)
+            self._note_adoption(change.key, claim)
+        return replaced
 
-    def _note_adoption(self, new: RecordSet) -> None:
-        if new[1].get("adoption") and sharing.needs_permission(self.zone, new[0][1]):
-            self._warn(new[0], NEEDS_PERMISSION)
+    def _note_wait(self, key: ManifestKey, blocker: KeyedSpec, leaving: Sequence[RecordSet]) -> None:
+        old = next((record for record in leaving if make_keyed_spec(record) == blocker), None)
+        if old is None:
+            self.draft.warn(key, f"It is not published while the name is kept for namespace {blocker.key.namespace}.")
+        else:
+            self.draft.warn(key, f"It waits for {_describe_record(old)}. {self._describe_delay(old)}")
 
-    def _delay(self, old: Document) -> str:
-        if DUE_AT in old:
-            summary = claims.record(old, {}).summary
+    def _select_replaced(self, new: RecordSet, leaving: Sequence[RecordSet]) -> list[RecordSet]:
+        own = [old for old in leaving if old.key.namespace == new.key.namespace]
+        pairs = self.draft.pairs
+        return [old for old in own if pairs.exclude(self.zone.key, make_keyed_spec(old), make_keyed_spec(new))]
+
+    def _note_adoption(self, key: ManifestKey, claim: RecordSet) -> None:
+        if claim.spec.adoption and sharing.needs_permission(self.zone, key.namespace):
+            self.draft.warn(key, NEEDS_PERMISSION)
+
+    def _describe_delay(self, old: RecordSet) -> str:
+        if old.due_at:
+            summary = claims.describe_record(old, {}).summary
             is_over = summary.state.passes and summary.waits_for != WaitCause.DELETION_DELAY
             return "The record is due." if is_over else summary.message
-        whole = delay_of(self.zone["spec"]["protection"].get("deletionDelay"))
-        seconds = int(delay_for(whole, old["metadata"].get("annotations") or {}).total_seconds())
+
+        protection = self.zone.spec.protection
+        delay = delay_for(protection.delay if protection else DEFAULT_DELAY, old.metadata.annotations)
+        seconds = int(delay.total_seconds())
         parts = zip((seconds // 3600, seconds // 60 % 60, seconds % 60), "hms", strict=True)
         length = "".join(f"{number}{unit}" for number, unit in parts if number)
         if not length:
             return "The record has no delay."
         return f"The record stays at least {length}, because the Zone is protected."
 
-    def _warn(self, key: Key, note: str) -> None:
-        self.result[key] = self.result[key].warned(note)
-
-    def _note(self, key: Key, note: str) -> None:
+    def _note(self, key: ManifestKey, note: str) -> None:
         """Add a note to a planned change, in place of the webhook's warning that the record stays.
 
         The webhook knows neither the other changes nor when they are applied.
         """
-        others = tuple(one for one in self.result[key].notes if RECORD_STAYS not in one)
-        self.result[key] = replace(self.result[key], notes=others).noted(note)
+        change = self.draft.by_key[key]
+        others = tuple(text for text in change.notes if RECORD_STAYS not in text)
+        self.draft.put(replace(change, notes=others).noted(note))
 
 
-def _pair(claim: Document) -> RecordSet:
-    return ("RecordSet", *claims.key_of(claim)), claim["spec"]
+def _describe_record(old: RecordSet) -> str:
+    return f"the {old.spec.type} record of {old.key}"
 
 
-def _record(old: Document) -> str:
-    return f"the {old['spec']['type']} record of {'/'.join(claims.key_of(old))}"
+def _is_forbidden(key: ObjectKey, context: PlanContext) -> bool:
+    return context.is_online and all(map(is_object_name, key)) and context.stored_zone(key) is Absent.UNKNOWN
 
 
-def _is_forbidden(key: ZoneKey, around: Surroundings) -> bool:
-    return around.is_online and all(map(is_object_name, key)) and around.stored(("Zone", *key)) is Absent.UNKNOWN
+def _is_equal(old: RecordSet, new: RecordSet) -> bool:
+    return differences.action(_make_comparable(old), _make_comparable(new)) is PlannedAction.NONE
 
 
-def _is_equal(old: Document, spec: Document) -> bool:
-    before, after = (
-        content_of({"spec": one}) | {"type": one["type"], "setIdentifier": members.identifier(one)}
-        for one in (old["spec"], spec)
-    )
-    return differences.action(before, after) is PlannedAction.NONE
+def _make_comparable(claim: RecordSet) -> Document:
+    return content_of(claim) | {"type": str(claim.spec.type), "setIdentifier": claim.spec.set_identifier or ""}

@@ -1,25 +1,32 @@
 """The Zones and ZoneClasses that objects refer to, as they are after the plan."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cache
+from typing import Generic, TypeVar
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import models
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.shared.plans.context import Absent, PlanContext
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.spelling import closest
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.meta import ObjectKey
 
 FIELDS = {"Zone": "spec.zoneRef", "ZoneClass": "spec.zoneClassRef"}
 """The field that refers to each kind."""
 _NEARLY_EQUAL = 0.88
 
+K = TypeVar("K", Zone, ZoneClass)
+
 
 @dataclass(frozen=True, slots=True)
-class Referent:
-    """An object as it is after the plan. If it has neither spec nor problem, it is unknown."""
+class Referent(Generic[K]):
+    """An object as it is after the plan. If there is neither the object nor a problem, it is unknown."""
 
-    spec: Document | None = None
+    found: K | None = None
     problem: str = ""
     note: str = ""
 
@@ -27,49 +34,89 @@ class Referent:
 class References:
     """Finds referenced objects, first in the plan and then in the cluster."""
 
-    def __init__(self, changes: Iterable[PlannedChange], around: Surroundings) -> None:
+    def __init__(self, changes: Iterable[PlannedChange], context: PlanContext) -> None:
         """Index the planned changes of Zones and ZoneClasses, which already have their verdicts."""
-        self._planned = {one.key: one for one in changes if one.key[0] in FIELDS}
-        self._around = around
-        self._near = cache(self._nearest)
+        self._planned = {change.key: change for change in changes if change.key.kind in FIELDS}
+        self._context = context
+        self._nearest = cache(self._find_nearest)
 
-    def is_changed(self, key: Key) -> bool:
+    def is_changed(self, key: ManifestKey) -> bool:
         """Return True if the plan outdates what the cluster says about this object."""
         change = self._planned.get(key)
         if change is None or change.action is PlannedAction.NONE:
             return False
         return not change.is_refused or change.stored is None
 
-    def find(self, key: Key, referrer: PlannedChange) -> Referent:
-        """Return the object that a change refers to."""
-        change, title = self._planned.get(key), f"{key[0]} {key[1]}/{key[2]}"
+    def find_zone(self, key: ObjectKey, referrer: PlannedChange) -> Referent[Zone]:
+        """Return the Zone that a change refers to. Raises ValueError if its spec does not fit the model."""
+        return self._find(Zone, ManifestKey("Zone", *key), self._context.stored_zone, referrer)
+
+    def find_class(self, key: ObjectKey, referrer: PlannedChange) -> Referent[ZoneClass]:
+        """Return the ZoneClass that a change refers to. Raises ValueError if its spec does not fit the model."""
+        return self._find(ZoneClass, ManifestKey("ZoneClass", *key), self._context.stored_class, referrer)
+
+    def _find(
+        self, model: type[K], key: ManifestKey, read_stored: Callable[[ObjectKey], K | Absent], referrer: PlannedChange
+    ) -> Referent[K]:
+        change = self._planned.get(key)
         if change is None:
-            stored = self._around.stored(key)
-            return self._absent(key, stored, referrer) if isinstance(stored, Absent) else Referent(stored["spec"])
+            stored = read_stored(key.object_key)
+            if isinstance(stored, Absent):
+                problem, note = self._explain_absence(key, stored, referrer)
+                return Referent(problem=problem, note=note)
+            if isinstance(stored, models.Stored) and _has_unfit_spec(stored):
+                raise ValueError(key)
+            return Referent(stored)
+
         if change.is_refused:
-            has_old = change.stored is not None and change.action is not PlannedAction.NONE
-            return Referent(change.before) if has_old else Referent(problem=f"{title} is refused itself.")
-        if change.action is PlannedAction.DELETE and referrer.stored is None:
-            return Referent(problem=f"{FIELDS[key[0]]}: this plan deletes {title}.")
-        return Referent(change.after or change.before)
-
-    def _absent(self, key: Key, why: Absent, referrer: PlannedChange) -> Referent:
-        field, title = FIELDS[key[0]], f"{key[0]} {key[1]}/{key[2]}"
-        near = self._near(key)
-        meant = near and f"write {field.removeprefix('spec.')}: {{namespace: {near[1]}, name: {near[2]}}}"
-        if why is Absent.MISSING:
-            return Referent(problem=f"{field}: {title} does not exist; {meant or 'check its namespace and name'}.")
-        if self._around.is_online or referrer.stored is not None:
+            if change.stored is None or change.action is PlannedAction.NONE:
+                return Referent(problem=f"{_spell_title(key)} is refused itself.")
+            spec = change.before
+        elif change.action is PlannedAction.DELETE and referrer.stored is None:
+            return Referent(problem=f"{FIELDS[key.kind]}: this plan deletes {_spell_title(key)}.")
+        else:
+            spec = change.after or change.before
+        if spec is None:
             return Referent()
-        if meant:
-            return Referent(problem=f"{field}: {title} is not in these files; {meant}, or add its manifest.")
-        others = any(other[0] == key[0] for other in self._planned)
-        return Referent(note=f"{title} is not in these files, so its rules are not checked." if others else "")
+        return Referent(model.model_validate({"metadata": as_reference(key.object_key), "spec": spec}))
 
-    def _nearest(self, key: Key) -> Key | None:
+    def _explain_absence(self, key: ManifestKey, why: Absent, referrer: PlannedChange) -> tuple[str, str]:
+        """Return the problem and the note for an object that is neither in the plan nor readable."""
+        field = FIELDS[key.kind]
+        title = _spell_title(key)
+        advice = ""
+        if meant := self._nearest(key):
+            advice = f"write {field.removeprefix('spec.')}: {{namespace: {meant.namespace}, name: {meant.name}}}"
+
+        if why is Absent.MISSING:
+            return f"{field}: {title} does not exist; {advice or 'check its namespace and name'}.", ""
+        if self._context.is_online or referrer.stored is not None:
+            return "", ""
+        if advice:
+            return f"{field}: {title} is not in these files; {advice}, or add its manifest.", ""
+        if any(other.kind == key.kind for other in self._planned):
+            return "", f"{title} is not in these files, so its rules are not checked."
+        return "", ""
+
+    def _find_nearest(self, key: ManifestKey) -> ManifestKey | None:
         """Return the object of the plan that a reference most likely means."""
-        same_kind = [other for other in self._planned if other[0] == key[0]]
-        if same_name := [other for other in same_kind if other[2] == key[2]]:
-            return same_name[0]
-        by_name = {other[2]: other for other in same_kind}
-        return by_name.get(closest(key[2], by_name, _NEARLY_EQUAL))
+        same_kind = [other for other in self._planned if other.kind == key.kind]
+        for other in same_kind:
+            if other.name == key.name:
+                return other
+        by_name = {other.name: other for other in same_kind}
+        return by_name.get(closest(key.name, by_name, _NEARLY_EQUAL))
+
+
+def _spell_title(key: ManifestKey) -> str:
+    return f"{key.kind} {key.namespace}/{key.name}"
+
+
+def _has_unfit_spec(stored: models.Stored) -> bool:
+    """Return True if a spec has a value that this release does not understand."""
+    return any(path.partition(".")[0] == "spec" for path in stored.unfit)
+
+
+def read_new_class(change: PlannedChange) -> models.ZoneClass:
+    """Return the ZoneClass that a change asks for. That of a deletion is empty."""
+    return models.ZoneClass.read({"metadata": as_reference(change.key.object_key), "spec": change.after or {}})

@@ -4,27 +4,27 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 
-from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.claims import Document
 from kubectl_dns.shared.plans import holds
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, place_of
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, PlanVerdict
+from kubectl_dns.shared.plans.context import Absent, NamespaceLabels, PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.references import References
-from kubectl_dns.shared.plans.surroundings import NamespaceLabels, Surroundings
-from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Quota, ZoneSpec
-from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
+from libdnsapi.dns._permissions import find_domain_refusal, find_namespace_refusal, lacks_adoption_permission
 from libdnsapi.dns._placeholders import fill_entry
 from libdnsapi.dns._quota_advice import warn_of_zone_quotas
 from libdnsapi.dns.advice import content_advice, name_advice
-from libdnsapi.dns.names import is_subdomain, record_name_problem
+from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
@@ -36,117 +36,161 @@ NO_ADOPTION = (
 )
 
 
-def judged(changes: Sequence[PlannedChange], around: Surroundings) -> list[PlannedChange]:
-    """Return the changes after checking Zones against their ZoneClasses, then RecordSets against their Zones."""
-    result = list(changes)
-    for kind, judge in (("Zone", _zone), ("RecordSet", _record_set)):
-        references = References(result, around)
-        for number, one in enumerate(result):
-            if one.key[0] == kind and one.after is not None and one.verdict is PlanVerdict.ACCEPTED:
-                with suppress(ValueError):  # a later release has stored what these models cannot read
-                    found = judge(one, one.after, references, around)
-                    result[number] = replace(found, is_refused_by_core=True) if found.is_refused else found
-            elif one.key[0] == kind == "RecordSet" and one.is_refused:
-                with suppress(ValueError):  # it may be refused for its form
-                    result[number] = _respelt(one, references)
-    return result
+def check_zones(draft: PlanDraft) -> None:
+    """Refuse the Zones that their ZoneClass does not allow."""
+    changes = draft.list_changes()
+    references = References(changes, draft.context)
+    for change in changes:
+        if change.key.kind == "Zone" and _is_admitted(change):
+            with suppress(ValueError):  # a later release has stored what these models cannot read
+                draft.put(_mark_core_refusal(_check_zone(change, references, draft.context)))
 
 
-def _zone(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
-    zone, namespace = ZoneSpec.model_validate(spec), change.key[1]
-    if not around.is_online and change.action is not PlannedAction.NONE:
+def check_record_sets(draft: PlanDraft) -> None:
+    """Refuse the RecordSets that their Zone does not allow."""
+    changes = draft.list_changes()
+    references = References(changes, draft.context)
+    for change in changes:
+        if change.key.kind != "RecordSet" or change.place is None:
+            continue
+        if _is_admitted(change):
+            with suppress(ValueError):  # a later release has stored what these models cannot read
+                draft.put(_mark_core_refusal(_check_record_set(change, change.place, references, draft.context)))
+        elif change.is_refused:
+            with suppress(ValueError):  # it may be refused for its form
+                draft.put(_recommend_relative_name(change, change.place, references))
+
+
+def _is_admitted(change: PlannedChange) -> bool:
+    return change.after is not None and change.verdict is PlanVerdict.ACCEPTED
+
+
+def _mark_core_refusal(change: PlannedChange) -> PlannedChange:
+    return replace(change, is_refused_by_core=True) if change.is_refused else change
+
+
+def _check_zone(change: PlannedChange, references: References, context: PlanContext) -> PlannedChange:
+    zone = ZoneSpec.model_validate(change.after)
+    namespace = change.key.namespace
+    if not context.is_online and change.action is not PlannedAction.NONE:
         change = change.noted(*zone_advice(zone), *warn_of_zone_quotas(zone))
+
     key = zone.zone_class_ref.key(namespace)
-    found = references.find(("ZoneClass", *key), change)
-    if found.spec is None:
-        return change.refused(found.problem) if found.problem else change
-    zone_class = ZoneClass.model_validate({"metadata": key._asdict(), "spec": found.spec})
-    allowed, labels = zone_class.spec.allowed_zones, around.labels(namespace)
+    referent = references.find_class(key, change)
+    zone_class = referent.found
+    if zone_class is None:
+        return change.refused(referent.problem) if referent.problem else change
+
+    labels = context.labels(namespace)
     if zone.provider.name != zone_class.spec.provider.name:
         return change.refused(f"spec.provider.name: ZoneClass {key} uses {zone_class.spec.provider.name}.")
-    is_known = labels.complete or allowed.namespaces.from_ != "Selector"
-    if is_known and not zone_class.allows_namespace(namespace, labels.known):
-        return change.refused(f"ZoneClass {key} does not allow Zones of namespace {namespace}.")
-    if allowed.domain_names and not any(is_subdomain(zone.domain_name, one) for one in allowed.domain_names):
-        return change.refused(f"ZoneClass {key} does not allow the domain {zone.domain_name}.")
-    is_class_kept = not references.is_changed(("ZoneClass", *key))
-    return change.warned(*_class_doubts(change, around.stored(("ZoneClass", *key)))) if is_class_kept else change
+    is_decidable = labels.complete or zone_class.spec.allowed_zones.namespaces.from_ != "Selector"
+    if is_decidable and (refusal := find_namespace_refusal(zone_class, namespace, labels.known)):
+        return change.refused(refusal)
+    if refusal := find_domain_refusal(zone_class, zone.domain_name):
+        return change.refused(refusal)
 
-
-def _class_doubts(change: PlannedChange, zone_class: object) -> Iterator[str]:
-    """Yield why a new Zone will wait. It is no refusal, because the files may bring the missing identity."""
-    said = conditions(zone_class).get(ConditionType.ACCEPTED) if isinstance(zone_class, dict) else None
-    if said and said["status"] != "True" and change.action is PlannedAction.CREATE:
-        yield f"The Zone waits until its ZoneClass is accepted. {said['reason']}: {said.get('message', '')}"
-
-
-def _record_set(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
-    """Check the Zone's policy, then its permission to adopt, which the webhook does not check."""
-    is_asked = around.is_online and needs_permission(spec.get("adoption"))
-    zone = around.zone(change.place[0]) if change.place and is_asked else None
-    if zone is None or zone["metadata"]["namespace"] == change.key[1]:
-        return _by_policy(change, spec, references, around)
-    if change.preview and change.preview.refusals:  # the same plan may give the permission
-        others = tuple(one for one in change.preview.refusals if ALLOW_ADOPTION_ANNOTATION not in one)
-        change = replace(change, preview=replace(change.preview, refusals=others) if others else None)
-    change = _by_policy(change, spec, references, around)
-    if change.is_refused or zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION) or _has_adopted(change, around):
+    if references.is_changed(ManifestKey("ZoneClass", *key)):
         return change
-    return replace(change, lacks_permission=True).refused(NO_ADOPTION.format(zone="/".join(claims.key_of(zone))))
+    return _warn_of_unaccepted_class(change, key, context)
 
 
-def _has_adopted(change: PlannedChange, around: Surroundings) -> bool:
+def _warn_of_unaccepted_class(change: PlannedChange, key: ObjectKey, context: PlanContext) -> PlannedChange:
+    """Say why a new Zone will wait. It is no refusal, because the files may bring the missing identity."""
+    zone_class = context.stored_class(key)
+    if isinstance(zone_class, Absent) or change.action is not PlannedAction.CREATE:
+        return change
+    accepted = find_condition(zone_class.status.conditions, ConditionType.ACCEPTED)
+    if accepted is None or accepted.is_true:
+        return change
+    return change.warned(f"The Zone waits until its ZoneClass is accepted. {accepted.reason}: {accepted.message}")
+
+
+def _check_record_set(
+    change: PlannedChange, place: Place, references: References, context: PlanContext
+) -> PlannedChange:
+    """Check the Zone's policy, then its permission to adopt, which the webhook does not check."""
+    claim = change.new_record_set if context.is_online else None
+    adoption = claim.spec.adoption if claim else None
+    zone = context.zone(place.zone) if needs_permission(adoption) else None
+    if zone is None or zone.metadata.namespace == change.key.namespace:
+        return _check_policy(change, place, references, context)
+
+    if change.preview and change.preview.refusals:  # the same plan may give the permission
+        others = tuple(refusal for refusal in change.preview.refusals if ALLOW_ADOPTION_ANNOTATION not in refusal)
+        change = replace(change, preview=replace(change.preview, refusals=others) if others else None)
+    change = _check_policy(change, place, references, context)
+    if change.is_refused or not lacks_adoption_permission(zone, change.key.namespace, adoption):
+        return change
+    if _has_adopted(change, place, context):
+        return change
+    return replace(change, lacks_permission=True).refused(NO_ADOPTION.format(zone=zone.key))
+
+
+def _has_adopted(change: PlannedChange, place: Place, context: PlanContext) -> bool:
     """Return True if a RecordSet has its record already, or gets its own deleted one back."""
-    assert change.place is not None  # noqa: S101 — only RecordSets come here
-    if holds.has_record(change, around):
-        said = conditions(change.stored or {}).get(ConditionType.ACCEPTED, {})
-        return ALLOW_ADOPTION_ANNOTATION not in said.get("message", "")
-    own = (one for one in around.deleted(change.place[0]) if claims.key_of(one) == change.key[1:])
-    return any(place_of(change.key, one["spec"]) == change.place for one in own)
+    stored = change.stored_record_set
+    if stored is not None and holds.has_record(change, context):
+        accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
+        return accepted is None or ALLOW_ADOPTION_ANNOTATION not in accepted.message
+    own = (old for old in context.deleted(place.zone) if old.key == change.key.object_key)
+    return any(Place(old.zone_key, old.spec.name, old.spec.type) == place for old in own)
 
 
-def _by_policy(change: PlannedChange, spec: Document, references: References, around: Surroundings) -> PlannedChange:
-    assert change.place is not None  # noqa: S101 — only RecordSets come here
-    key, namespace = ("Zone", *change.place[0]), change.key[1]
-    relabelled = around.has_manifest(namespace) and around.labels(namespace).changed
-    if change.preview is not None and not references.is_changed(key) and not relabelled:
-        return _explained(change, change.preview.refusals, references, around) if change.preview.refusals else change
-    change, found = replace(change, preview=None), references.find(key, change)
-    if found.problem:
-        return change.refused(found.problem)
-    content = RecordSetSpec.model_validate(spec)
+def _check_policy(change: PlannedChange, place: Place, references: References, context: PlanContext) -> PlannedChange:
+    """Take the cluster's verdict, unless there is none or the plan outdates it."""
+    namespace = change.key.namespace
+    is_relabelled = context.has_manifest(namespace) and context.labels(namespace).changed
+    is_outdated = is_relabelled or references.is_changed(ManifestKey("Zone", *place.zone))
+    if change.preview is not None and not is_outdated:
+        if not change.preview.refusals:
+            return change
+        return _explain_refusal(change, place, references, context) or change.refused(*change.preview.refusals)
+
+    change = replace(change, preview=None)
+    referent = references.find_zone(place.zone, change)
+    if referent.problem:
+        return change.refused(referent.problem)
+    content = RecordSetSpec.model_validate(change.after)
     if change.action is not PlannedAction.NONE:
-        change = change.noted(*content_advice(content), *payload_advice(spec), *filter(None, [found.note]))
-    if found.spec is None:
-        return _unseen(change, around)
-    return _in_zone(change, content, ZoneSpec.model_validate(found.spec), around)
+        change = change.noted(*content_advice(content), *payload_advice(change.after or {}))
+        if referent.note:
+            change = change.noted(referent.note)
+    if referent.found is None:
+        return _mark_unseen(change, context)
+    return _check_in_zone(change, content, referent.found.spec, context)
 
 
-def _respelt(change: PlannedChange, references: References) -> PlannedChange:
+def _recommend_relative_name(change: PlannedChange, place: Place, references: References) -> PlannedChange:
     """Return a refused change. If its name is a misspelt full name in a known Zone, recommend the relative name."""
     content = RecordSetSpec.model_validate(change.after)
     wrong = record_name_problem(content.name, content.type)
-    if wrong is None or change.place is None:
+    if wrong is None:
         return change
-    zone = ZoneSpec.model_validate(references.find(("Zone", *change.place[0]), change).spec)
+    zone = references.find_zone(place.zone, change).found
+    if zone is None:
+        return change
     problem = Problem(FIELD, wrong)
-    (better,) = with_meant_name([problem], content, zone.domain_name)
+    (better,) = with_meant_name([problem], content, zone.spec.domain_name)
     return replace(change, notes=tuple(str(better) if note == str(problem) else note for note in change.notes))
 
 
-def _explained(
-    change: PlannedChange, reasons: Sequence[str], references: References, around: Surroundings
+def _explain_refusal(
+    change: PlannedChange, place: Place, references: References, context: PlanContext
+) -> PlannedChange | None:
+    """Return a change that the cluster refuses, with the field and its correct form. None if the Zone does not tell."""
+    with suppress(ValueError):  # a later release has stored what these models cannot read
+        zone = references.find_zone(place.zone, change).found
+        if zone is not None:
+            checked = _check_in_zone(change, RecordSetSpec.model_validate(change.after), zone.spec, context)
+            return checked if checked.is_refused else None
+    return None
+
+
+def _check_in_zone(
+    change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, context: PlanContext
 ) -> PlannedChange:
-    """Return a change that the cluster refuses. If the Zone may be read, add the field and its correct form."""
-    assert change.place is not None  # noqa: S101 — only RecordSets come here
-    own, zone = change, references.find(("Zone", *change.place[0]), change).spec
-    with suppress(ValueError):
-        own = _in_zone(change, RecordSetSpec.model_validate(change.after), ZoneSpec.model_validate(zone), around)
-    return own if own.is_refused else change.refused(*reasons)
-
-
-def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, around: Surroundings) -> PlannedChange:
-    namespace = change.key[1]
+    namespace = change.key.namespace
     key = content.zone_ref.key(namespace)
     if change.action is not PlannedAction.NONE:
         change = change.noted(*name_advice(content, zone.domain_name))
@@ -156,25 +200,33 @@ def _in_zone(change: PlannedChange, content: RecordSetSpec, zone: ZoneSpec, arou
         return change.refused(f"spec.name: {wrong}")
     if namespace == key.namespace:
         return change
-    labels, rules = around.labels(namespace), zone.allowed_record_sets or ()
-    if refusal := policy_refusal(_at_best(rules, labels), labels.known, content.name, content.type, namespace):
+
+    # It is refused only if no value of the unknown labels would let it in.
+    labels = context.labels(namespace)
+    rules = zone.allowed_record_sets or ()
+    at_best = list(_assume_best_labels(rules, labels))
+    if refusal := policy_refusal(at_best, labels.known, content.name, content.type, namespace):
         meant = meant_name(content, zone.domain_name)
-        if meant and not policy_refusal(_at_best(rules, labels), labels.known, meant, content.type, namespace):
+        if meant and not policy_refusal(at_best, labels.known, meant, content.type, namespace):
             return change.refused(f"{refusal}.").noted(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
+
+    # It is accepted only if the known labels are enough.
     certain = [rule for rule in rules if is_decided(rule, labels)]
     doubt = policy_refusal(certain, labels.known, content.name, content.type, namespace)
-    return _unseen(change, around) if doubt else change
+    return _mark_unseen(change, context) if doubt else change
 
 
-def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) -> Iterator[AllowedRecordSetsRule]:
+def _assume_best_labels(
+    rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels
+) -> Iterator[AllowedRecordSetsRule]:
     """Yield a Zone's rules, assuming that each unknown label has the value that a selector or a placeholder needs."""
 
     def assume_value(key: str | None) -> str | None:
         return "[a-z0-9-]+" if key and key not in labels.known and not labels.complete else None
 
     for given in rules:
-        rule = given.model_copy(update={"records": tuple(fill_entry(one, assume_value) for one in given.records)})
+        rule = given.model_copy(update={"records": tuple(fill_entry(entry, assume_value) for entry in given.records)})
         if is_decided(rule, labels):
             yield rule
         else:
@@ -185,12 +237,12 @@ def _at_best(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) ->
 def is_decided(rule: AllowedRecordSetsRule | Quota, labels: NamespaceLabels) -> bool:
     """Return True if all labels that a selector asks for are known."""
     selector = rule.namespaces.selector
-    asked = {*selector.match_labels, *(one.key for one in selector.match_expressions)}
+    asked = {*selector.match_labels, *(expression.key for expression in selector.match_expressions)}
     return labels.complete or asked <= labels.known.keys()
 
 
-def _unseen(change: PlannedChange, around: Surroundings) -> PlannedChange:
+def _mark_unseen(change: PlannedChange, context: PlanContext) -> PlannedChange:
     """Mark a change whose Zone cannot be read. Without a cluster that is expected, so it stays as it is."""
-    if not around.is_online or change.action is PlannedAction.NONE:
+    if not context.is_online or change.action is PlannedAction.NONE:
         return change
     return replace(change, verdict=PlanVerdict.UNKNOWN).noted(UNSEEN)

@@ -4,105 +4,149 @@ Only the RecordSets in the files and those that the user may list count.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple, TypeAlias
 
-from kubectl_dns.objects import claims, followers, zone_facts
-from kubectl_dns.objects.claims import ALIAS, Document, ZoneKey
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, place_of, values_of
-from kubectl_dns.shared.plans.manifests import Key
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, values_of
+from kubectl_dns.shared.plans.context import Absent, PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft
+from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.owners import RETAINED
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._shown_values import ALIAS
 from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import fqdn
 
 DANGLES = "RecordSet {} still points to {}. Unless others manage a record there, its clients get no answer."
 _SHOWN = 10
-Domains = Mapping[ZoneKey, str]
-Names = dict[str, list[tuple[Key, ZoneKey, str]]]
-"""The key, Zone and type of the RecordSets at each full name."""
 
 
-def noted(changes: Sequence[PlannedChange], domains: Domains, around: Surroundings) -> list[PlannedChange]:
+class _Owner(NamedTuple):
+    key: ManifestKey
+    place: Place
+
+
+Domains: TypeAlias = Mapping[ObjectKey, str]
+Names: TypeAlias = dict[str, list[_Owner]]
+"""The RecordSets at each full name."""
+
+
+def add_dangling_notes(draft: PlanDraft) -> None:
     """Add a note to each deletion that takes away another RecordSet's target. The verdicts are final."""
-    going = {one.key: one.before for one in changes if _deletes_record(one) and one.before}
+    changes = draft.list_changes()
+    going = {change.key: change.place for change in changes if change.place and _deletes_record(change)}
     if not going:
-        return list(changes)
-    specs = specs_after(changes, {key[1] for key in going}, around)
-    copies = {
-        claims.key_of(one) for one in around.all_record_sets({key[1] for key in going}) if followers.original(one)
-    }
-    specs = {key: spec for key, spec in specs.items() if key[1:] not in copies}
-    gone, staying = _names(going, domains), _names(specs, domains)
-    notes: dict[Key, list[str]] = {}
-    for key, zone, target in _targets(specs):
-        for deleted, there, type_ in (each for name in target.sources() for each in gone.get(name, ())):
-            is_lost = type_ in target.types and not _stays(target, there, staying, domains)
-            if is_lost and _sees(zone, there, domains, around):
-                notes.setdefault(deleted, []).append(DANGLES.format("/".join(key[1:]), target.name))
-    return [one.noted(*_shortened(notes.get(one.key, []))) for one in changes]
+        return
+    remaining = _index_originals_after(changes, {key.namespace for key in going}, draft.context)
+    gone = _index_by_full_name(going, draft.domains)
+    staying = _index_by_full_name({key: _find_place(claim) for key, claim in remaining.items()}, draft.domains)
+
+    notes: dict[ManifestKey, list[str]] = {}
+    for _, claim in sorted(remaining.items()):
+        for target in _list_targets(claim):
+            for deleted in _list_lost_answers(target, claim.zone_key, gone, staying, draft):
+                notes.setdefault(deleted, []).append(DANGLES.format(claim.key, target.name))
+    for change in changes:
+        draft.put(change.noted(*_shorten(notes.get(change.key, []))))
 
 
 def dangling(changes: Sequence[PlannedChange]) -> Iterator[str]:
     """Yield a sentence for each RecordSet of the manifests whose status says that it dangles."""
-    for one in changes:
-        status = one.stored.get("status") if one.stored and one.place and one.after else None
-        for warning in (status or {}).get("warnings") or ():
-            if warning["reason"] in {WarningReason.DANGLING_TARGET, WarningReason.DELEGATION_OUTDATED}:
-                yield f"RecordSet {'/'.join(one.key[1:])} has a warning today: {warning['message']}"
+    for change in changes:
+        stored = change.stored_record_set
+        if stored is None or not change.after:
+            continue
+        for warning in stored.status.warnings or ():
+            if warning.reason in {WarningReason.DANGLING_TARGET, WarningReason.DELEGATION_OUTDATED}:
+                yield f"RecordSet {change.key.object_key} has a warning today: {warning.message}"
 
 
-def _deletes_record(one: PlannedChange) -> bool:
-    return one.action is PlannedAction.DELETE and bool(one.place) and not one.is_refused and RETAINED not in one.notes
+def _deletes_record(change: PlannedChange) -> bool:
+    is_deleted = change.action is PlannedAction.DELETE and bool(change.before) and not change.is_refused
+    return is_deleted and RETAINED not in change.notes
 
 
-def specs_after(changes: Sequence[PlannedChange], namespaces: set[str], around: Surroundings) -> dict[Key, Document]:
-    """Return the specs of the records that exist after the plan. A refused change leaves the stored one as it is."""
-    specs: dict[Key, Document | None] = {
-        ("RecordSet", *claims.key_of(one)): one["spec"]
-        for one in around.all_record_sets(namespaces)
-        if claims.has_name(one) and "deletionTimestamp" not in one["metadata"]
-    }
-    for one in (one for one in changes if one.place):
-        specs[one.key] = one.before if one.is_refused or RETAINED in one.notes else one.after
-    return {key: spec for key, spec in specs.items() if spec}
+def index_records_after(
+    changes: Sequence[PlannedChange], namespaces: set[str], context: PlanContext
+) -> dict[ManifestKey, RecordSet]:
+    """Return the records that exist after the plan. A refused change leaves the stored one as it is."""
+    records = {}
+    for claim in context.all_record_sets(namespaces):
+        if claims.has_name(claim) and not claim.metadata.deleting:
+            records[ManifestKey("RecordSet", *claim.key)] = claim
+    for change in changes:
+        is_kept = change.is_refused or RETAINED in change.notes
+        planned = change.old_record_set if is_kept else change.new_record_set
+        if planned is not None and claims.spec_document(planned):
+            records[change.key] = planned
+        else:
+            records.pop(change.key, None)
+    return records
 
 
-def _names(specs: Mapping[Key, Document], domains: Domains) -> Names:
-    found: Names = {}
-    for key, spec in specs.items():
-        zone, name, type_ = place_of(key, spec)
-        if zone in domains:
-            found.setdefault(fqdn(name, domains[zone]), []).append((key, zone, type_))
-    return found
+def _index_originals_after(
+    changes: Sequence[PlannedChange], namespaces: set[str], context: PlanContext
+) -> dict[ManifestKey, RecordSet]:
+    """Return the records that exist after the plan, without the copies in followers."""
+    records = index_records_after(changes, namespaces, context)
+    copies = {claim.key for claim in context.all_record_sets(namespaces) if claim.original_key}
+    return {key: claim for key, claim in records.items() if claim.key not in copies}
 
 
-def _targets(specs: Mapping[Key, Document]) -> Iterator[tuple[Key, ZoneKey, Target]]:
-    for key in sorted(specs):
-        (zone, name, type_), values = place_of(key, specs[key]), values_of(specs[key])
-        aliases = (value.removeprefix(ALIAS) for value in values if value.startswith(ALIAS))
-        yield from ((key, zone, target) for target in targets_of(name, type_, values, aliases))
+def _find_place(claim: RecordSet) -> Place:
+    return Place(claim.zone_key, claim.spec.name, str(claim.spec.type))
 
 
-def _stays(target: Target, zone: ZoneKey, staying: Names, domains: Domains) -> bool:
+def _index_by_full_name(places: Mapping[ManifestKey, Place], domains: Domains) -> Names:
+    by_name: Names = {}
+    for key, place in places.items():
+        if place.zone in domains:
+            by_name.setdefault(fqdn(place.name, domains[place.zone]), []).append(_Owner(key, place))
+    return by_name
+
+
+def _list_targets(claim: RecordSet) -> list[Target]:
+    values = values_of(claims.spec_document(claim))
+    aliases = [value.removeprefix(ALIAS) for value in values if value.startswith(ALIAS)]
+    return list(targets_of(claim.spec.name, str(claim.spec.type), values, aliases))
+
+
+def _list_lost_answers(
+    target: Target, zone: ObjectKey, gone: Names, staying: Names, draft: PlanDraft
+) -> Iterator[ManifestKey]:
+    """Yield the deleted RecordSets that answer for a target today, if nothing does afterwards."""
+    for name in target.sources():
+        for deleted, place in gone.get(name, ()):
+            is_lost = place.type in target.types and not _stays(target, place.zone, staying, draft.domains)
+            if is_lost and _sees(zone, place.zone, draft.domains, draft.context):
+                yield deleted
+
+
+def _stays(target: Target, zone: ObjectKey, staying: Names, domains: Domains) -> bool:
     """Return True if a target still has records, in this Zone or in a parent or child."""
 
-    def types_at(name: str) -> list[str]:
-        return [type_ for _, other, type_ in staying.get(name, ()) if other == zone or domains[other] != domains[zone]]
+    def list_types(name: str) -> list[str]:
+        places = (owner.place for owner in staying.get(name, ()))
+        return [place.type for place in places if place.zone == zone or domains[place.zone] != domains[zone]]
 
-    return target.is_in(types_at)
+    return target.is_in(list_types)
 
 
-def _sees(zone: ZoneKey, other: ZoneKey, domains: Domains, around: Surroundings) -> bool:
+def _sees(zone: ObjectKey, other: ObjectKey, domains: Domains, context: PlanContext) -> bool:
     """Return True if the clients of a Zone also get their answers from another one."""
-    if zone == other or domains.get(zone) == domains[other]:
-        return zone == other
-    return not _is_private(other, around) or _is_private(zone, around)
+    if zone == other:
+        return True
+    if domains.get(zone) == domains[other]:
+        return False
+    return not _is_private(other, context) or _is_private(zone, context)
 
 
-def _is_private(zone: ZoneKey, around: Surroundings) -> bool:
-    stored = around.stored(("Zone", *zone))
+def _is_private(zone: ObjectKey, context: PlanContext) -> bool:
+    stored = context.stored_zone(zone)
     return not isinstance(stored, Absent) and zone_facts.is_private(stored)
 
 
-def _shortened(notes: list[str]) -> list[str]:
+def _shorten(notes: list[str]) -> list[str]:
     return [*notes[:_SHOWN], f"So do {len(notes) - _SHOWN} more."] if len(notes) > _SHOWN + 1 else notes

@@ -5,11 +5,12 @@ from typing import Any
 
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import delegations
 from kubectl_dns.shared.plans.changes import PlannedAction
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import Manifests
-from kubectl_dns.shared.plans.surroundings import Surroundings
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.dns import _rdata
 from tests.apiserver.manifests import ABSENT, RECORD_SET, changed
@@ -68,5 +69,8 @@ def test_record_sets_outside_of_the_files_count(
 ) -> None:
     cluster: Any = Stored(*(changed(one, metadata__finalizers=[RECORDSET_FINALIZER]) for one in stored))
     one = change(action, type_.lower(), name="lab", type=type_)
+    draft = PlanDraft({one.key: one}, PlanContext(Manifests(), Manifests(), cluster), domains=DOMAINS)
 
-    assert delegations.noted([one], DOMAINS, Surroundings(Manifests(), Manifests(), cluster))[0].notes == said
+    delegations.add_delegation_notes(draft)
+
+    assert draft.by_key[one.key].notes == said

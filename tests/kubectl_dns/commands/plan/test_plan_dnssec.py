@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import dry_run
 from kubectl_dns.shared.plans.dnssec import (
     DELAYED,

@@ -5,9 +5,11 @@ from pathlib import Path
 
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
-from kubectl_dns.objects.claims import Document, read_quota_refusal
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
+from kubectl_dns.objects.claims import read_quota_refusal
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.plans.context import Absent, PlanContext
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -42,7 +44,7 @@ def edit_zone(s: Simulation, **limits: object) -> Document:
 
 def list_refused(s: Simulation) -> set[str]:
     api = s.world.api
-    return {key.name for key in api.keys(RECORD_SETS) if read_quota_refusal(api.read(RECORD_SETS, key))}
+    return {key.name for key in api.keys(RECORD_SETS) if read_quota_refusal(RecordSet.read(api.read(RECORD_SETS, key)))}
 
 
 @pytest.mark.slow
@@ -161,7 +163,7 @@ def test_a_new_record_is_warned_of_a_full_zone(cause: str, tmp_path: Path, monke
     if cause == "ZoneFull":
         stored = changed(with_wait(protection.ZONE, cause), status__conditions=LIVE)
     else:
-        monkeypatch.setattr(Surroundings, "stored", lambda *_: Absent.UNKNOWN)
+        monkeypatch.setattr(PlanContext, "stored_zone", lambda *_: Absent.UNKNOWN)
 
     done = protection.online(tmp_path, monkeypatch, [protection.WWW], stored)
 

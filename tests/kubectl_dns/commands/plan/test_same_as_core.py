@@ -14,12 +14,10 @@ from unittest import mock
 
 import pytest
 
-from kubectl_dns.client.cluster import Document, conditions
-from kubectl_dns.objects import ledgers
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import ledgers, models
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import namespace
 from tests.kubectl_dns.commands.plan.live_cluster import LiveCluster
@@ -84,11 +82,12 @@ def planned(cluster: LiveCluster, folder: Path, new: Files, old: Files) -> dict[
 
 def items(s: Simulation) -> Files:
     """Return the ledger's items. `mark` is the provider's proof that one has a record."""
-    stored = [s.world.api.read(kind, key) for kind in (ZONE_UNITS, ZONE_UNIT_SLICES) for key in s.world.api.keys(kind)]
-    (ledger,) = ledgers.grouped(stored)
+    api, kinds = s.world.api, (models.ZoneUnit, models.ZoneUnitSlice)
+    stored = [kind.read(api.read(kind.resource, key)) for kind in kinds for key in api.keys(kind.resource)]
+    (ledger,) = ledgers.group_objects(stored)
     return {
-        ObjectKey(*ledgers.owner(item)): item | {"mark": entry.get("provider", {}).get("state")}
-        for item, entry in ledger.pairs()
+        row.item.key: row.item_document | {"mark": row.entry.provider and row.entry.provider.state}
+        for row in ledger.rows()
     }
 
 
@@ -97,12 +96,13 @@ def decided(s: Simulation, key: ObjectKey, ledger: Files) -> str:
     stored = s.world.api.read(ZONES if key == ZONE else RECORD_SETS, key)
     if stored is None or "deletionTimestamp" in stored["metadata"]:
         return "stays" if ledger.get(key, {}).get("mark") else "goes"
-    accepted = conditions(stored)["Accepted"]
+    conditions = {condition["type"]: condition for condition in stored["status"]["conditions"]}
+    accepted = conditions["Accepted"]
     assert accepted["observedGeneration"] == stored["metadata"]["generation"]
     said = f"{accepted['reason']}: {accepted['message']}"
     if accepted["reason"] == "RecordSetConflict" and "reserved" in ledger.get(named(said), ()):
         return f"{said}, which is reserved"  # between address types, the message does not say so
-    return f"{said} Programmed={conditions(stored).get('Programmed', {}).get('status')}"
+    return f"{said} Programmed={conditions.get('Programmed', {}).get('status')}"
 
 
 def named(conflict: str) -> ObjectKey:
