@@ -12,6 +12,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns._child_references import may_name_child
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.ownership import NameClaim
 from libdnsapi.dns.problems import Problem, all_at
@@ -59,7 +60,7 @@ def child_problem(claim: RecordSet) -> Problem | None:
         return Problem(
             f"spec.{claim.spec.type.body}.fromZone", "must name the child Zone, not the parent Zone of spec.zoneRef"
         )
-    if child is None or namespace in {child.namespace, claim.zone_key.namespace}:
+    if child is None or may_name_child(namespace, child, claim.zone_key):
         return None
     text = "must be this RecordSet's namespace. Only a RecordSet in the parent Zone's namespace may name another one"
     return Problem(f"spec.{claim.spec.type.body}.fromZone.namespace", text)
