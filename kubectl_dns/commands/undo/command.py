@@ -39,7 +39,7 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
         raise CommandError("give either NAME or --deleted-from")
     namespace = namespace_of(connection)
     with connection.open() as cluster:
-        found = lookup.find(cluster, namespace, name=name, zone=zone, start=start, deleted_from=deleted_from)
+        found = lookup.find_undo(cluster, namespace, name=name, zone=zone, start=start, deleted_from=deleted_from)
     yaml_output.write(found.manifests)
     for line in report.describe_undo(found, output.find_output_file()):
         output.say_indented(line)

@@ -5,98 +5,118 @@ from collections.abc import Container, Iterable, Mapping
 from itertools import count
 from typing import Any
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.objects.claims import Document, ZoneKey
 from kubectl_dns.objects.contents import NO_CONTENT, content_of
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits.writers import LAST_APPLIED, server_side_managers
 from kubectl_dns.shared.exports.manifests import written_metadata
-from kubectl_dns.shared.history.writes import Write, key_of
+from kubectl_dns.shared.history.writes import Write
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.api._domains import relative_name
+from libdnsapi.api.dns._zonehistory import HistoryRecordSet
+from libdnsapi.api.dns.references import FullRef
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION, DELETION_POLICY_ANNOTATION, GROUP
+from libdnsapi.dns._child_references import may_name_child
 
 RESOURCE = f"recordsets.{GROUP}"
 ADOPTION = {"enabled": True, "whenMissing": "Create"}
 _STEM_LENGTH = 230
 
 
-def looks_like(type_: str, one: Document | None, other: Document | None) -> bool:
+def read_key(manifest: Document) -> ObjectKey:
+    """Return the namespace and name in a manifest."""
+    return ObjectKey(manifest["metadata"]["namespace"], manifest["metadata"]["name"])
+
+
+def looks_like(type_: str, content: Document | None, other: Document | None) -> bool:
     """Return True if two contents differ at most as a provider's spelling differs from a person's."""
-    if one == other or one is None or other is None:
-        return one == other
-    values = differences.values(*(_plain(each) | {"type": type_} for each in (one, other)))
-    is_same = one.get("ttl") == other.get("ttl") and _plain(one)["options"] == _plain(other)["options"]
-    return is_same and not (values.added or values.removed)
+    if content == other:
+        return True
+    if content is None or other is None or content.get("ttl") != other.get("ttl"):
+        return False
+    options = _normalise_options(content)
+    if options != _normalise_options(other):
+        return False
+    common = {"type": type_, "options": options}
+    values = differences.values(content | common, other | common)
+    return not (values.added or values.removed)
 
 
-def _plain(content: Document) -> Document:
+def _normalise_options(content: Document) -> Document:
     options = {name: value for name, value in (content.get("options") or {}).items() if value is not False}
-    if isinstance(alias := options.get("alias"), dict):
+    alias = options.get("alias")
+    if isinstance(alias, dict):
         options["alias"] = {name: str(value).lower().rstrip(".") for name, value in alias.items() if value}
-    return content | {"options": options}
+    return options
 
 
-def edited(claim: Document, content: Document) -> Document:
+def edited(claim: RecordSet, content: Document) -> Document:
     """Return an existing RecordSet with other content. Its labels, annotations and adoption stay."""
-    spec = {name: claim["spec"][name] for name in NO_CONTENT if name in claim["spec"]} | content
+    stored = claims.spec_document(claim)
+    spec = {name: stored[name] for name in NO_CONTENT if name in stored} | content
     return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": written_metadata(claim), "spec": spec}
 
 
-def rebuilt(zone: ZoneKey, write: Write, owner: Document, content: Document) -> Document:
+def rebuilt(zone: ObjectKey, write: Write, owner: HistoryRecordSet, content: Document) -> Document:
     """Return a RecordSet that no longer exists. `owner` is its reference in the history."""
-    name, type_, identifier = write.key
-    domain, metadata = write.page["domainName"], as_reference(key_of(owner))
-    if policy := owner.get("deletionPolicy"):
-        metadata["annotations"] = {DELETION_POLICY_ANNOTATION: policy}
+    metadata = as_reference(owner.key)
+    if owner.deletion_policy:
+        metadata["annotations"] = {DELETION_POLICY_ANNOTATION: owner.deletion_policy}
+    key = write.key
     spec = {
         "zoneRef": as_reference(zone),
-        "provider": write.page["provider"],
-        "type": type_,
-        "name": relative_name(name, domain),
-        **({"setIdentifier": identifier} if identifier else {}),
+        "provider": write.page.document["spec"]["provider"],
+        "type": key.type,
+        "name": relative_name(key.name, write.page.spec.domain_name),
     }
+    if key.set_identifier:
+        spec["setIdentifier"] = key.set_identifier
     return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": metadata, "spec": spec | content}
 
 
-def following(content: Document, child: Document | None, namespace: str, parent: ZoneKey) -> Document:
+def following(content: Document, child: FullRef | None, namespace: str, parent: ObjectKey) -> Document:
     """Return an NS or DS with `fromZone`, if a child Zone had its values and the namespace may name it.
 
     Fixed name servers would outlive the child, and somebody else could then serve its domain.
     """
-    if child is None or namespace not in {child["namespace"], parent[0]}:
+    if child is None or not may_name_child(namespace, child.key, parent):
         return content
-    return content | {"rdata" if "rdata" in content else "ns": {"fromZone": as_reference(key_of(child))}}
+    body = "rdata" if "rdata" in content else "ns"
+    return content | {body: {"fromZone": as_reference(child.key)}}
 
 
-def free_name(manifest: Document, taken: Container[ZoneKey]) -> str:
+def free_name(manifest: Document, taken: Container[ObjectKey]) -> str:
     """Return an object name for a manifest whose own is taken."""
-    namespace, name = claims.key_of(manifest)
+    namespace, name = read_key(manifest)
     stem = f"{name[:_STEM_LENGTH].rstrip('.-')}-{manifest['spec']['type'].lower()}"
-    names = (f"{stem}-{number}" if number > 1 else stem for number in count(1))
-    return next(one for one in names if (namespace, one) not in taken)
+    candidates = (f"{stem}-{number}" if number > 1 else stem for number in count(1))
+    return next(candidate for candidate in candidates if ObjectKey(namespace, candidate) not in taken)
 
 
-def for_apply(claim: Document, manifest: Document) -> Document | None:
+def for_apply(claim: RecordSet, manifest: Document) -> Document | None:
     """Return the manifest with `null` for each field that `kubectl apply` would leave, or None if that cannot work.
 
     Apply removes only what the last apply has set, so a field from `kubectl edit` or `patch` would stay. Server-side
     apply refuses `null`, and kubectl ignores one that it has applied last time.
     """
     try:
-        applied = json.loads((claim["metadata"].get("annotations") or {})[LAST_APPLIED])["spec"]
+        applied = json.loads(claim.metadata.annotations[LAST_APPLIED])["spec"]
     except (KeyError, TypeError, ValueError):
         applied = {}
-    spec = _with_nulls(manifest["spec"], claim["spec"], applied)
-    if spec != manifest["spec"] and (server_side_managers(claim) or _share_a_null(spec, applied)):
+    spec = _with_nulls(manifest["spec"], claims.spec_document(claim), applied)
+    needs_nulls = spec != manifest["spec"]
+    if needs_nulls and (server_side_managers(claim) or _share_a_null(spec, applied)):
         return None
     return manifest | {"spec": spec}
 
 
-def patch_command(claim: Document, content: Document) -> str:
+def patch_command(claim: RecordSet, content: Document) -> str:
     """Return the command that gives an existing RecordSet exactly this content."""
-    namespace, name = claims.key_of(claim)
+    namespace, name = claim.key
     patch = json.dumps({"spec": _with_nulls(content, content_of(claim), {})}, separators=(",", ":"))
     flags = ["--namespace", namespace, "--field-manager=dnsapi", "--type=merge", "--patch", patch]
     return spell_kubectl("patch", RESOURCE, name, *flags)
@@ -109,7 +129,8 @@ def delete_command(namespace: str, names: Iterable[str], *, waits: bool) -> str:
 
 
 def _with_nulls(wanted: Mapping[str, Any], live: Mapping[str, Any], applied: object) -> Document:
-    before, found = applied if isinstance(applied, dict) else {}, dict(wanted)
+    before = applied if isinstance(applied, dict) else {}
+    found = dict(wanted)
     for name, value in live.items():
         if name not in wanted and before.get(name) is None:
             found[name] = None
@@ -118,7 +139,7 @@ def _with_nulls(wanted: Mapping[str, Any], live: Mapping[str, Any], applied: obj
     return found
 
 
-def _share_a_null(one: object, other: object) -> bool:
-    if isinstance(one, dict) and isinstance(other, dict):
-        return any(_share_a_null(value, other[name]) for name, value in one.items() if name in other)
-    return one is None and other is None
+def _share_a_null(wanted: object, applied: object) -> bool:
+    if isinstance(wanted, dict) and isinstance(applied, dict):
+        return any(_share_a_null(value, applied[name]) for name, value in wanted.items() if name in applied)
+    return wanted is None and applied is None

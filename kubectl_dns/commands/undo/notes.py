@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from enum import Enum
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 
 
 class Remark(Enum):
@@ -164,7 +164,7 @@ class Note:
 
     kind: Remark | Step
     line: str
-    needed: Document | None = None
+    needed: RecordSet | None = None
     """An existing RecordSet that brings the earlier content back."""
 
 
@@ -173,4 +173,4 @@ class Deletion:
     """A RecordSet that has to go, and the step that says why."""
 
     kind: Step
-    claim: Document
+    claim: RecordSet

@@ -4,13 +4,15 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo import times
 from kubectl_dns.commands.undo.manifests import looks_like
-from kubectl_dns.objects import claims, members
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects import claims
 from kubectl_dns.objects.contents import content_of
-from kubectl_dns.shared.history.writes import History, RecordKey, Write, key_of
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.history.writes import History, RecordKey, Write
 from libdnsapi.api.states import State, summarise
+from libdnsapi.dns._record_set_key import RecordSetKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,47 +21,72 @@ class Record:
 
     key: RecordKey
     writes: list[Write] = field(default_factory=list)
-    claims: list[Document] = field(default_factory=list)
+    claims: list[RecordSet] = field(default_factory=list)
 
     @property
-    def holder(self) -> Document | None:
+    def last_write(self) -> Write | None:
+        """The newest write, if the history has any."""
+        return self.writes[-1] if self.writes else None
+
+    @property
+    def published(self) -> Document | None:
+        """The content that the last write left, or None if the history knows no record."""
+        return self.writes[-1].new if self.writes else None
+
+    @property
+    def holder(self) -> RecordSet | None:
         """The RecordSet that has the record. One that is not yet accepted counts if the history names it."""
-        named = {key_of(one.record_set) for one in self.writes[-1:]}
-        staying = [one for one in self.claims if not one["metadata"].get("deletionTimestamp")]
-        return next(filter(claims.has_name, staying), next((c for c in staying if claims.key_of(c) in named), None))
+        staying = [claim for claim in self.claims if not claim.metadata.deleting]
+        for claim in staying:
+            if claims.has_name(claim):
+                return claim
+        last_writer = self.writes[-1].owner if self.writes else None
+        return next((claim for claim in staying if claim.key == last_writer), None)
 
     @property
-    def leaving(self) -> Document | None:
+    def leaving(self) -> RecordSet | None:
         """The deleted RecordSet that still has the record, unless another has taken over."""
-        deleted = (one for one in self.claims if one["metadata"].get("deletionTimestamp") and claims.has_name(one))
-        return None if self.holder else next(deleted, None)
+        if self.holder:
+            return None
+        return next((claim for claim in self.claims if claim.metadata.deleting and claims.has_name(claim)), None)
 
     @property
     def is_unmanaged(self) -> bool:
         """True if the last write left a record, and its RecordSet is gone."""
-        return bool(self.writes and self.writes[-1].new) and not (self.holder or self.leaving)
+        return bool(self.published) and not (self.holder or self.leaving)
 
     @property
     def is_ahead(self) -> bool:
         """True if the record's RecordSet was edited after the last write."""
-        holder, last = self.holder, self.writes[-1] if self.writes else None
-        if holder is None or last is None or last.new is None or claims.child_of(holder["spec"], ""):
+        holder = self.holder
+        if holder is None or self.published is None or holder.child_key:
             return False
-        is_edited = times.edits_after(last, holder) != 0 or times.was_never_live(holder)
-        return is_edited and not looks_like(self.key[1], content_of(holder), last.new)
+        is_edited = times.count_edits_after(self.writes[-1], holder) != 0 or times.was_never_live(holder)
+        return is_edited and not looks_like(self.key.type, content_of(holder), self.published)
 
     @property
     def is_unwritten(self) -> bool:
         """True if its RecordSet is not live, and the history knows no record of it."""
-        holder, is_known = self.holder, bool(self.writes and self.writes[-1].new)
-        return holder is not None and not is_known and summarise(holder).state is not State.LIVE
+        holder = self.holder
+        if holder is None or self.published:
+            return False
+        return summarise(holder.document).state is not State.LIVE
 
-    def waiting(self, namespace: str, content: Document, *, adopts: bool) -> Document | None:
+    @property
+    def has_pending_change(self) -> bool:
+        """True if its RecordSet asks for something that no write has published."""
+        return self.is_ahead or self.is_unwritten
+
+    def find_waiting(self, namespace: str, content: Document, *, adopts: bool) -> RecordSet | None:
         """Return a RecordSet of a namespace that already asks for this content, such as one from an earlier undo."""
-        own = (one for one in self.claims if one["metadata"]["namespace"] == namespace)
-        staying = (one for one in own if not one["metadata"].get("deletionTimestamp"))
-        able = (one for one in staying if not adopts or (one["spec"].get("adoption") or {}).get("enabled"))
-        return next((one for one in able if looks_like(self.key[1], content_of(one), content)), None)
+        for claim in self.claims:
+            if claim.metadata.namespace != namespace or claim.metadata.deleting:
+                continue
+            if adopts and not (claim.spec.adoption or {}).get("enabled"):
+                continue
+            if looks_like(self.key.type, content_of(claim), content):
+                return claim
+        return None
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,26 +121,41 @@ class Reversal:
         return self.record.writes[self.start - 1] if self.start else None
 
 
-def records_of(history: History, listed: Iterable[Document]) -> list[Record]:
+def collect_records(history: History, listed: Iterable[RecordSet]) -> list[Record]:
     """Return the record sets of a Zone's history and of its RecordSets. ACME tokens are never brought back."""
     writes = defaultdict[RecordKey, list[Write]](list)
-    for write in (one for one in history.writes() if not one.record_set.get("acmeTokens")):
-        writes[write.key].append(write)
-    writers = {key_of(same[-1].record_set) for same in writes.values() if same[-1].new}
-    wanted = asking(history, (one for one in listed if not claims.has_tokens(one) or claims.key_of(one) in writers))
+    for write in history.writes():
+        if not write.record_set.acme_tokens:
+            writes[write.key].append(write)
+    last_writes = [of_record[-1] for of_record in writes.values()]
+    publishers = {write.owner for write in last_writes if write.new}
+    wanted = index_claims(
+        history, (claim for claim in listed if not claims.has_tokens(claim) or claim.key in publishers)
+    )
     return [Record(key, writes[key], wanted.get(key, [])) for key in sorted({*writes, *wanted})]
 
 
-def asking(history: History, listed: Iterable[Document]) -> dict[RecordKey, list[Document]]:
+def index_claims(history: History, listed: Iterable[RecordSet]) -> dict[RecordKey, list[RecordSet]]:
     """Return the RecordSets of a Zone by their record set."""
-    found = defaultdict[RecordKey, list[Document]](list)
+    found = defaultdict[RecordKey, list[RecordSet]](list)
     domains = {history.key: history.domain}
-    for claim in (one for one in listed if claims.zone_of(one) == history.key and not claims.is_preview(one)):
-        spec = claim["spec"]
-        found[claims.record(claim, domains).name, spec["type"], members.identifier(spec)].append(claim)
+    for claim in listed:
+        if claim.zone_key == history.key and not claims.is_preview(claim):
+            name = claims.full_name(claim, domains)
+            found[RecordKey(name, str(claim.spec.type), claim.spec.set_identifier or "")].append(claim)
     return found
 
 
-def excludes(one: RecordKey, other: RecordKey) -> bool:
+def group_by_name(records: Iterable[Record]) -> dict[str, list[Record]]:
+    """Return the record sets of each full name."""
+    by_name: dict[str, list[Record]] = {}
+    for record in records:
+        by_name.setdefault(record.key.name, []).append(record)
+    return by_name
+
+
+def excludes(key: RecordKey, other: RecordKey) -> bool:
     """Return True if two different record sets of one name cannot both exist."""
-    return bool(one[2]) != bool(other[2]) if one[1] == other[1] else "CNAME" in {one[1], other[1]}
+    first = RecordSetKey(key.type, key.set_identifier)
+    second = RecordSetKey(other.type, other.set_identifier)
+    return first != second and first.conflicts_with(second)

@@ -4,106 +4,138 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from itertools import groupby
 
 from kubectl_dns.commands.undo import acts, times, wishes
 from kubectl_dns.commands.undo.acts import Change
-from kubectl_dns.commands.undo.records import Record, Reversal, excludes
-from kubectl_dns.objects import claims
+from kubectl_dns.commands.undo.records import Record, Reversal, excludes, group_by_name
 from kubectl_dns.objects.contents import content_of
-from kubectl_dns.shared.history.writes import RecordKey, Subject, Write, key_of
+from kubectl_dns.shared.history.writes import RecordKey, Subject, Write
 
 _UNSENT = datetime.max.replace(tzinfo=UTC)
 """All changes that still wait count as the last batch."""
 
 
-def since(records: Sequence[Record], subject: Subject, moment: datetime) -> list[Reversal]:
+def select_since(records: Sequence[Record], subject: Subject, moment: datetime) -> list[Reversal]:
     """Return the reversals that restore the desired state of a past time, including groups and successors."""
     found: list[Reversal] = []
-    for _, same in groupby(records, key=lambda one: one.key[0]):
-        at_name = list(same)
-        written = (write for one in at_name for write in one.writes if write.time >= moment)
-        keys = {one.key for one in at_name if is_own(one, subject)} | {
-            one.key for one in written if subject.covers(one)
-        }
+    for at_name in group_by_name(records).values():
+        keys = []
+        for record in at_name:
+            has_recent_write = any(write.time >= moment and subject.covers(write) for write in record.writes)
+            if has_recent_write or is_own(record, subject):
+                keys.append(record.key)
         if keys:
-            found += (one for one in wishes.of_name(at_name, moment) if _is_bound(one.record.key, keys))
+            reversals = wishes.find_reversals(at_name, moment)
+            found += (reversal for reversal in reversals if _is_bound(reversal.record.key, keys))
     return found
 
 
-def deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
+def select_deletions(records: Sequence[Record], subject: Subject, moment: datetime) -> Iterator[Reversal]:
     """Yield the reversals that undo the subject's deletions since a time. Earlier edits and changes of type stay.
 
     A record that stayed without its RecordSet counts too, because the time of that deletion is unknown.
     """
-    created = defaultdict[str, list[Write]](list)
-    for write in (write for one in records for write in one.writes if write.old is None and subject.covers(write)):
-        created[write.key[0]].append(write)
+    creations = _index_creations(records, subject)
     for record in records:
-        own = [number for number, write in enumerate(record.writes) if subject.covers(write)]
-        last = record.writes[own[-1]] if own else None
         if _is_deleted(record, subject, moment):
             yield Reversal(record, len(record.writes))
-        elif not last or any(one.time >= last.time and excludes(one.key, record.key) for one in created[record.key[0]]):
             continue
-        elif last.new is None and last.time >= moment:
-            yield Reversal(record, own[-1])
-        elif record.is_unmanaged and subject.has(record.key[0], key_of(record.writes[-1].record_set)):
+        own_positions = [position for position, write in enumerate(record.writes) if subject.covers(write)]
+        if not own_positions:
+            continue
+
+        last = record.writes[own_positions[-1]]
+        later_creations = (write for write in creations[record.key.name] if write.time >= last.time)
+        if any(excludes(write.key, record.key) for write in later_creations):
+            continue  # the subject has replaced it
+        if last.new is None and last.time >= moment:
+            yield Reversal(record, own_positions[-1])
+        elif record.is_unmanaged and subject.has(record.key.name, record.writes[-1].record_set.key):
             yield Reversal(record, len(record.writes))
 
 
-def last_change(records: Sequence[Record], subject: Subject, now: datetime) -> list[Reversal]:
+def _index_creations(records: Sequence[Record], subject: Subject) -> defaultdict[str, list[Write]]:
+    """Return the subject's writes that created a record set, by full name."""
+    creations = defaultdict[str, list[Write]](list)
+    for record in records:
+        creations[record.key.name] += (write for write in record.writes if write.old is None and subject.covers(write))
+    return creations
+
+
+def select_last_change(records: Sequence[Record], subject: Subject, now: datetime) -> list[Reversal]:
     """Return the reversals that undo the subject's last change. It may be pending, and not yet in the history."""
-    own = [one for one in records if any(map(subject.covers, one.writes)) or is_own(one, subject)]
-    batches = [(write.time, one.key[0]) for one in own for write in one.writes if subject.covers(write)]
-    written = max(batches)[0] if batches else None
-    batches += [(_UNSENT, one.key[0]) for one in own if _unsent(one, written, now)]
+    own = [record for record in records if any(map(subject.covers, record.writes)) or is_own(record, subject)]
+    own_writes: list[Write] = []
+    for record in own:
+        own_writes += filter(subject.covers, record.writes)
+    last_written = max((write.time for write in own_writes), default=None)
+
+    # If the subject has several names, only one of them is undone.
+    batches = [(write.time, write.entry.name) for write in own_writes]
+    batches += [(_UNSENT, record.key.name) for record in own if _find_unsent(record, last_written, now)]
     if not batches:
         return []
     sent, name = max(batches)
-    at_name = [one for one in records if one.key[0] == name]
-    changes = [change for one in at_name for change in (*_written(one), *_unsent(one, written, now))]
-    first = {one.key: one.reversal for one in reversed(acts.around(changes, sent))}
-    keys = [one.key for one in own if one.key in first]
-    found = [first[key] for key in sorted(first) if _is_bound(key, keys)]
-    return [replace(one, start=len(one.record.writes)) if one.record.is_unmanaged else one for one in found]
+
+    # Each record set goes back to the state before its first change in the act.
+    changes = _list_changes(group_by_name(records)[name], last_written, now)
+    reversals: dict[RecordKey, Reversal] = {}
+    for change in acts.find_act(changes, sent):
+        reversals.setdefault(change.key, change.reversal)
+
+    own_keys = [record.key for record in own if record.key in reversals]
+    bound = [reversals[key] for key in sorted(reversals) if _is_bound(key, own_keys)]
+    return [_prefer_lost_record_set(reversal) for reversal in bound]
 
 
-def _written(record: Record) -> Iterator[Change]:
+def _prefer_lost_record_set(reversal: Reversal) -> Reversal:
+    """Undo no write of an unmanaged record. Its last change was the deletion of its RecordSet."""
+    record = reversal.record
+    return replace(reversal, start=len(record.writes)) if record.is_unmanaged else reversal
+
+
+def _list_changes(records: Iterable[Record], last_written: datetime | None, now: datetime) -> Iterator[Change]:
+    """Yield the writes of these record sets, and their changes that still wait."""
+    for record in records:
+        holder = record.holder
+        for position, write in enumerate(record.writes):
+            asked = times.find_write_request_time(write, holder) or write.time
+            owner = write.record_set.key
+            yield Change(Reversal(record, position), write.old, write.new, owner, asked, write.time, write.is_repair)
+        if unsent := _find_unsent(record, last_written, now):
+            yield unsent
+
+
+def _find_unsent(record: Record, last_written: datetime | None, now: datetime) -> Change | None:
+    """Return the change of a record set that still waits. `last_written` is the time of the subject's last write."""
+    reversal = Reversal(record, len(record.writes))
+    if leaving := record.leaving:
+        deleted = leaving.metadata.deletion_timestamp or now
+        return Change(reversal, record.published or content_of(leaving), None, leaving.key, deleted, _UNSENT)
+
     holder = record.holder
-    for number, write in enumerate(record.writes):
-        asked, owner = times.of_write(write, holder) or write.time, key_of(write.record_set)
-        is_repair = write.entry["cause"] == "Restored"
-        yield Change(Reversal(record, number), write.old, write.new, owner, asked, write.time, is_repair)
-
-
-def _unsent(record: Record, written: datetime | None, now: datetime) -> list[Change]:
-    """Return the change of a record set that still waits. `written` is the time of the subject's last write."""
-    reversal, old = Reversal(record, len(record.writes)), record.writes[-1].new if record.writes else None
-    if claim := record.leaving:
-        deleted = times.of(claim["metadata"], "deletionTimestamp") or now
-        return [Change(reversal, old or content_of(claim), None, claims.key_of(claim), deleted, _UNSENT)]
-    if (claim := record.holder) is None:
-        return []
-    asked = times.asked(claim) or times.pending(claim) or now
-    if record.is_ahead or (record.is_unwritten and written and not times.is_before(asked, written - acts.APPLY)):
-        return [Change(reversal, old, content_of(claim), claims.key_of(claim), asked, _UNSENT)]
-    return []
+    if holder is None:
+        return None
+    asked = times.find_request_time(holder) or times.find_pending_since(holder) or now
+    is_recent = last_written is not None and not times.is_before(asked, last_written - acts.APPLY)
+    if record.is_ahead or (is_recent and record.is_unwritten):
+        return Change(reversal, record.published, content_of(holder), holder.key, asked, _UNSENT)
+    return None
 
 
 def _is_bound(key: RecordKey, others: Iterable[RecordKey]) -> bool:
     """Return True if a record set must be undone with others of its name: it has their type, or excludes them."""
-    return any(key[1] == other[1] or excludes(key, other) for other in others)
+    return any(key.type == other.type or excludes(key, other) for other in others)
 
 
 def is_own(record: Record, subject: Subject) -> bool:
     """Return True if the user's undo request covers the RecordSet that owns this record now."""
     claim = record.holder or record.leaving
-    return claim is not None and subject.has(record.key[0], claims.key_of(claim))
+    return claim is not None and subject.has(record.key.name, claim.key)
 
 
 def _is_deleted(record: Record, subject: Subject, moment: datetime) -> bool:
     claim = record.leaving
-    if claim is None or not subject.has(record.key[0], claims.key_of(claim)):
+    if claim is None or not subject.has(record.key.name, claim.key):
         return False
-    return not times.is_before(times.of(claim["metadata"], "deletionTimestamp"), moment)
+    return not times.is_before(claim.metadata.deletion_timestamp, moment)

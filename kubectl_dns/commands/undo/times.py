@@ -2,19 +2,14 @@
 
 from datetime import datetime, timedelta
 
-from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.shared.history.writes import Write, key_of
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from kubectl_dns.objects.fitting import UNKNOWN_TIME
+from kubectl_dns.objects.managed_fields import list_managed_fields
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.history.writes import Write
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 _FIRST_STATUS = timedelta(seconds=5)
-
-
-def of(fields: Document, name: str) -> datetime | None:
-    """Return the time in a field, if there is one."""
-    return datetime.fromisoformat(fields[name]) if fields.get(name) else None
 
 
 def is_before(time: datetime | None, moment: datetime) -> bool:
@@ -22,58 +17,73 @@ def is_before(time: datetime | None, moment: datetime) -> bool:
     return time is not None and time < moment.replace(microsecond=0)
 
 
-def edited(claim: Document) -> datetime | None:
+def find_edit_time(claim: RecordSet) -> datetime | None:
     """Return when a RecordSet's spec was last set, or None. Edits by the sources leave no managedFields to tell."""
-    metadata = claim["metadata"]
-    if metadata.get("generation") == 1:
-        return of(metadata, "creationTimestamp")
-    own = (of(one, "time") for one in metadata.get("managedFields") or () if "f:spec" in one.get("fieldsV1", ()))
-    return max(filter(None, own), default=None)
+    if claim.metadata.generation == 1:
+        return claim.metadata.creation_timestamp
+    entries = list_managed_fields(claim.document)
+    return max((entry.time for entry in entries if entry.has_spec and entry.time), default=None)
 
 
-def asked(claim: Document) -> datetime | None:
+def find_request_time(claim: RecordSet) -> datetime | None:
     """Return the later of two times: when a RecordSet's spec was last set, and when it was accepted."""
-    time, accepted = edited(claim), conditions(claim).get(ConditionType.ACCEPTED, {})
-    return time and max(time, (claims.accepted(claim) and of(accepted, "lastTransitionTime")) or time)
+    edited = find_edit_time(claim)
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    if edited is None or accepted is None or not accepted.is_true:
+        return edited
+    return max(edited, accepted.last_transition_time)
 
 
-def pending(claim: Document) -> datetime | None:
+def find_pending_since(claim: RecordSet) -> datetime | None:
     """Return since when a RecordSet's status says that it is not live."""
-    said = (one for type_, one in conditions(claim).items() if type_ in CONDITIONS["RecordSet"])
-    found = (of(one, "lastTransitionTime") for one in said if one["status"] != ConditionStatus.TRUE)
-    return min(filter(None, found), default=None)
+    unmet = [condition for condition in _list_dated_conditions(claim) if not condition.is_true]
+    return min((condition.last_transition_time for condition in unmet), default=None)
 
 
-def live(claim: Document) -> datetime | None:
+def find_live_since(claim: RecordSet) -> datetime | None:
     """Return since when a RecordSet's status says that it is live."""
-    said = (
-        of(one, "lastTransitionTime") for type_, one in conditions(claim).items() if type_ in CONDITIONS["RecordSet"]
-    )
-    return max(filter(None, said), default=None) if summarise(claim).state is State.LIVE else None
-
-
-def was_never_live(claim: Document) -> bool:
-    """Return True if a RecordSet has waited ever since it was accepted."""
-    since, accepted = pending(claim), conditions(claim).get(ConditionType.ACCEPTED, {})
-    start = of(accepted, "lastTransitionTime") if claims.accepted(claim) else of(claim["metadata"], "creationTimestamp")
-    return not accepted or bool(since and start and since - start <= _FIRST_STATUS)
-
-
-def edits_after(write: Write, claim: Document) -> int | None:
-    """Return how often a RecordSet was edited after a write, or None if the write was for another object."""
-    created = of(claim["metadata"], "creationTimestamp")
-    if claims.key_of(claim) != key_of(write.record_set) or (created and created > write.time + _FIRST_STATUS):
+    if summarise(claim.document).state is not State.LIVE:
         return None
-    return int(claim["metadata"].get("generation", 0) - write.record_set.get("generation", 0))
+    return max((condition.last_transition_time for condition in _list_dated_conditions(claim)), default=None)
 
 
-def of_write(write: Write, holder: Document | None) -> datetime | None:
+def _list_dated_conditions(claim: RecordSet) -> list[Condition]:
+    """Return the conditions that decide the state. Those of a record without a RecordSet have no time."""
+    deciding = [condition for condition in claim.status.conditions if condition.type in CONDITIONS["RecordSet"]]
+    return [condition for condition in deciding if condition.last_transition_time != UNKNOWN_TIME]
+
+
+def was_never_live(claim: RecordSet) -> bool:
+    """Return True if a RecordSet has waited ever since it was accepted."""
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    if accepted is None:
+        return True
+    start = accepted.last_transition_time if accepted.is_true else claim.metadata.creation_timestamp
+    pending_since = find_pending_since(claim)
+    if start is None or pending_since is None:
+        return False
+    return pending_since - start <= _FIRST_STATUS
+
+
+def count_edits_after(write: Write, claim: RecordSet) -> int | None:
+    """Return how often a RecordSet was edited after a write, or None if the write was for another object."""
+    created = claim.metadata.creation_timestamp
+    is_created_later = created is not None and created > write.time + _FIRST_STATUS
+    if claim.key != write.record_set.key or is_created_later:
+        return None
+    return claim.metadata.generation - (write.record_set.generation or 0)
+
+
+def find_write_request_time(write: Write, holder: RecordSet | None) -> datetime | None:
     """Return when a write was asked for, if that is known. `holder` has its record today."""
     if write.new is None:
-        return of(write.record_set, "deletedAt")
-    if claims.child_of(holder["spec"], "") if holder else write.key[1] in {"NS", "DS"}:
+        return write.record_set.deleted_at
+    may_follow_child = holder.child_key is not None if holder else write.key.type in {"NS", "DS"}
+    if may_follow_child:
         return None  # it can change with its child Zone
-    time = asked(holder) if holder and edits_after(write, holder) == 0 else None
-    if time and time <= write.time:
-        return max(time, of(write.old_record_set, "deletedAt") or time)
-    return of(write.record_set, "pendingSince") if write.record_set.get("generation") == 1 else None
+
+    if holder and count_edits_after(write, holder) == 0:
+        asked = find_request_time(holder)
+        if asked and asked <= write.time:
+            return max(asked, write.old_record_set.deleted_at or asked)
+    return write.record_set.pending_since if write.record_set.generation == 1 else None

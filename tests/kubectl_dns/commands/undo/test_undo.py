@@ -8,13 +8,14 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.undo import acts, context
+from kubectl_dns.commands.undo import acts, explanations
 from kubectl_dns.commands.undo.manifests import ADOPTION, LAST_APPLIED
 from kubectl_dns.commands.undo.notes import Remark, Step
 from kubectl_dns.commands.undo.records import Record, Reversal
-from kubectl_dns.shared.history.writes import Write
+from kubectl_dns.shared.history.writes import History, RecordKey, ZoneHistory
 from kubectl_dns.shared.plans import dry_run
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import allow
@@ -381,9 +382,10 @@ def test_undo_prints_the_earlier_content_and_says_what_remains(monkeypatch: pyte
     [(-5, "0 seconds"), (59, "59 seconds"), (60, "1 minute"), (7300, "2 hours"), (260_000, "3 days")],
 )
 def test_an_undone_change_has_its_cause_time_and_age(seconds: int, age: str) -> None:
-    created = Write(write(0, None, a(1)), {})
+    (created,) = History(ObjectKey("dns", "public"), None, [ZoneHistory.read(page(write(0, None, a(1))))]).writes()
+    reversal = Reversal(Record(created.key, [created]), 0)
 
-    (note,) = context.changes(Reversal(Record(created.key, [created]), 0), NOW + timedelta(seconds=seconds))
+    (note,) = explanations.list_undone_changes(reversal, NOW + timedelta(seconds=seconds))
 
     assert note.line == f"{at(0)} ({age} ago): Created www.example.com A"
 
@@ -416,18 +418,19 @@ def test_a_slow_check_shows_its_progress(monkeypatch: pytest.MonkeyPatch) -> Non
 def test_finding_an_act_does_not_compare_all_pairs_of_members(monkeypatch: pytest.MonkeyPatch) -> None:
     looks = []
 
-    def key(change: acts.Change) -> tuple[str, str, str]:
+    def key(change: acts.Change) -> RecordKey:
         looks.append(change)
         return change.reversal.record.key
 
     monkeypatch.setattr(acts.Change, "key", property(key))
+    members = [Reversal(Record(RecordKey("www", "A", str(n))), 0) for n in range(100)]
     changes = [
-        acts.Change(Reversal(Record(("www", "A", str(n))), 0), a(1), a(2), ("team-a", str(n)), time, time)
+        acts.Change(members[n], a(1), a(2), ObjectKey("team-a", str(n)), time, time)
         for time in (NOW + timedelta(seconds=batch) for batch in range(20))
         for n in range(time.second % 2, 100, 2)
     ]
 
-    assert acts.around(changes, changes[-1].sent) == changes[-100:]
+    assert acts.find_act(changes, changes[-1].sent) == changes[-100:]
     assert len(looks) < 20 * len(changes)
 
 
