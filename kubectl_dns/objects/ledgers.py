@@ -16,11 +16,10 @@ from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger._restores import is_in_review
 
 LedgerObject: TypeAlias = ZoneUnit | ZoneUnitSlice
-REVIEW = "review"
 NO_ENTRY = RecordSetItemStatus.model_construct(record_set_namespace="", record_set_name="")
 """The entry of an item about which the provider's controller has said nothing."""
 
@@ -95,7 +94,8 @@ class Ledger:
         """Return the JSON for `as_claim`. Its spec has all fields of the item."""
         item = row.item
         name = item.moved_from or object_name(item.record_set_name)
-        references = {"zoneRef": self.unit.spec.zone.ref.to_json(), "provider": self.unit.spec.provider.to_json()}
+        spec = self.unit.document["spec"]
+        references = {"zoneRef": spec["zone"]["ref"], "provider": spec.get("provider")}
         metadata = {"namespace": item.record_set_namespace, "name": name}
         return {"kind": "RecordSet", "metadata": metadata, "spec": row.item_document | references}
 
@@ -184,11 +184,6 @@ def group_objects(objects: Iterable[LedgerObject]) -> list[Ledger]:
 def path_of(stored: LedgerObject) -> str:
     """Return the address of a ledger object at the API server."""
     return f"{collection(stored.resource.plural, stored.metadata.namespace)}/{stored.metadata.name}"
-
-
-def is_in_review(stored: LedgerObject) -> bool:
-    """Return True for a ZoneUnit that writes nothing until its restore is finished."""
-    return stored.metadata.annotations.get(RESTORE_ANNOTATION) == REVIEW
 
 
 def find_programmed(entry: RecordSetItemStatus) -> Condition | None:

@@ -8,7 +8,7 @@ from libdnsapi.api.dns._active_passive import ActivePassive
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import fqdn, fqdn_problem
-from libdnsapi.dns.patterns import pattern_problem
+from libdnsapi.dns.patterns import matches_fully, pattern_problem
 from libdnsapi.dns.problems import Problem
 
 FIELD = "spec.activePassive"
@@ -27,6 +27,11 @@ def check_active_passive(spec: ActivePassive | None, provider: str, domain: str 
         yield Problem(f"{FIELD}.ownNames", wrong)
     elif (parsed := parse_pattern(spec.own_names or "")).placeholders or parsed.advice:
         yield Problem(f"{FIELD}.ownNames", "must not have a placeholder in braces; list the names: .+[.](blue|green)")
+
+
+def is_own_name(own_names: str | None, name: str) -> bool:
+    """Return True if `ownNames` has each cluster publish a relative name itself, whatever its role."""
+    return bool(own_names and matches_fully(own_names, name))
 
 
 def is_reserved_name(name: str, zone: ZoneSpec) -> bool:

@@ -10,22 +10,32 @@ from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RestoredItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, ObjectMeta
 from libdnsapi.api.names import RESTORE_ANNOTATION, RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
+
+REVIEW = "review"
+"""The value of the annotation `restore` until the operator finishes a restore."""
+ADOPT_MATCHING = "adopt-matching"
+"""Its value afterwards, if the items that have no mark may adopt an equal record."""
 
 
 def is_from_backup(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
     """Return True if an object was restored, and core has not marked its items yet."""
     metadata = ledger.metadata
-    if (noted := metadata.annotations.get(RESTORED_ANNOTATION)) is not None:
-        return noted != metadata.uid
+    if RESTORED_ANNOTATION in metadata.annotations:
+        return is_noted_as_restored(metadata)
     is_unedited = metadata.generation == 1 + metadata.deleting  # a deletion raises the generation
     return _has_foreign_status(ledger) or (is_unedited and _was_created_by_others(ledger))
 
 
+def is_noted_as_restored(metadata: ObjectMeta) -> bool:
+    """Return True if the annotation `restored` asks core to mark the items. Core answers with the object's uid."""
+    return metadata.annotations.get(RESTORED_ANNOTATION, metadata.uid) != metadata.uid
+
+
 def is_in_review(unit: ZoneUnit) -> bool:
     """Return True if nothing may be written at the provider until the operator finishes a restore."""
-    return unit.metadata.annotations.get(RESTORE_ANNOTATION) == "review"
+    return unit.metadata.annotations.get(RESTORE_ANNOTATION) == REVIEW
 
 
 def _has_foreign_status(ledger: ZoneUnit | ZoneUnitSlice) -> bool:

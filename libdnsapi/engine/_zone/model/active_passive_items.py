@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from libdnsapi.api._active_passive import Role
+from libdnsapi.dns._active_passive import is_own_name
 from libdnsapi.dns.names import APEX
-from libdnsapi.dns.patterns import matches_fully
 from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.items import Item
 
@@ -24,7 +24,7 @@ def apply_role(item: Item, role: StoredRole, domain: str) -> Item:
 def is_per_cluster(item: Item, role: StoredRole, domain: str) -> bool:
     """Return True for an item that is published in every role."""
     name = APEX if item.name == domain else item.name.removesuffix(f".{domain}")
-    return item.has_tokens or bool(role.own_names and matches_fully(role.own_names, name))
+    return item.has_tokens or is_own_name(role.own_names, name)
 
 
 def may_own(item: Item, changing: frozenset[bytes]) -> bool:

@@ -20,6 +20,7 @@ from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.ledger._restores import ADOPT_MATCHING
 from libdnsapi.ledger._zone_size import short_hash
 
 
@@ -66,7 +67,7 @@ def without_saved_consent(snapshot: ZoneSnapshot, state: UnitState) -> UnitState
     # A confirmation from the backup was given for other deletions, and must not release those of the restore.
     was_held = state.deletion_guard.held_since is not None
     guard = DeletionGuard(held_since=snapshot.now if was_held else None)
-    is_used = snapshot.unit.metadata.annotations.get(RESTORE_ANNOTATION) == "adopt-matching"
+    is_used = snapshot.unit.metadata.annotations.get(RESTORE_ANNOTATION) == ADOPT_MATCHING
     return state.model_copy(
         update={"restored_at": newest, "deletion_guard": guard, "restore": state.restore if is_used else None}
     )
@@ -98,7 +99,7 @@ def covered_by_restore(snapshot: ZoneSnapshot, state: UnitState) -> frozenset[st
 
 
 def _restoring(snapshot: ZoneSnapshot) -> bool:
-    return snapshot.unit.metadata.annotations.get(api_names.RESTORE_ANNOTATION) == "adopt-matching"
+    return snapshot.unit.metadata.annotations.get(api_names.RESTORE_ANNOTATION) == ADOPT_MATCHING
 
 
 def _unmarked(snapshot: ZoneSnapshot) -> set[str]:
