@@ -9,10 +9,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.choices import ONLY_HELP, count_namespaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.shared.deletions import parts
 from kubectl_dns.shared.deletions.deletions import Deletions, read_only
@@ -20,6 +20,7 @@ from kubectl_dns.shared.deletions.reviews import Confirmation, confirmation, rev
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.meta import ObjectKey
 
 SHOWN = 20
 
@@ -62,39 +63,46 @@ def command(  # noqa: PLR0913 — one argument an option
 
     In a script, use --yes --held TOKEN. The token is only valid for the deletions that --dry-run has shown.
     """
-    if name == "":
-        raise CommandError("NAME is empty", "To confirm all deletions, leave it out.")
-    if name and (only or release_rest):
-        raise CommandError("NAME does not go with --only or --release-rest", f"Write --only {name}.")
+    is_partial = bool(only) or release_rest
+    _check_name(name, is_partial=is_partial)
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        part, released = None, list[ClaimedRecord]()
-        if only or release_rest:
-            stored = cluster.get("zones", key[1], key[0])
+        part = None
+        released: list[ClaimedRecord] = []
+        if is_partial:
+            stored = reading.get_object(cluster, Zone, key)
             part = parts.read_part(cluster, stored, read_only(only, stored), token, releases=release_rest)
-            found, released = (
-                review_part(stored, part),
-                claims.records(part.released.values(), claims.domains([stored])),
-            )
+            found = review_part(stored, part)
+            released = claims.describe_records(part.released.values(), claims.index_domains([stored]))
         else:
             found = confirmation(cluster, key, name or "")
+
         going = found.deletions
-        if going.count and zone not in {key[1], "/".join(key)}:
-            output.say(f"{zone} is Zone {'/'.join(key)}.")
+        if going.count and zone not in {key.name, str(key)}:
+            output.say(f"{zone} is Zone {key}.")
         _show(found, released, key, shape, everything=everything)
         for note in found.notes:
             output.say(note)
         if dry_run or not (going.count or released):
             return ExitCode.DONE
-        if not _agreed(going, len(released), token, yes=yes, is_named=bool(name)):
+
+        if not _is_agreed(going, len(released), token, yes=yes, is_named=bool(name)):
             output.say("Nothing was confirmed.")
             return ExitCode.NO
         _submit(cluster, key, part or going)
-    output.say(f"{output.count(going.count, 'deletion')} confirmed{f', {len(released)} released' if released else ''}.")
+    rest = f", {len(released)} released" if released else ""
+    output.say(f"{output.count(going.count, 'deletion')} confirmed{rest}.")
     return ExitCode.DONE
 
 
-def _submit(cluster: Cluster, key: ZoneKey, agreed: parts.Part | Deletions) -> None:
+def _check_name(name: str | None, *, is_partial: bool) -> None:
+    if name == "":
+        raise CommandError("NAME is empty", "To confirm all deletions, leave it out.")
+    if name and is_partial:
+        raise CommandError("NAME does not go with --only or --release-rest", f"Write --only {name}.")
+
+
+def _submit(cluster: Cluster, key: ObjectKey, agreed: parts.Part | Deletions) -> None:
     if isinstance(agreed, Deletions):
         annotate(cluster, "zones", key, agreed.annotations)
     else:
@@ -102,19 +110,25 @@ def _submit(cluster: Cluster, key: ZoneKey, agreed: parts.Part | Deletions) -> N
 
 
 def _show(
-    found: Confirmation, released: Sequence[ClaimedRecord], zone: ZoneKey, shape: str, *, everything: bool
+    found: Confirmation, released: Sequence[ClaimedRecord], zone: ObjectKey, shape: str, *, everything: bool
 ) -> None:
-    going, records = found.deletions, found.records
+    going = found.deletions
     if shape == "json":
-        fields = {"zone": "/".join(zone), "token": going.token, "since": going.since}
-        listed = [one.as_json() for one in records]
-        more = {"namespaces": count_namespaces(going.record_sets), "released": [one.as_json() for one in released]}
-        output.document("HeldDeletions", {**fields, "count": going.count, "recordSets": listed, **more})
+        fields = {
+            "zone": str(zone),
+            "token": going.token,
+            "since": going.since,
+            "count": going.count,
+            "recordSets": [record.as_json() for record in found.records],
+            "namespaces": count_namespaces(going.record_sets),
+            "released": [record.as_json() for record in released],
+        }
+        output.document("HeldDeletions", fields)
         return
     if going.count or released:
         state = f"held since {going.since}" if going.since else "waiting"
         output.line(f"{output.count(going.count, 'deletion')} {state}, token {going.token}")
-    _list_records(records, everything=everything)
+    _list_records(found.records, everything=everything)
     if released:
         output.line(f"{output.count(len(released), 'deletion')} to release")
         _list_records(released, everything=everything)
@@ -122,17 +136,17 @@ def _show(
 
 def _list_records(records: Sequence[ClaimedRecord], *, everything: bool) -> None:
     shown = records if everything else records[:SHOWN]
-    for one in shown:
-        is_told = one.due_at and one.summary.waits_for != WaitCause.CONFIRMATION
-        why = f"  {one.summary.message}" if is_told else ""
-        output.line(f"  {one.name}  {one.title}  {', '.join(one.values)}  {'/'.join(one.owner)}{why}".rstrip())
+    for record in shown:
+        has_own_cause = record.due_at and record.summary.waits_for != WaitCause.CONFIRMATION
+        why = f"  {record.summary.message}" if has_own_cause else ""
+        output.line(f"  {record.name}  {record.title}  {', '.join(record.values)}  {record.owner}{why}".rstrip())
     if len(shown) < len(records):
         output.line(f"  ... {len(records) - len(shown)} more (--all)")
-    if any(one.due_at and one.summary.waits_for == WaitCause.SUCCESSOR for one in records):
+    if any(record.due_at and record.summary.waits_for == WaitCause.SUCCESSOR for record in records):
         output.say("After a confirmation, a record no longer stays for a blocked RecordSet of another namespace.")
 
 
-def _agreed(going: Deletions, released: int, token: str, *, yes: bool, is_named: bool) -> bool:
+def _is_agreed(going: Deletions, released: int, token: str, *, yes: bool, is_named: bool) -> bool:
     """Return True if the user confirms exactly these deletions."""
     if token and token != going.token:
         raise CommandError(

@@ -8,10 +8,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.keep import manifests
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import claims, ledgers, rivals, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import claims, ledgers, reading, rivals, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.choices import ONLY_HELP
-from kubectl_dns.shared.deletions import keeping as selection
-from kubectl_dns.shared.deletions import kept_delays as waiting
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.deletions import keeping, kept_delays
 from kubectl_dns.shared.deletions.deletions import read_only
 from kubectl_dns.shared.deletions.keeping import Hold
 from kubectl_dns.shared.deletions.release import release
@@ -59,9 +59,9 @@ def command(  # noqa: PLR0913 — one argument an option
         raise CommandError("without a terminal, use --yes")
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        hold = selection.find(cluster, key, patience)
+        hold = keeping.find_hold(cluster, key, patience)
         if only:
-            hold = selection.narrow_hold(cluster, hold, read_only(only, hold.zone))
+            hold = keeping.narrow_hold(cluster, hold, read_only(only, hold.zone))
         for remark in manifests.blocked_remarks(hold):
             output.say(remark)
         number = len(hold.record_sets) + hold.gone.count
@@ -86,36 +86,40 @@ def command(  # noqa: PLR0913 — one argument an option
 
 def _check_zone(cluster: Cluster, hold: Hold) -> None:
     """Raise CommandError if the records are held because their zone is deleted at the provider."""
-    if hold.listed or "deletionTimestamp" not in hold.zone["metadata"]:
+    if hold.listed or not hold.zone.metadata.deleting:
         return
-    if going := unclaimed.going_with_zone(ledgers.readable(cluster, claims.key_of(hold.zone))):
+    if going := unclaimed.going_with_zone(ledgers.find_readable(cluster, hold.zone.key)):
         message = f"the ZoneClass deletes this zone at the provider, with {output.count(len(going), 'held record set')}"
         raise CommandError(message, f"Nothing was changed. {unclaimed.RETAIN_ZONE}", code=ExitCode.NO)
 
 
 def _check_names(cluster: Cluster, hold: Hold) -> None:
     """Raise CommandError if another namespace would get a name that becomes free. A deleted Zone admits nobody."""
-    if hold.reserves or not hold.listed or "deletionTimestamp" in hold.zone["metadata"]:
+    if hold.reserves or not hold.listed or hold.zone.metadata.deleting:
         return
-    listed, is_whole = claims.widest(cluster, "recordsets", hold.zone["metadata"]["namespace"])
+    listed, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, hold.zone.metadata.namespace)
     rivals.refuse(hold.listed, listed)
-    if not is_whole and hold.zone["spec"].get("allowedRecordSets"):
+    if not is_whole and hold.zone.spec.allowed_record_sets:
         output.say("Warning: you may not list all RecordSets. One that waits for one of these names would get it.")
 
 
 def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:
     """Keep the held records, and return the exit code. Waiting records come first, because they may become due."""
-    key, uids = claims.key_of(hold.zone), {one["metadata"]["uid"] for one in hold.record_sets}
-    entries = uids | hold.gone.entries
+    key = hold.zone.key
+    uids = {claim.metadata.uid for claim in hold.record_sets}
     # Afterwards, only a reservation in the ledger tells a kept record from a deleted one.
-    ended = 0 if hold.reserves and not hold.gone.unseen else waiting.ended(cluster, key, hold.gone)
-    if left := waiting.keep(cluster, key, hold.gone, patience) or release(cluster, key, entries, patience):
+    ended = 0 if hold.reserves and not hold.gone.unseen else kept_delays.count_ended(cluster, key, hold.gone)
+    left = kept_delays.keep_waiting(cluster, key, hold.gone, patience)
+    if not left:
+        left = release(cluster, key, uids | hold.gone.entries, patience)
+    if left:
         check = spell_dns("check")
         output.say(f"Timed out with {output.count(left, 'RecordSet')} left. Check the controllers: {check}")
         return ExitCode.TIMEOUT
-    lost = waiting.lost(cluster, hold.zone, hold.gone) if hold.reserves else []
-    for one in lost:
-        output.say(f"Too late: the record of {'/'.join(claims.key_of(one))} is gone. Apply its manifest now.")
+
+    lost = kept_delays.list_lost(cluster, hold.zone, hold.gone) if hold.reserves else []
+    for claim in lost:
+        output.say(f"Too late: the record of {claim.key} is gone. Apply its manifest now.")
     if ended:
         output.say(f"Too late for {output.count(ended, 'record set')}, which may be deleted. Apply the manifests now.")
     count = output.count(len(uids) + hold.gone.count - len(lost) - ended, "record set")
@@ -130,9 +134,9 @@ def _say_nothing_is_held(hold: Hold, only: tuple[str, ...]) -> None:
     if only:
         output.say(f"No deletions of {', '.join(only)} are held or waiting, so nothing was kept.")
         return
-    zone = "/".join(claims.key_of(hold.zone))
+    zone = str(hold.zone.key)
     output.say(f"No deletions are held for a confirmation in Zone {zone}, so nothing was kept.")
-    if (hold.zone.get("status") or {}).get("waitingDeletions"):
+    if hold.zone.status.waiting_deletions is not None:
         output.say("To keep a record that waits for a successor, apply its RecordSet again and delete the successor.")
     if zone_facts.is_paused(hold.zone):
         listing = spell_dns("records", all_namespaces=True, zone=zone, problems=True)
@@ -146,13 +150,13 @@ def _say_nothing_is_held(hold: Hold, only: tuple[str, ...]) -> None:
 
 def _show(hold: Hold, only: tuple[str, ...], *, everything: bool) -> None:
     """List the held records on standard error, because standard output is for the manifests."""
-    records = claims.records(hold.listed, claims.domains([hold.zone]))
+    records = claims.describe_records(hold.listed, claims.index_domains([hold.zone]))
     number = len(records) + hold.gone.unseen + hold.others
     verb = "delays" if hold.gone.count and not zone_facts.held_deletions(hold.zone) else "holds"
     whose = f" of {', '.join(only)}" if only else ""
     output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}{whose}:")
     shown = records if everything else records[:SHOWN]
-    for one in shown:
-        output.say(f"  {one.name}  {one.title}  {one.shown}  {'/'.join(one.owner)}")
+    for record in shown:
+        output.say(f"  {record.name}  {record.title}  {record.shown}  {record.owner}")
     if len(shown) < len(records):
         output.say(f"  ... {len(records) - len(shown)} more (--all)")

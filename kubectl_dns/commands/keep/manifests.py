@@ -3,17 +3,18 @@
 import sys
 from collections.abc import Iterator
 
-from kubectl_dns.client.cluster import conditions
-from kubectl_dns.objects import claims, followers, sharing, zone_facts
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import followers, sharing, zone_facts
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.origins import is_made_by_source
 from kubectl_dns.objects.zone_facts import allows
-from kubectl_dns.shared.deletions.keeping import Hold
+from kubectl_dns.shared.deletions.keeping import Hold, find_current
 from kubectl_dns.shared.exports import manifests
 from kubectl_dns.shared.exports.manifests import without_source
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 SOURCE_COMMENT = "# A source made the next RecordSet. Apply it only if its Service, Ingress or route does not return."
@@ -25,10 +26,10 @@ def write(hold: Hold) -> None:
     A source's RecordSets are commented out, because applying them would take the name from the source.
     """
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
-    listed = (one for one in hold.listed if not _is_left_to_core(one, hold.zone))
-    yaml_output.write([*zone, *(_adopting(one) for one in listed if not is_made_by_source(one))])
-    for one in filter(is_made_by_source, hold.record_sets):
-        lines = ["---", *yaml_output.text(_adopting(one)).splitlines()]
+    listed = (claim for claim in hold.listed if not _is_left_to_core(claim, hold.zone))
+    yaml_output.write([*zone, *(_adopting(claim) for claim in listed if not is_made_by_source(claim))])
+    for claim in filter(is_made_by_source, hold.record_sets):
+        lines = ["---", *yaml_output.text(_adopting(claim)).splitlines()]
         sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
     sys.stdout.flush()
 
@@ -36,10 +37,10 @@ def write(hold: Hold) -> None:
 def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
     """Yield advice on what the user needs, besides the printed manifests, to manage the kept records again."""
     yield from _remarks_on_protection(hold)
-    if copies := sum(_is_left_to_core(one, hold.zone) for one in hold.listed):
+    if copies := sum(_is_left_to_core(claim, hold.zone) for claim in hold.listed):
         yield (
             f"{output.count(copies, 'copy gets', 'copies get')} no manifest. Restore the originals, and core copies "
-            f"them again: {spell_dns('undo', zone='/'.join(followers.leader_of(hold.zone) or ()), since='WHEN')}"
+            f"them again: {spell_dns('undo', zone=str(hold.zone.leader_key), since='WHEN')}"
         )
     if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (
@@ -52,8 +53,8 @@ def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
         yield "The Zone is being deleted too, so the manifests include it. It needs its ZoneClass and identity."
         if zone_facts.is_private(hold.zone):
             yield manifests.PRIVATE
-    for one in hold.record_sets:
-        yield from _remarks_on(one)
+    for claim in hold.record_sets:
+        yield from _remarks_on(claim)
     if hold.others:
         yield (
             f"Not kept: {output.count(hold.others, 'other held deletion')}. These are ExternalDNS markers, "
@@ -69,7 +70,8 @@ def blocked_remarks(hold: Hold) -> Iterator[str]:
             f"records, annotate the Zone with {ALLOW_RETAIN_ANNOTATION}=true. To delete the records, remove the "
             f"annotation {DELETION_POLICY_ANNOTATION} from the RecordSets:"
         )
-        yield from (f"  {'/'.join(claims.key_of(one))}" for one in hold.blocked)
+        for claim in hold.blocked:
+            yield f"  {claim.key}"
 
 
 def _remarks_on_protection(hold: Hold) -> Iterator[str]:
@@ -82,41 +84,41 @@ def _remarks_on_protection(hold: Hold) -> Iterator[str]:
         yield "The Zone is being deleted or is not protected any more, so the kept records become unmanaged."
     for key in hold.gone.immediate:
         yield (
-            f"Warning: RecordSet {'/'.join(key)} was deleted with Immediate, so its target may be given up. It is kept "
+            f"Warning: RecordSet {key} was deleted with Immediate, so its target may be given up. It is kept "
             "too. To remove the record, apply its manifest and delete it again."
         )
-    if any(one["spec"]["type"] == "NS" for one in hold.gone.record_sets):
+    if any(claim.spec.type is RecordType.NS for claim in hold.gone.record_sets):
         yield "A kept NS record stays when its zone is deleted. Somebody else can then take over the name."
-    if any(one["spec"]["type"] == "DS" for one in hold.listed):
+    if any(claim.spec.type is RecordType.DS for claim in hold.listed):
         yield "A kept DS record does not follow its child zone. If the keys there change, resolvers refuse that zone."
     if hold.gone.unseen:
         yield f"You may not read the ZoneUnit, so {output.count(hold.gone.unseen, 'waiting record')} get no manifest."
-    if not hold.reserves and any(sharing.needs_permission(hold.zone, claims.key_of(one)[0]) for one in hold.listed):
+    needs_permission = any(sharing.needs_permission(hold.zone, claim.metadata.namespace) for claim in hold.listed)
+    if needs_permission and not hold.reserves:
         yield f"To adopt their records in a new protected Zone, other namespaces need {ALLOW_ADOPTION_ANNOTATION}=true."
 
 
-def _remarks_on(claim: Document) -> Iterator[str]:
-    namespace, name = claims.key_of(claim)
-    accepted = conditions(claim).get(ConditionType.ACCEPTED, {})
+def _remarks_on(claim: RecordSet) -> Iterator[str]:
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
     # A deletion raises the generation, and after it only the deletion policy is refused.
-    is_about_spec = accepted.get("observedGeneration") != claim["metadata"].get("generation")
-    if accepted.get("status") == ConditionStatus.FALSE and is_about_spec:
-        yield f"RecordSet {namespace}/{name} was refused, so its manifest may differ from the record. Check it."
-    if claim["spec"]["type"] == "NS" and (child := claims.child_of(claim["spec"], namespace)):
+    is_about_spec = find_current(claim, ConditionType.ACCEPTED) is None
+    if accepted is not None and accepted.is_false and is_about_spec:
+        yield f"RecordSet {claim.key} was refused, so its manifest may differ from the record. Check it."
+    if claim.spec.type is RecordType.NS and claim.child_key is not None:
         yield (
-            f"RecordSet {namespace}/{name} delegates to Zone {'/'.join(child)}. If that zone is deleted at the "
+            f"RecordSet {claim.key} delegates to Zone {claim.child_key}. If that zone is deleted at the "
             "provider, remove the kept NS record there, or somebody else can take over the name."
         )
 
 
-def _is_left_to_core(claim: Document, zone: Document) -> bool:
+def _is_left_to_core(claim: RecordSet, zone: Zone) -> bool:
     return followers.has_copy_key(claim, zone) and not _goes_too(zone)
 
 
-def _goes_too(zone: Document) -> bool:
-    return "deletionTimestamp" in zone["metadata"]
+def _goes_too(zone: Zone) -> bool:
+    return zone.metadata.deleting
 
 
-def _adopting(claim: Document) -> Document:
+def _adopting(claim: RecordSet) -> Document:
     made = manifests.adopting(claim)
     return made | {"metadata": without_source(made["metadata"])}

@@ -32,5 +32,5 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
             output.say("The Zone stays paused.")
             return ExitCode.NO
         annotate(cluster, "zones", key, RESUME)
-    output.say(f"Zone {'/'.join(key)} is resumed. {found.effect}")
+    output.say(f"Zone {key} is resumed. {found.effect}")
     return ExitCode.DONE

@@ -9,18 +9,18 @@ from hashlib import sha256
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers, unclaimed, waiting
+from kubectl_dns.objects import ledgers, reading, unclaimed, waiting
 from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
-from kubectl_dns.objects.claimed_record import KEPT, UNCLAIMED, UNGUARDED
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.claimed_record import KEPT
 from kubectl_dns.objects.ledgers import Ledger
-from kubectl_dns.shared.deletions import keeping as selection
-from kubectl_dns.shared.deletions import release
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.shared.deletions import keeping, release
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api import _chosen_deletions as chosen
 from libdnsapi.api._deletion_delay import ended_waits
 from libdnsapi.api._lifecycle import ItemState, can_be_chosen, delay_in, state_of
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION
 
 AT_ONCE = 5000
@@ -34,17 +34,17 @@ class _Candidate(NamedTuple):
     """A deletion or a kept record that can be chosen."""
 
     id: str
-    item_key: tuple[str, str]
+    item_key: ObjectKey
     """It differs from the key of `claim` if a new RecordSet has needed that."""
-    claim: Document
+    claim: RecordSet
 
 
 @dataclass(frozen=True, slots=True)
 class Part:
     """Deletions and kept records as RecordSets, by their id. `at` is a time that no item or earlier request has."""
 
-    confirmed: Mapping[str, Document]
-    released: Mapping[str, Document]
+    confirmed: Mapping[str, RecordSet]
+    released: Mapping[str, RecordSet]
     still_held: int
     at: datetime
 
@@ -52,16 +52,15 @@ class Part:
     def token(self) -> str:
         """A digest of the lists, and the time of their newest deletion, so that later ones can be left out."""
         digest = sha256(repr((sorted(self.confirmed), sorted(self.released))).encode()).hexdigest()[:12]
-        return f"{digest}-{max(map(_count_microseconds, {**self.confirmed, **self.released}.values()), default=0):x}"
+        newest = max(map(_count_microseconds, [*self.confirmed.values(), *self.released.values()]), default=0)
+        return f"{digest}-{newest:x}"
 
 
-def read_part(cluster: Cluster, zone: Document, only: Only, token: str, *, releases: bool) -> Part:
+def read_part(cluster: Cluster, zone: Zone, only: Only, token: str, *, releases: bool) -> Part:
     """Return the chosen deletions and the released ones. With a token, later deletions are left out."""
     ledger = _read_ledger(cluster, zone)
     deletions = list(_list_deletions(cluster, ledger))
-    shown = deletions
-    if until := re.fullmatch(r"\w+-([0-9a-f]+)", token):
-        shown = [deletion for deletion in deletions if _count_microseconds(deletion.claim) <= int(until[1], 16)]
+    shown = _drop_later(deletions, token)
 
     confirmed = [candidate for candidate in (*shown, *_list_kept_records(ledger)) if only.covers(candidate.claim)]
     if (only.namespaces or only.names) and not confirmed:  # a misspelt choice must not release everything
@@ -71,88 +70,121 @@ def read_part(cluster: Cluster, zone: Document, only: Only, token: str, *, relea
     released = []
     if releases and ledger.holds_deletions:
         rest = [deletion for deletion in shown if not only.covers(deletion.claim)]
-        released = [deletion for deletion in rest if not deletion.claim.get(UNGUARDED)]
+        released = [deletion for deletion in rest if not deletion.claim.is_unguarded]
     still_held = unclaimed.find_held(ledger) - {candidate.item_key for candidate in (*confirmed, *released)}
-
-    annotations = ledgers.annotations(zone)
-    used_times = [cluster.now(), *chosen.read_choices(annotations)]
-    used_times += ended_waits(annotations.get(END_DELAY_ANNOTATION, "")).values()
-    used_times += [waiting.since(deletion.claim) for deletion in deletions]
     return Part(
         confirmed={candidate.id: candidate.claim for candidate in confirmed},
         released={candidate.id: candidate.claim for candidate in released},
         still_held=len(still_held),
-        at=max(used_times) + timedelta(milliseconds=1),
+        at=_choose_unused_time(cluster, zone, deletions),
     )
 
 
-def submit_part(cluster: Cluster, key: ZoneKey, part: Part) -> None:
+def _drop_later(deletions: list[_Candidate], token: str) -> list[_Candidate]:
+    """Return the deletions that had begun when a token was made. Without a token, return all."""
+    match = re.fullmatch(r"\w+-([0-9a-f]+)", token)
+    if match is None:
+        return deletions
+    newest = int(match[1], 16)
+    return [deletion for deletion in deletions if _count_microseconds(deletion.claim) <= newest]
+
+
+def _choose_unused_time(cluster: Cluster, zone: Zone, deletions: list[_Candidate]) -> datetime:
+    annotations = zone.metadata.annotations
+    used_times = [cluster.now(), *chosen.read_choices(annotations)]
+    used_times += ended_waits(annotations.get(END_DELAY_ANNOTATION, "")).values()
+    used_times += [waiting.since(deletion.claim) for deletion in deletions]
+    return max(used_times) + timedelta(milliseconds=1)
+
+
+def submit_part(cluster: Cluster, key: ObjectKey, part: Part) -> None:
     """Ask core for this part, and wait until the ledger has it. Raises CommandError if core makes no progress."""
-    before, until = 0, 0.0
+    before = 0
+    until = 0.0
     while left := advance_request(cluster, key, part):
         if left != before:
-            before, until = left, time.monotonic() + PATIENCE_SECONDS
+            before = left
+            until = time.monotonic() + PATIENCE_SECONDS
         if time.monotonic() >= until:
             hint = f"The request stays in the Zone. Check that core runs and is up to date: {spell_dns('check')}"
             raise CommandError("core has not answered for all deletions", hint, code=ExitCode.TIMEOUT)
-        time.sleep(selection.PAUSE_SECONDS)
+        time.sleep(keeping.PAUSE_SECONDS)
 
 
-def advance_request(cluster: Cluster, key: ZoneKey, part: Part) -> int:
+def advance_request(cluster: Cluster, key: ObjectKey, part: Part) -> int:
     """Put the next ids into the annotation, and remove what is used up. Return how many deletions are left."""
-    zone = cluster.get("zones", key[1], key[0])
-    ledger, old = _read_ledger(cluster, zone), chosen.read_choices(ledgers.annotations(zone))
+    zone = reading.get_object(cluster, Zone, key)
+    ledger = _read_ledger(cluster, zone)
+    old = chosen.read_choices(zone.metadata.annotations)
     pending = frozenset(candidate.id for candidate in (*_list_deletions(cluster, ledger), *_list_kept_records(ledger)))
-    left = [sorted(pending.intersection(ids)) for ids in (part.confirmed, part.released)]
-    others = pending.difference(*left)
-    new = {at: chosen.Choice(*(ids & others for ids in choice)) for at, choice in old.items()}
-    new[part.at] = chosen.Choice(*(frozenset(ids[:AT_ONCE]) for ids in left))
-    in_use = {delay.since for item, _ in ledger.pairs() if (delay := delay_in(item))}
-    new = {at: choice for at, choice in new.items() if any(choice) or at in in_use or part.at - at < RECENT}
+    to_confirm = sorted(pending.intersection(part.confirmed))
+    to_release = sorted(pending.intersection(part.released))
+
+    # Earlier entries keep only the ids that are still pending, and that this request does not decide.
+    others = pending.difference(to_confirm, to_release)
+    entries = {at: chosen.Choice(choice.confirmed & others, choice.released & others) for at, choice in old.items()}
+    entries[part.at] = chosen.Choice(frozenset(to_confirm[:AT_ONCE]), frozenset(to_release[:AT_ONCE]))
+
+    # An entry without ids stays while an item has its time, because the guard knows the item by it.
+    in_use = {delay.since for delay in map(delay_in, ledger.items()) if delay}
+    new = {}
+    for at, choice in entries.items():
+        if choice.confirmed or choice.released or at in in_use or part.at - at < RECENT:
+            new[at] = choice
+
     # The Zone's status changes all the time, so the version from before the lists would often be refused.
-    zone = cluster.get("zones", key[1], key[0])
-    if new != old == chosen.read_choices(ledgers.annotations(zone)):
+    zone = reading.get_object(cluster, Zone, key)
+    is_unchanged = chosen.read_choices(zone.metadata.annotations) == old
+    if is_unchanged and new != old:
         release.annotate_unchanged(cluster, zone, chosen.CHOSEN_DELETIONS_ANNOTATION, chosen.write_choices(new))
-    return sum(map(len, left))
+    return len(to_confirm) + len(to_release)
 
 
-def _read_ledger(cluster: Cluster, zone: Document) -> Ledger:
-    if "deletionTimestamp" in zone["metadata"]:
+def _read_ledger(cluster: Cluster, zone: Zone) -> Ledger:
+    if zone.metadata.deleting:
         hint = "Run this command without --only and --release-rest."
         raise CommandError("the deletions of a deleted Zone are confirmed together", hint, code=ExitCode.NO)
-    if (ledger := ledgers.readable(cluster, claims.key_of(zone))) is None:
+    if (ledger := ledgers.find_readable(cluster, zone.key)) is None:
         raise CommandError(NEEDS_LEDGER)
     return ledger
 
 
 def _list_deletions(cluster: Cluster, ledger: Ledger) -> Iterator[_Candidate]:
     """Yield the held or waiting deletions that can be chosen."""
-    held, undelayed = unclaimed.find_held(ledger), set()
-    for item, entry in ledger.pairs():
-        key, state = ledgers.owner(item), state_of(item)
-        waits = state is ItemState.DELAYED or (state is ItemState.DELETING and key in held)
-        if waits and can_be_chosen(item) and not entry.get("deletionCompleted"):
-            if delay := delay_in(item):
-                yield _Candidate(chosen.identify_deletion(key, delay.since), key, waiting.of_item(ledger, item, entry))
-            else:
-                undelayed.add(key)
-    for claim in selection.listed_in(cluster, ledger.key) if undelayed else ():
-        key = claims.key_of(claim)
-        if key in undelayed and "deletionTimestamp" in claim["metadata"]:
-            yield _Candidate(chosen.identify_deletion(key, claim["metadata"]["uid"]), key, claim)
+    held = unclaimed.find_held(ledger)
+    undelayed = set()
+    for row in ledger.rows():
+        item = row.item
+        state = state_of(item)
+        waits = state is ItemState.DELAYED or (state is ItemState.DELETING and item.key in held)
+        if not waits or not can_be_chosen(item) or row.entry.deletion_completed:
+            continue
+        if delay := delay_in(item):
+            deletion_id = chosen.identify_deletion(item.key, delay.since)
+            yield _Candidate(deletion_id, item.key, waiting.describe_item(ledger, row))
+        else:
+            undelayed.add(item.key)
+    if not undelayed:
+        return
+
+    # A deletion without a delay is identified by the uid of its RecordSet.
+    for claim in keeping.list_record_sets(cluster, ledger.key):
+        if claim.key in undelayed and claim.metadata.deleting:
+            yield _Candidate(chosen.identify_deletion(claim.key, claim.metadata.uid), claim.key, claim)
 
 
 def _list_kept_records(ledger: Ledger) -> Iterator[_Candidate]:
     """Yield the records that have outlived their namespace. Those that the owner has reserved are not among them."""
-    for item, _ in ledger.pairs():
+    for row in ledger.rows():
+        item = row.item
         if state_of(item) is ItemState.KEPT and can_be_chosen(item):
-            key = ledgers.owner(item)
-            origin = chosen.identify_kept_origin(item.get("recordSetUID"))
-            yield _Candidate(chosen.identify_deletion(key, origin), key, ledger.as_claim(item) | {UNCLAIMED: KEPT})
+            origin = chosen.identify_kept_origin(item.record_set_uid)
+            claim = ledger.as_claim(row).model_copy(update={"unclaimed": KEPT})
+            yield _Candidate(chosen.identify_deletion(item.key, origin), item.key, claim)
 
 
-def _count_microseconds(claim: Document) -> int:
+def _count_microseconds(claim: RecordSet) -> int:
     """Return when a deletion began. A kept record has no such time, so the token's digest alone covers it."""
-    if claim.get(UNCLAIMED) == KEPT:
+    if claim.unclaimed == KEPT:
         return 0
     return round(waiting.since(claim).timestamp() * 1e6)

@@ -9,11 +9,12 @@ from collections.abc import Collection
 from collections.abc import Set as AbstractSet
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_actions import patch
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.dns.annotations import listed_uids
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 
 AT_ONCE = 4000
@@ -22,52 +23,63 @@ PAUSE_SECONDS = 1.0
 CONFLICT = 409
 
 
-def release(cluster: Cluster, key: ZoneKey, uids: Collection[str], patience: float) -> int:
+def release(cluster: Cluster, key: ObjectKey, uids: Collection[str], patience: float) -> int:
     """Keep the records of these RecordSets. Return how many are left after `patience` seconds without progress."""
-    left, until = set(uids), time.monotonic() + patience
+    left = set(uids)
+    until = time.monotonic() + patience
     while True:
         began = time.monotonic()
-        found, is_whole = claims.widest(cluster, "recordsets", key[0])
-        if (zone := cluster.find("zones", key)) is None:  # a deleted Zone goes after its last RecordSet
+        record_sets, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, key.namespace)
+        zone = reading.find_object(cluster, Zone, key)
+        if zone is None:  # a deleted Zone goes after its last RecordSet
             return 0
-        listed = _listed(zone)
-        waiting = {one["metadata"]["uid"] for one in found if claims.has_finalizer(one)}
-        if not left <= waiting:
-            left, until = left & waiting, time.monotonic() + patience
-        asked = listed & waiting if is_whole else listed - (set(uids) - left)
+
+        unreleased = {claim.metadata.uid for claim in record_sets if claims.has_finalizer(claim)}
+        if not left <= unreleased:
+            left &= unreleased
+            until = time.monotonic() + patience
+
+        # Another run's entry may belong to a RecordSet that we cannot list. Then only our own entries are removed.
+        listed = _read_request(zone)
+        asked = listed & unreleased if is_whole else listed - (set(uids) - left)
         wanted = _fill_request(asked, left)
-        is_written = (bool(left) and wanted <= listed) or wanted == listed or _annotate(cluster, zone, wanted)
+        is_written = wanted <= listed if left else wanted == listed
+        if not is_written:
+            is_written = _write_request(cluster, zone, wanted)
+
         if (is_written and not left) or time.monotonic() > until:
             return len(left)
         time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
 
 
-def add_to_request(cluster: Cluster, zone: Document, left: AbstractSet[str], done: AbstractSet[str]) -> None:
+def add_to_request(cluster: Cluster, zone: Zone, left: AbstractSet[str], done: AbstractSet[str]) -> None:
     """Replace finished entries of `keep-records` by the next, unless the Zone has changed. `release` cleans up."""
-    wanted = _fill_request(_listed(zone) - done, left)
-    if not wanted <= _listed(zone):
-        _annotate(cluster, zone, wanted)
+    listed = _read_request(zone)
+    wanted = _fill_request(listed - done, left)
+    if not wanted <= listed:
+        _write_request(cluster, zone, wanted)
 
 
 def _fill_request(asked: frozenset[str], left: AbstractSet[str]) -> frozenset[str]:
     """Add entries up to the limit. One always fits, so that an interrupted run's entries cannot block this run."""
-    return asked.union(sorted(left - asked)[: max(AT_ONCE - len(asked), asked.isdisjoint(left))])
+    room = max(AT_ONCE - len(asked), 1 if asked.isdisjoint(left) else 0)
+    return asked.union(sorted(left - asked)[:room])
 
 
-def _listed(zone: Document) -> frozenset[str]:
-    return listed_uids((zone["metadata"].get("annotations") or {}).get(KEEP_RECORDS_ANNOTATION, ""))
+def _read_request(zone: Zone) -> frozenset[str]:
+    return listed_uids(zone.metadata.annotations.get(KEEP_RECORDS_ANNOTATION, ""))
 
 
-def _annotate(cluster: Cluster, zone: Document, uids: Collection[str]) -> bool:
+def _write_request(cluster: Cluster, zone: Zone, uids: Collection[str]) -> bool:
     return annotate_unchanged(cluster, zone, KEEP_RECORDS_ANNOTATION, ",".join(sorted(uids)))
 
 
-def annotate_unchanged(cluster: Cluster, zone: Document, name: str, value: str) -> bool:
+def annotate_unchanged(cluster: Cluster, zone: Zone, name: str, value: str) -> bool:
     """Set or remove an annotation. Return False if the Zone has changed: another run may have added entries."""
     annotations = {name: value or None}
-    metadata = {"resourceVersion": zone["metadata"].get("resourceVersion"), "annotations": annotations}
+    metadata = {"resourceVersion": zone.metadata.resource_version or None, "annotations": annotations}
     try:
-        patch(cluster, "zones", claims.key_of(zone), {"metadata": metadata})
+        patch(cluster, "zones", zone.key, {"metadata": metadata})
     except RequestError as error:
         if error.status not in {CONFLICT, NOT_FOUND}:
             raise

@@ -4,17 +4,17 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, followers, ledgers, waiting, zone_facts
+from kubectl_dns.objects import claims, ledgers, reading, waiting, zone_facts
 from kubectl_dns.objects.choices import count_namespaces, list_namespaces
-from kubectl_dns.objects.claimed_record import DUE_AT, KEPT, UNCLAIMED, ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.shared.deletions import deletions, unsaved
-from kubectl_dns.shared.deletions import keeping as selection
+from kubectl_dns.objects.claimed_record import KEPT, ClaimedRecord
+from kubectl_dns.objects.models import Zone
+from kubectl_dns.shared.deletions import deletions, keeping, unsaved
 from kubectl_dns.shared.deletions.deletions import Deletions
 from kubectl_dns.shared.deletions.parts import Part
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 
 
@@ -37,24 +37,29 @@ class Resumption:
     """The records whose change or deletion waits."""
 
 
-def confirmation(cluster: Cluster, key: ZoneKey, name: str) -> Confirmation:
+def confirmation(cluster: Cluster, key: ObjectKey, name: str) -> Confirmation:
     """Read a Zone's deletions at a full name, or all of them if it is ""."""
-    zone = cluster.get("zones", key[1], key[0])
-    going = deletions.read(cluster, zone, name)
+    zone = reading.get_object(cluster, Zone, key)
+    going = deletions.read_deletions(cluster, zone, name)
     if going.count:
-        notes = [*_notes(going, zone), *unsaved.warning(going.record_sets, zone, "confirming")]
-        notes += () if name else _next_steps(cluster, key)
+        notes = [*_list_notes(going, zone), *unsaved.warning(going.record_sets, zone, "confirming")]
+        if not name:
+            notes += _advise_on_followers(cluster, key)
+    elif name:
+        notes = [f"No deletion of {name} waits in Zone {key}."]
+    elif zone_facts.delays_deletions(zone):
+        notes = [f"No deletions are held or waiting in Zone {key}."]
     else:
-        none = "No deletions are held" + " or waiting" * zone_facts.delays_deletions(zone)
-        notes = [f"{f'No deletion of {name} waits' if name else none} in Zone {'/'.join(key)}."]
-    return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
+        notes = [f"No deletions are held in Zone {key}."]
+    return Confirmation(going, claims.describe_records(going.record_sets, claims.index_domains([zone])), notes)
 
 
-def review_part(zone: Document, part: Part) -> Confirmation:
+def review_part(zone: Zone, part: Part) -> Confirmation:
     """Describe what confirming a part of a Zone's deletions does."""
     going = Deletions(len(part.confirmed), part.token, None, [*part.confirmed.values()])
-    notes = [*_notes(going, zone), *unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")]
-    if kept := list_namespaces(claim for claim in going.record_sets if claim.get(UNCLAIMED) == KEPT):
+    notes = list(_list_notes(going, zone))
+    notes += unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")
+    if kept := list_namespaces(claim for claim in going.record_sets if claim.unclaimed == KEPT):
         notes.append(f"Confirming also deletes the records that were kept after their namespace ended: {kept}.")
     if part.released:
         released = list_namespaces(part.released.values())
@@ -65,50 +70,51 @@ def review_part(zone: Document, part: Part) -> Confirmation:
         notes.append(f"Still held afterwards: {count(part.still_held, 'deletion')}.")
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
         notes.append(f"Deletions from a backup cannot be chosen or released. See `{spell_dns('restore')}`.")
-    return Confirmation(going, claims.records(going.record_sets, claims.domains([zone])), notes)
+    return Confirmation(going, claims.describe_records(going.record_sets, claims.index_domains([zone])), notes)
 
 
-def resumption(cluster: Cluster, key: ZoneKey) -> Resumption:
+def resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     """Read what waits in a paused Zone. The right to read the Zone is not needed."""
-    zone, effect = claims.readable_zone(cluster, key), "Waiting changes are sent to the provider."
+    zone = reading.find_readable(cluster, Zone, key)
+    effect = "Waiting changes are sent to the provider."
     if zone is None:
         return Resumption(effect)
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
         effect = f"Changes still wait for a restore. To finish it: {spell_dns('restore')}"
-    listed = selection.listed_in(cluster, key) if zone_facts.is_paused(zone) else []
-    ledger = ledgers.readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
-    delayed = waiting.beside(listed, waiting.of(ledger)) if ledger else []
-    records = claims.records([*listed, *delayed], claims.domains([zone]), {key: zone})
+    listed = keeping.list_record_sets(cluster, key) if zone_facts.is_paused(zone) else []
+    ledger = ledgers.find_readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
+    delayed = waiting.drop_shown(listed, waiting.list_waiting_records(ledger)) if ledger else []
+    records = claims.describe_records([*listed, *delayed], claims.index_domains([zone]), {key: zone})
     goes_on = {WaitCause.RESUME, WaitCause.DELETION_DELAY}
-    held = [one for one in records if one.summary.waits_for in goes_on]
+    held = [record for record in records if record.summary.waits_for in goes_on]
     return Resumption(effect, unsaved.warning(listed, zone, "resuming"), held)
 
 
-def _next_steps(cluster: Cluster, leader: ZoneKey) -> Iterator[str]:
-    for zone in claims.readable(cluster, "zones", [leader[0]]):
-        if followers.leader_of(zone) == leader:
-            name = "/".join(claims.key_of(zone))
+def _advise_on_followers(cluster: Cluster, leader: ObjectKey) -> Iterator[str]:
+    for zone in reading.list_readable(cluster, Zone, [leader.namespace]):
+        if zone.leader_key == leader:
+            name = str(zone.key)
             yield (
                 f"The follower {name} has its own guard, which may hold the same deletions. "
                 f"When the records are gone here, run: {spell_dns('confirm', name)}"
             )
 
 
-def _name_namespaces(going: Deletions, zone: Document) -> Iterator[str]:
+def _name_namespaces(going: Deletions, zone: Zone) -> Iterator[str]:
     if going.record_sets:
         yield f"Deletions by namespace: {list_namespaces(going.record_sets)}."
-    if delayed := list_namespaces(one for one in going.record_sets if one.get(DUE_AT)):
+    if delayed := list_namespaces(claim for claim in going.record_sets if claim.due_at):
         yield f"Confirming ends the deletion delay of: {delayed}."
-    if going.since:
-        held = zone["status"]["heldDeletions"]
-        if len(going.record_sets) < going.count and (summary := zone_facts.sum_up_hold(zone)):
-            yield f"The list is incomplete. The Zone holds deletions of {summary}."
-        if max(held.get("namespaceCount", 0), len(count_namespaces(going.record_sets))) > 1:
-            command = spell_dns("confirm", "/".join(claims.key_of(zone)), only="NAMESPACE")
-            yield f"To confirm only some, run: {command}"
+    held = zone.status.held_deletions
+    if not going.since or held is None:
+        return
+    if len(going.record_sets) < going.count and (summary := zone_facts.sum_up_hold(zone)):
+        yield f"The list is incomplete. The Zone holds deletions of {summary}."
+    if max(held.namespace_count or 0, len(count_namespaces(going.record_sets))) > 1:
+        yield f"To confirm only some, run: {spell_dns('confirm', str(zone.key), only='NAMESPACE')}"
 
 
-def _notes(going: Deletions, zone: Document) -> Iterator[str]:
+def _list_notes(going: Deletions, zone: Zone) -> Iterator[str]:
     yield from _name_namespaces(going, zone)
     yield from going.notes
     if len(going.record_sets) > going.count:
@@ -116,7 +122,8 @@ def _notes(going: Deletions, zone: Document) -> Iterator[str]:
             f"The list has {len(going.record_sets)} RecordSets, and the token covers only {going.count} of them. "
             "If they were deleted just now, repeat this command in a few seconds."
         )
-    if going.since and (zone["status"].get("markers") or {}).get("removing"):
+    markers = zone.status.markers
+    if going.since and markers is not None and markers.removing:
         yield "The held deletions include the TXT markers of ExternalDNS that are to be removed from this Zone."
     if zone_facts.is_paused(zone):
         yield "The Zone is paused, so nothing is deleted until you resume it."

@@ -7,6 +7,7 @@ from datetime import datetime
 from pydantic import JsonValue
 
 from kubectl_dns.objects.choices import Only
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.deletions import parts
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._deletion_delay import end_wait
@@ -147,7 +148,7 @@ class Owner:
         if zone := self._world.api.read(ZONES, self._key):
             with suppress(CommandError):
                 self._part = parts.read_part(
-                    WorldCluster(self._world), zone, Only(namespaces, ()), "", releases=releases
+                    WorldCluster(self._world), Zone.read(zone), Only(namespaces, ()), "", releases=releases
                 )
 
     def confirm_part(self) -> None:
@@ -155,7 +156,7 @@ class Owner:
         if part := self._part:
             note_choice(self._world.judge.objects, part.token, part.confirmed.values(), part.released.values())
             with suppress(CommandError):
-                parts.advance_request(WorldCluster(self._world), (self._key.namespace, self._key.name), part)
+                parts.advance_request(WorldCluster(self._world), self._key, part)
 
     def choose(self, *namespaces: str, releases: bool = False) -> None:
         self.list_part(*namespaces, releases=releases)

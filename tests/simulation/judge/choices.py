@@ -2,15 +2,16 @@
 
 from collections.abc import Iterable, Iterator
 
+from kubectl_dns.objects.models import RecordSet
 from tests.simulation.judge.delays import ROUNDING
-from tests.simulation.judge.objects import Claim, Document, Objects
+from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.world.records import Key, full_name
 
 SHORTEST = 300
 
 
-def note_choice(objects: Objects, token: str, confirmed: Iterable[Document], released: Iterable[Document]) -> None:
+def note_choice(objects: Objects, token: str, confirmed: Iterable[RecordSet], released: Iterable[RecordSet]) -> None:
     """Note the owner's two lists. Unlike a whole confirmation, they do not reset the Zone's size."""
     objects.confirmed.add(token)
     for claim in _find_claims(objects, confirmed):
@@ -34,7 +35,7 @@ def find_early_deletions(part: KeyWrite) -> Iterator[Finding]:
             yield "A deletion can be taken back", f"{claim} was released, and went before its new delay was over"
 
 
-def _find_claims(objects: Objects, listed: Iterable[Document]) -> list[Claim]:
-    specs = ((one["metadata"]["namespace"], one["spec"]) for one in listed)
-    keys = {(team, Key(full_name(one["name"]), one["type"], one.get("setIdentifier", ""))) for team, one in specs}
+def _find_claims(objects: Objects, listed: Iterable[RecordSet]) -> list[Claim]:
+    specs = ((one.metadata.namespace, one.spec) for one in listed)
+    keys = {(team, Key(full_name(one.name), str(one.type), one.set_identifier or "")) for team, one in specs}
     return [claim for claim in objects.claims.values() if claim.deleting and (claim.namespace, claim.key) in keys]

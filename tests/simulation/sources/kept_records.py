@@ -3,7 +3,8 @@
 from contextlib import suppress
 
 from kubectl_dns.objects.choices import Only
-from kubectl_dns.objects.claimed_record import KEPT, UNCLAIMED
+from kubectl_dns.objects.claimed_record import KEPT
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.deletions import parts
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.zone import ZONES
@@ -22,12 +23,12 @@ class KeptRecordsOwner:
         """Confirm a namespace's kept records in each Zone. The command is interrupted before it removes the ids."""
         connection = Terminal(self._world)
         for key in self._world.api.keys(ZONES):
-            zone = self._world.api.read(ZONES, key)
+            zone = Zone.read(self._world.api.read(ZONES, key))
             with suppress(CommandError):
                 part = parts.read_part(connection, zone, Only([namespace], ()), "", releases=False)
-                kept = {id_: claim for id_, claim in part.confirmed.items() if claim.get(UNCLAIMED) == KEPT}
-                parts.advance_request(connection, tuple(key), parts.Part(kept, {}, 0, part.at))
+                kept = {id_: claim for id_, claim in part.confirmed.items() if claim.unclaimed == KEPT}
+                parts.advance_request(connection, key, parts.Part(kept, {}, 0, part.at))
                 for claim in kept.values():
-                    spec = claim["spec"]
-                    name = f"{spec['name']}.{zone['spec']['domainName']}".removeprefix("@.")
-                    self._world.judge.note_removal(Key(name, spec["type"], spec.get("setIdentifier", "")))
+                    spec = claim.spec
+                    name = f"{spec.name}.{zone.spec.domain_name}".removeprefix("@.")
+                    self._world.judge.note_removal(Key(name, str(spec.type), spec.set_identifier or ""))

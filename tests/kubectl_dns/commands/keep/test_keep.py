@@ -8,9 +8,9 @@ import click
 import pytest
 import yaml
 
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.shared.deletions import keeping as selection
-from kubectl_dns.shared.deletions import release
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.deletions import keeping, release
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._waits import WAITS, WaitCause
@@ -50,7 +50,7 @@ def _no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
         monotonic = count().__next__
         sleep = staticmethod(lambda _: None)
 
-    monkeypatch.setattr(selection, "time", Time)
+    monkeypatch.setattr(keeping, "time", Time)
     monkeypatch.setattr(release, "time", Time)
 
 
@@ -105,9 +105,10 @@ def test_the_held_record_sets_are_known_by_their_number_or_their_statuses(
     statuses: str, number: int, found: str | None
 ) -> None:
     released = changed(deleted("released"), metadata__finalizers=["example.org/other"])
-    held = selection.held_among([claim("live"), released, *(deleted(one, one) for one in statuses.split())], number)
+    documents = [claim("live"), released, *(deleted(one, one) for one in statuses.split())]
+    held = keeping.held_among([*map(RecordSet.read, documents)], number)
 
-    assert (held if held is None else " ".join(one["metadata"]["name"] for one in held)) == found
+    assert (held if held is None else " ".join(one.metadata.name for one in held)) == found
 
 
 def test_the_cause_decides_and_not_the_message(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -234,7 +235,9 @@ def test_it_waits_until_a_terminating_namespace_has_deleted_all_its_record_sets(
         monkeypatch, holding(1), deleted("a"), claim("b", metadata__finalizers=[RECORDSET_FINALIZER])
     )
     get = cluster.get
-    monkeypatch.setattr(cluster, "get", lambda *key, group="": {"metadata": metadata} if group else get(*key))
+    monkeypatch.setattr(
+        cluster, "get", lambda kind, *key: {"metadata": metadata} if kind == "namespaces" else get(kind, *key)
+    )
 
     assert called(*KEEP, "--dry-run").status == status
 
@@ -265,7 +268,9 @@ def test_a_record_set_that_may_not_retain_is_kept_if_it_blocks_a_namespace_and_n
 ) -> None:
     cluster = MemoryCluster(monkeypatch, *objects)
     get, values = cluster.get, with_core(cluster)
-    monkeypatch.setattr(cluster, "get", lambda *key, group="": {"metadata": namespace} if group else get(*key))
+    monkeypatch.setattr(
+        cluster, "get", lambda kind, *key: {"metadata": namespace} if kind == "namespaces" else get(kind, *key)
+    )
     ended = called(*KEEP, "--yes")
 
     assert (ended.status, names(ended.out), "".join(values)) == (0, kept, ",".join(kept))

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.keep import manifests
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.shared.deletions import kept_delays as waiting
+from kubectl_dns.shared.deletions import kept_delays
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, ROUTE53_PROVIDER
 from tests.apiserver.manifests import changed
@@ -87,7 +87,7 @@ def test_a_record_that_goes_before_the_request_is_missed_without_a_visible_reser
 
     cluster.settle = lambda: KEEP_RECORDS_ANNOTATION in annotations(cluster) and end_wait()
     monkeypatch.setattr(manifests, "write", lambda _: is_late and end_wait())
-    monkeypatch.setattr(waiting, "PAUSE_SECONDS", 0)
+    monkeypatch.setattr(kept_delays, "PAUSE_SECONDS", 0)
     done = called(*KEEP, "--timeout=30s")
 
     assert (done.status, "Too late" in done.err, "Kept 1" in done.err) == (is_late, is_late, not is_late)

@@ -5,8 +5,7 @@ from datetime import datetime
 
 import pytest
 
-from kubectl_dns.shared.deletions import kept_delays as waiting
-from kubectl_dns.shared.deletions import parts, release
+from kubectl_dns.shared.deletions import kept_delays, parts, release
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, identify_deletion, read_choices
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
@@ -91,7 +90,7 @@ def test_the_request_for_a_thousand_namespaces_fits_and_an_old_core_is_reported(
 def test_many_records_are_kept_in_bounded_requests(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster, sizes = MemoryCluster(monkeypatch, HOLDING, ledger(*make_items("ci", 5), held=True)), []
     monkeypatch.setattr(release, "AT_ONCE", 2)
-    monkeypatch.setattr(waiting, "PAUSE_SECONDS", 0)
+    monkeypatch.setattr(kept_delays, "PAUSE_SECONDS", 0)
 
     def keep_listed() -> None:
         asked = cluster.objects["zones", "dns", "public"]["metadata"]["annotations"].get(KEEP_RECORDS_ANNOTATION, "")

@@ -2,7 +2,8 @@
 
 import pytest
 
-from kubectl_dns.shared.deletions.keeping import waiting
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.deletions.keeping import list_waiting
 from kubectl_dns.shared.exports.selection import unwanted
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -115,8 +116,9 @@ def test_commands_bring_no_token_back_and_delete_none() -> None:
         begin(s, ONE)
         ended, found = people.undo(f"--zone={ZONE} --since={since}"), record_set(s)
         assert "TXT" not in ended.out + ended.err
-        assert unwanted(found) == "it has the tokens of a Challenge"
-        assert not waiting([found | {"metadata": found["metadata"] | {"deletionTimestamp": since}, "status": {}}])
+        assert unwanted(RecordSet.read(found)) == "it has the tokens of a Challenge"
+        deleted = found | {"metadata": found["metadata"] | {"deletionTimestamp": since}, "status": {}}
+        assert not list_waiting([RecordSet.read(deleted)])
 
 
 @pytest.mark.repetition

@@ -43,7 +43,7 @@ def hold_two_teams(*, protected: bool = True, policy: str = "Delete") -> Iterato
 
 
 def run(s: Simulation, command: str, *arguments: str) -> Ended:
-    def submit(cluster: WorldCluster, key: tuple[str, str], part: parts.Part) -> None:
+    def submit(cluster: WorldCluster, key: ObjectKey, part: parts.Part) -> None:
         note_choice(s.world.judge.objects, part.token, part.confirmed.values(), part.released.values())
         original(cluster, key, part)
 
@@ -148,7 +148,7 @@ def test_a_zone_that_is_deleted_before_core_sees_the_choice_releases_nothing() -
     with hold_two_teams() as s:
         s.owner.list_part("team-a", releases=True)
         s.owner.delete_zone()
-        with patch.object(parts, "_read_ledger", lambda cluster, _: parts.ledgers.readable(cluster, tuple(ZONE))):
+        with patch.object(parts, "_read_ledger", lambda cluster, _: parts.ledgers.find_readable(cluster, ZONE)):
             s.owner.confirm_part()
         s.time.wait(400)
         assert count_held(s) == {"team-a": 6, "team-b": 1}

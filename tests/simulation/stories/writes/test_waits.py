@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.problems import summary_of
 from kubectl_dns.shared.deletions.keeping import held_among
 from libdnsapi.api._waits import WAITS
@@ -21,7 +22,7 @@ Story = Callable[[Simulation], None]
 
 
 def shown(s: Simulation, claim: str = WWW) -> str:
-    summary = summary_of(s.world.judge.objects.claims[tuple(claim.split("/"))].document, None)
+    summary = summary_of(RecordSet.read(s.world.judge.objects.claims[tuple(claim.split("/"))].document), None)
     return f"{summary.state} {summary.waits_for}".strip()
 
 
@@ -43,8 +44,8 @@ def held_and_kept(s: Simulation) -> None:
     publish(s, "www", "api", "mail")
     s.tenants.delete(*s.claims)
     s.time.wait(90)
-    documents = [claim.document for claim in s.world.judge.objects.claims.values()]
-    assert (shown(s), held_among(documents, 4)) == ("Held Confirmation", documents)
+    record_sets = [RecordSet.read(claim.document) for claim in s.world.judge.objects.claims.values()]
+    assert (shown(s), held_among(record_sets, 4)) == ("Held Confirmation", record_sets)
     s.owner.keep()
     s.time.wait(90)
     assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
