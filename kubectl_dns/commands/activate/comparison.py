@@ -1,30 +1,39 @@
 """Says why a Zone cannot be activated."""
 
-from collections.abc import Iterator
-
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import active_passive, claims, ledgers, sharing, zone_facts
+from kubectl_dns.objects import sharing, zone_facts
+from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.objects.models import Zone
+from kubectl_dns.shared.takeovers.comparing import has_role
 from kubectl_dns.shared.takeovers.takeovers import zone_status
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION
 from libdnsapi.api.states import State, summarise
+from libdnsapi.ledger._restores import is_in_review
 
 
-def find_obstacles(cluster: Cluster, zone: claims.Document | None, ledger: ledgers.Ledger | None) -> Iterator[str]:
-    """Yield what keeps the controller from a switch. An unknown role is a conflict that the switch mends."""
-    if not (zone and ledger and (role := zone_status(ledger).get("activePassive", {}).get("role"))):
-        yield f"it has no role. {summarise(zone or {}).message or 'Run: ' + spell_dns('check')}"
-        return
+def find_obstacle(cluster: Cluster, zone: Zone | None, ledger: Ledger | None) -> str:
+    """Return the first thing that keeps the controller from a switch, or ""."""
+    role = zone_status(ledger).active_passive if ledger else None
+    if zone is None or ledger is None or role is None:
+        message = summarise(zone.document).message if zone else ""
+        return f"it has no role. {message or 'Run: ' + spell_dns('check')}"
     if zone_facts.allows(zone, PREVIEW_ANNOTATION):
-        yield "it is a preview. End the preview of its pipeline first."
+        return "it is a preview. End the preview of its pipeline first."
     if zone_facts.is_paused(zone):
-        yield f"it is paused. First run: {spell_dns('resume', '/'.join(ledger.key))}"
-    if ledgers.is_in_review(ledger.unit) or any(ledgers.is_unconfirmed(item) for item, _ in ledger.pairs()):
-        yield f"its restore is not finished. First run: {spell_dns('restore', namespace=ledger.key[0])}"
-    if role != Role.ACTIVE:
-        if not zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION) and sharing.is_shared(cluster, zone):
-            yield f"its zone is shared, so it needs {sharing.PERMISSION}."
-        said, is_unknown = summarise(zone), active_passive.read_role(zone).get("role") == Role.UNKNOWN
-        if said.state not in {State.LIVE, State.PENDING} and not (is_unknown and said.state is State.CONFLICT):
-            yield f"it is {said.state}. {said.message}"
+        return f"it is paused. First run: {spell_dns('resume', str(ledger.key))}"
+    if is_in_review(ledger.unit) or any(item.is_unconfirmed for item in ledger.items()):
+        return f"its restore is not finished. First run: {spell_dns('restore', namespace=ledger.key.namespace)}"
+    return "" if role.role == Role.ACTIVE else _find_obstacle_to_new_role(cluster, zone)
+
+
+def _find_obstacle_to_new_role(cluster: Cluster, zone: Zone) -> str:
+    if not zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION) and sharing.is_shared(cluster, zone):
+        return f"its zone is shared, so it needs {sharing.PERMISSION}."
+    summary = summarise(zone.document)
+    if summary.state in {State.LIVE, State.PENDING}:
+        return ""
+    if summary.state is State.CONFLICT and has_role(zone, Role.UNKNOWN):
+        return ""  # an unknown role is a conflict that the switch mends
+    return f"it is {summary.state}. {summary.message}"

@@ -9,20 +9,22 @@ from functools import partial
 import click
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.commands.restore import finishing, next_steps, review
-from kubectl_dns.commands.restore.review import Review
+from kubectl_dns.commands.restore import finishing, loading, next_steps
+from kubectl_dns.commands.restore.review import Action, Change, Review, read_reviews
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import active_passive, ledgers
-from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects import ledgers, reading
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.takeovers import over_quota, questions, takeovers
 from kubectl_dns.shared.takeovers.questions import Dialogue
+from kubectl_dns.shared.takeovers.survey import Survey
+from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0
-ACTIONS = ("write", "delete", "release", "compare", "leave")
 
 
 @click.command
@@ -63,63 +65,70 @@ def command(  # noqa: PLR0913 — one argument an option
     Exit status: 0 done; 1 something was left out, or the answer was no; 4 timed out.
     """
     patience = seconds("--timeout", timeout)
-    begins = file is not None or in_cluster
     if sum((file is not None, in_cluster, adopt_matching)) > 1:
         raise CommandError("FILE or --in-cluster begins a restore, and --adopt-matching finishes it: use one at a time")
-    if begins and (codes or replace_other_types):
-        option = "--confirm" if codes else "--replace-other-types"
-        raise CommandError(f"FILE or --in-cluster begins a restore, and {option} comes later: use one at a time")
-    if begins:
+    if file is not None or in_cluster:
+        if codes or replace_other_types:
+            option = "--confirm" if codes else "--replace-other-types"
+            raise CommandError(f"FILE or --in-cluster begins a restore, and {option} comes later: use one at a time")
         return _begin(connection, file, dry_run=dry_run)
     if not (yes or dry_run or codes or sys.stdin.isatty()):
         raise CommandError("without a terminal, use --dry-run, and then --yes or --confirm")
+
     with connection.open() as cluster:
         dialogue = Dialogue(cluster, connection.namespace, patience, replace_other_types)
-        compared = (
-            ExitCode.DONE if dry_run else over_quota.compare_zones_with_refusals(cluster, dialogue.namespace, patience)
-        )
+        compared = ExitCode.DONE
+        if not dry_run:
+            compared = over_quota.compare_zones_with_refusals(cluster, connection.namespace, patience)
         if codes and not (yes or dry_run):
-            found = dialogue.look(codes)
-            questions.show(takeovers.named_by(codes, found.listed)[0])
-            questions.warn_of_old_owner(found)
-            over_quota.tell_of_refusals(found.quotas, is_fresh=True)
-            show_rest = (
-                questions.show_obstacles if found.quotas.pending or found.quotas.blocked else questions.show_staying
-            )
-            code = max(show_rest(found), dialogue.confirm(codes, found.listed))
+            code = _confirm_codes(dialogue, codes)
         else:
             code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
-        if any("token" in active_passive.read_role(zone) for zone in cluster.list("zones", connection.namespace)):
-            activate = spell_dns("activate", namespace=connection.namespace)
-            output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
+        _advise_activation(cluster, connection.namespace)
         return max(code, compared)
+
+
+def _confirm_codes(dialogue: Dialogue, codes: Collection[str]) -> ExitCode:
+    """Take over what the codes stand for, and finish no restore."""
+    surveyed = dialogue.look(codes)
+    chosen, _ = takeovers.named_by(codes, surveyed.listed)
+    questions.show(chosen)
+    questions.warn_of_old_owner(surveyed)
+    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=True)
+    if surveyed.quotas.pending or surveyed.quotas.blocked:
+        code = questions.show_obstacles(surveyed)
+    else:
+        code = questions.show_staying(surveyed)
+    return max(code, dialogue.confirm(codes, surveyed.listed))
+
+
+def _advise_activation(cluster: Cluster, namespace: str) -> None:
+    roles = [zone.status.active_passive for zone in reading.list_objects(cluster, Zone, namespace)]
+    if any(role is not None and role.token is not None for role in roles):
+        activate = spell_dns("activate", namespace=namespace)
+        output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
 
 
 def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run: bool, yes: bool) -> ExitCode:
     """List everything, finish the restores of backups, and then take over what is confirmed."""
-    cluster, namespace, patience = dialogue.cluster, dialogue.namespace, dialogue.patience
-    found = _compared(cluster, namespace, patience)
-    ready, surveyed = [one for one in found if one.is_ready], dialogue.look(codes)
-    adopting = {one.ledger.key for one in ready if adopts}
-    waiting = {one.ledger.key for one in found if one.obstacle}
-    listed = [one for one in surveyed.listed if one.zone not in waiting]
-    listed = [one for one in listed if one.wanted or one.removals or one.is_over_quota or one.zone not in adopting]
-    code = _show(found, adopts=adopts, can_choose=dry_run or not yes)
-    questions.show(listed)
-    questions.warn_of_old_owner(surveyed)
-    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=not dry_run)
-    code = max(code, questions.show_obstacles(surveyed, {one.ledger.key for one in found}))
-    if not (found or listed or surveyed.staying):
-        output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")
+    reviews = _await_reviews(dialogue)
+    ready = [review for review in reviews if review.is_ready]
+    surveyed = dialogue.look(codes)
+    listed = _select_takeovers(surveyed, reviews, adopts=adopts)
+
+    code = _show_reviews(reviews, adopts=adopts, can_choose=dry_run or not yes)
+    code = max(code, _show_takeovers(listed, surveyed, reviews, is_fresh=not dry_run))
     if dry_run:
         dialogue.say_how(listed, adopt_matching=adopts and bool(ready), yes=bool(ready))
         return code
-    if ready and not (yes or click.confirm(f"Finish the restore of {output.count(len(ready), 'Zone')}?", err=True)):
-        output.say("Nothing was changed.")
-        return ExitCode.NO
+
     if ready:
-        now = ready if yes else _compared(cluster, namespace, patience, {one.ledger.key for one in ready})
-        code = max(code, _finish(cluster, ready, now, patience, adopts=adopts))
+        if not (yes or click.confirm(f"Finish the restore of {output.count(len(ready), 'Zone')}?", err=True)):
+            output.say("Nothing was changed.")
+            return ExitCode.NO
+        now = ready if yes else _await_reviews(dialogue, {review.ledger.key for review in ready})
+        code = max(code, _finish(dialogue.cluster, ready, now, dialogue.patience, adopts=adopts))
+
     if not yes:
         return max(code, dialogue.ask(listed))
     if codes:
@@ -128,13 +137,38 @@ def _review(dialogue: Dialogue, codes: Collection[str], *, adopts: bool, dry_run
     return max(code, ExitCode.NO if listed and not ready else ExitCode.DONE)
 
 
+def _select_takeovers(surveyed: Survey, reviews: list[Review], *, adopts: bool) -> list[Takeover]:
+    """Leave out the followers that must wait, and the equal records that the end of a restore adopts anyway."""
+    waiting = {review.ledger.key for review in reviews if review.obstacle}
+    adopting = {review.ledger.key for review in reviews if adopts and review.is_ready}
+    selected = []
+    for takeover in surveyed.listed:
+        needs_confirmation = bool(takeover.wanted or takeover.removals or takeover.is_over_quota)
+        is_adopted = takeover.zone in adopting and not needs_confirmation
+        if takeover.zone not in waiting and not is_adopted:
+            selected.append(takeover)
+    return selected
+
+
+def _show_takeovers(listed: list[Takeover], surveyed: Survey, reviews: list[Review], *, is_fresh: bool) -> ExitCode:
+    """Print what can be taken over, and the obstacles of the Zones that have no review."""
+    questions.show(listed)
+    questions.warn_of_old_owner(surveyed)
+    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=is_fresh)
+    code = questions.show_obstacles(surveyed, {review.ledger.key for review in reviews})
+    if not (reviews or listed or surveyed.staying):
+        output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")
+    return code
+
+
 def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: float, *, adopts: bool) -> ExitCode:
     """Finish restoring each Zone whose changes are still as shown. The prompt may have been open for hours."""
-    current, done = {one.ledger.key: one for one in now if one.is_ready}, 0
+    current = {review.ledger.key: review for review in now if review.is_ready}
+    done = 0
     for old in shown:
         new = current.get(old.ledger.key)
-        if new is None or _listed(new, adopts=adopts) != _listed(old, adopts=adopts):
-            output.say(f"Zone {'/'.join(old.ledger.key)} is left out: it changed meanwhile. Run the command again.")
+        if new is None or _sort_changes(new, adopts=adopts) != _sort_changes(old, adopts=adopts):
+            output.say(f"Zone {old.ledger.key} is left out: it changed meanwhile. Run the command again.")
             continue
         finishing.finish(cluster, new, patience, adopts=adopts)
         done += 1
@@ -144,32 +178,30 @@ def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: 
 
 
 def _begin(connection: ConnectionOptions, file: str | None, *, dry_run: bool) -> ExitCode:
-    from kubectl_dns.commands.restore import loading  # noqa: PLC0415 — commands start without pydantic
-
-    saved = None if file is None else loading.parse(_content(file))
+    saved = None if file is None else loading.parse(_read_file(file))
     with connection.open() as cluster:
-        found = saved or ledgers.read(cluster, connection.namespace)
-        chosen, begun = [one for one in found if connection.namespace in ("", one.key[0])], 0
+        found = saved or ledgers.read_ledgers(cluster, connection.namespace)
+        chosen = [ledger for ledger in found if connection.namespace in ("", ledger.key.namespace)]
         if not chosen:
             raise CommandError("there is no ZoneUnit to restore", "Check --namespace and the context.")
-        for one in chosen:
-            if saved and not loading.can_load(cluster, one):
-                output.say(f"Zone {'/'.join(one.key)} is left out: it has a ledger already, which may be newer.")
-                for text in next_steps.with_ledger(
-                    cluster.get("zoneunits", one.key[1], one.key[0]), connection.namespace
-                ):
-                    output.say(text)
+        begin = loading.load if saved else loading.distrust
+        begun = 0
+        for ledger in chosen:
+            in_use = loading.find_unit_in_use(cluster, ledger.key) if saved else None
+            if in_use is not None:
+                output.say(f"Zone {ledger.key} is left out: it has a ledger already, which may be newer.")
+                output.say(f"  {next_steps.advise_on_ledger(in_use, connection.namespace)}")
                 continue
             if not dry_run:
-                (loading.load if saved else loading.distrust)(cluster, one)
-            output.line(f"Zone {'/'.join(one.key)}: {output.count(len([*one.pairs()]), 'record set')}")
+                begin(cluster, ledger)
+            output.line(f"Zone {ledger.key}: {output.count(len(list(ledger.items())), 'record set')}")
             begun += 1
     next_step = f"Nothing is written at the provider yet. {next_steps.advise_finish(connection.namespace)}"
     output.say(next_step if begun and not dry_run else "Nothing was changed.")
     return ExitCode.DONE if begun == len(chosen) else ExitCode.NO
 
 
-def _content(file: str) -> bytes:
+def _read_file(file: str) -> bytes:
     try:
         with click.open_file(file, "rb") as stream:
             return bytes(stream.read())
@@ -177,11 +209,15 @@ def _content(file: str) -> bytes:
         raise CommandError(f"cannot read {file}: {error.strerror}") from None
 
 
-def _compared(cluster: Cluster, namespace: str, patience: float, only: Collection[ZoneKey] = ()) -> list[Review]:
-    until, is_first = time.monotonic() + patience, True
+def _await_reviews(dialogue: Dialogue, only: Collection[ObjectKey] = ()) -> list[Review]:
+    until = time.monotonic() + dialogue.patience
+    is_first = True
     while True:
-        found = [one for one in review.read(cluster, namespace) if not only or one.ledger.key in only]
-        if all(one.lacks_zone or one.obstacle or one.is_complete for one in found) or time.monotonic() >= until:
+        found = read_reviews(dialogue.cluster, dialogue.namespace)
+        if only:
+            found = [review for review in found if review.ledger.key in only]
+        is_settled = all(review.lacks_zone or review.obstacle or review.is_complete for review in found)
+        if is_settled or time.monotonic() >= until:
             return found
         if is_first:
             output.say("Waiting until the controllers have compared the ledger with the provider...")
@@ -189,39 +225,40 @@ def _compared(cluster: Cluster, namespace: str, patience: float, only: Collectio
         time.sleep(PAUSE_SECONDS)
 
 
-def _show(found: list[Review], *, adopts: bool, can_choose: bool) -> ExitCode:
+def _show_reviews(found: list[Review], *, adopts: bool, can_choose: bool) -> ExitCode:
     """Print what would change in each Zone, or why it is left out."""
     code = ExitCode.DONE
-    for one in found:
-        called = f"Zone {'/'.join(one.ledger.key)}"
-        state = summarise(one.zone, CONDITIONS["Zone"]) if one.zone else None
-        if one.lacks_zone:
+    for review in found:
+        called = f"Zone {review.ledger.key}"
+        if review.lacks_zone:
             output.say(f"{called} is left out: it does not exist. Apply it, or delete its ZoneUnit.")
             code = max(code, ExitCode.NO)
-        elif one.obstacle:
-            output.say(f"{called} is left out: {one.obstacle}")
+        elif review.obstacle:
+            output.say(f"{called} is left out: {review.obstacle}")
             code = max(code, ExitCode.NO)
-        elif not one.is_complete:
+        elif not review.is_complete:
             output.say(f"{called} is left out: it is not compared with the provider yet. {finishing.advise_retry()}")
             code = ExitCode.TIMEOUT
         else:
-            _show_rows(called, _listed(one, adopts=adopts))
+            _show_changes(called, _sort_changes(review, adopts=adopts))
+        state = summarise(review.zone.document, CONDITIONS["Zone"]) if review.zone else None
         if state is not None and state.state is not State.LIVE:
             output.line(f"{called} is {state.state}: {state.message}")
-    if (adopts or can_choose) and any(one.is_ready and one.may_adopt(offered=adopts) for one in found):
+    if (adopts or can_choose) and any(review.is_ready and review.may_adopt(offered=adopts) for review in found):
         output.say(next_steps.ADOPTS if adopts else next_steps.MAY_ADOPT)
     return code
 
 
-def _listed(one: Review, *, adopts: bool) -> list[review.Row]:
-    rows = one.rows(adopts=adopts)
-    return sorted(rows, key=lambda row: (ACTIONS.index(row.action), row.record.name, row.record.owner))
+def _sort_changes(review: Review, *, adopts: bool) -> list[Change]:
+    order = list(Action)
+    changes = review.list_changes(adopts=adopts)
+    return sorted(changes, key=lambda change: (order.index(change.action), change.record.name, change.record.owner))
 
 
-def _show_rows(called: str, rows: list[review.Row]) -> None:
-    counts = Counter(row.action for row in rows)
-    shown = (action for action in ACTIONS if counts[action] or action != "compare")
+def _show_changes(called: str, changes: list[Change]) -> None:
+    counts = Counter(change.action for change in changes)
+    shown = (action for action in Action if counts[action] or action is not Action.COMPARE)
     output.line(f"{called}: {', '.join(f'{counts[action]} to {action}' for action in shown)}")
-    for action, record, note in rows:
-        output.line(f"  {action:<7}  {record.name}  {record.title}  {record.shown}  {'/'.join(record.owner)}")
+    for action, record, note in changes:
+        output.line(f"  {action:<7}  {record.name}  {record.title}  {record.shown}  {record.owner}")
         output.line(f"           {note}")

@@ -1,10 +1,8 @@
 """Names the command with which a restore goes on."""
 
-from collections.abc import Iterator
-
-from kubectl_dns.objects import ledgers
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import ZoneUnit
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.ledger._restores import is_in_review
 
 MAY_ADOPT = (
     "Some RecordSets find a record that the backup does not prove to be theirs. If the lost cluster wrote all of "
@@ -21,9 +19,8 @@ def advise_finish(namespace: str) -> str:
     return f"Apply today's manifests, then run: {spell_dns('restore', namespace=namespace)}"
 
 
-def with_ledger(unit: Document, namespace: str) -> Iterator[str]:
-    """Yield restore advice for a Zone whose ledger is in use."""
-    if ledgers.is_in_review(unit):
-        yield f"  Its restore has begun. {advise_finish(namespace)}"
-    else:
-        yield f"  If it was applied before its ledger, go on without the backup. {advise_finish(namespace)}"
+def advise_on_ledger(unit: ZoneUnit, namespace: str) -> str:
+    """Return restore advice for a Zone whose ledger is in use."""
+    if is_in_review(unit):
+        return f"Its restore has begun. {advise_finish(namespace)}"
+    return f"If it was applied before its ledger, go on without the backup. {advise_finish(namespace)}"

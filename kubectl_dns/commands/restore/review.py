@@ -3,19 +3,23 @@
 from collections import defaultdict
 from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass, replace
+from enum import StrEnum
 from typing import NamedTuple
 
-from kubectl_dns.client.cluster import Cluster, conditions
-from kubectl_dns.objects import claims, followers, ledgers
+from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import claims, ledgers, reading
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.objects.ledgers import Ledger
-from kubectl_dns.shared.takeovers.takeovers import is_over_quota
+from kubectl_dns.objects.ledgers import Ledger, LedgerObject, Row
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.shared.takeovers.takeovers import has_state, is_over_quota
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
-from libdnsapi.api._lifecycle import fields_of
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
-from libdnsapi.api.names import RESTORED_ANNOTATION
+from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.dns._adoptable import Adoptable
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger._restores import is_noted_as_restored
 
 _COMPARED = {
     Reason.PROGRAMMED,
@@ -29,10 +33,27 @@ _COMPARED = {
 }
 
 
-class Row(NamedTuple):
-    """One record set. `action` is write, delete, release, compare or leave."""
+class Action(StrEnum):
+    """What the end of a restore does with a record set. The list has this order."""
 
-    action: str
+    WRITE = "write"
+    DELETE = "delete"
+    RELEASE = "release"
+    COMPARE = "compare"
+    LEAVE = "leave"
+
+
+class Effect(NamedTuple):
+    """An action, and the sentences that explain it."""
+
+    action: Action
+    note: str
+
+
+class Change(NamedTuple):
+    """One record set of the list."""
+
+    action: Action
     record: ClaimedRecord
     note: str
 
@@ -42,21 +63,21 @@ class Review:
     """A ledger that needs the operator, with its Zone and RecordSets."""
 
     ledger: Ledger
-    zone: Document | None
-    record_sets: Mapping[ZoneKey, Document]
+    zone: Zone | None
+    record_sets: Mapping[ObjectKey, RecordSet]
     obstacle: str = ""
     """Why a follower's restore must wait, and what to do."""
 
     @property
     def lacks_zone(self) -> bool:
         """True if the ledger's Zone is missing and the ledger is not being deleted, so the controllers wait."""
-        return self.zone is None and "deletionTimestamp" not in self.ledger.unit["metadata"]
+        return self.zone is None and not self.ledger.unit.metadata.deleting
 
     @property
     def is_complete(self) -> bool:
         """True if the controllers have seen all objects, and have compared each item with the provider."""
-        seen = all(map(_is_observed, (*self.ledger.objects, *self.record_sets.values())))
-        return seen and all(self._is_compared(item, entry) for item, entry in self.ledger.pairs())
+        is_seen = all(map(_is_observed, (*self.ledger.objects, *self.record_sets.values())))
+        return is_seen and all(map(self._is_compared, self.ledger.rows()))
 
     @property
     def is_ready(self) -> bool:
@@ -65,120 +86,178 @@ class Review:
 
     def may_adopt(self, *, offered: bool) -> bool:
         """Return True if --adopt-matching would compare a record. `offered`: also count those that can be confirmed."""
-        entries = {ledgers.owner(item): entry for item, entry in self.ledger.pairs()}
-        compared = (row.record.owner for row in self.rows(adopts=True) if row.action == "compare")
-        return any(offered or not entries.get(owner, {}).get("adoptable", {}).get("found") for owner in compared)
+        compared = {change.record.owner for change in self.list_changes(adopts=True) if change.action is Action.COMPARE}
+        if not offered:
+            compared -= {row.item.key for row in self.ledger.rows() if _find_offer(row.entry)}
+        return bool(compared)
 
-    def rows(self, *, adopts: bool) -> Iterator[Row]:
+    def list_changes(self, *, adopts: bool) -> Iterator[Change]:
         """Yield all record sets that are not simply live."""
         placed = set()
-        for item, entry in self.ledger.pairs():
-            placed.add(ledgers.owner(item) if not ledgers.is_deleted(item) else None)
-            if found := self._ending(item) or _change(item, entry, adopts=adopts):
-                yield Row(found[0], claims.record(self.ledger.as_claim(item), self.ledger.domains), found[1])
+        freed_names = set()
+        for row in self.ledger.rows():
+            if not ledgers.is_deleted(row.item):
+                placed.add(row.item.key)
+            effect = self._predict_ending(row.item)
+            if effect is not None:
+                freed_names.add(row.item.name)
+            else:
+                effect = _predict_staying(row, adopts=adopts)
+            if effect is not None:
+                record = claims.describe_record(self.ledger.as_claim(row), self.ledger.domains)
+                yield Change(effect.action, record, effect.note)
+
         for key, claim in self.record_sets.items():
-            if key not in placed and "deletionTimestamp" not in claim["metadata"]:
-                yield self._outside(claim, adopts=adopts)
+            if key not in placed and not claim.metadata.deleting:
+                effect = _predict_outside(claim, freed_names, adopts=adopts)
+                yield Change(effect.action, claims.describe_record(claim, self.ledger.domains), effect.note)
 
-    def stale_copies(self, existing: Container[str]) -> list[str]:
+    def list_stale_copies(self, existing: Container[ObjectKey]) -> list[str]:
         """Return the names of the copies that would be written, although their originals are not among `existing`."""
-        written = (row.record.owner for row in self.rows(adopts=False) if row.action == "write")
-        originals = {key[1]: found for key in written if (found := followers.original(self.record_sets.get(key)))}
-        return sorted(name for name, original in originals.items() if original not in existing)
+        stale = set()
+        for change in self.list_changes(adopts=False):
+            claim = self.record_sets.get(change.record.owner)
+            if change.action is not Action.WRITE or claim is None:
+                continue
+            if claim.original_key is not None and claim.original_key not in existing:
+                stale.add(claim.metadata.name)
+        return sorted(stale)
 
-    def is_released(self, item: Document) -> bool:
+    def is_released(self, item: RecordSetItem) -> bool:
         """Return True if an item leaves the ledger, and its record stays."""
-        return ledgers.is_left_over(item) or (ledgers.is_unconfirmed(item) and self._is_deleted(item))
+        return ledgers.is_left_over(item) or (item.is_unconfirmed and self._is_deleted(item))
 
-    def _is_deleted(self, item: Document) -> bool:
+    def _is_deleted(self, item: RecordSetItem) -> bool:
         """Return True if an item or its RecordSet is being deleted.
 
         The item shows the deletion only once core waits for no successor and no permission.
         """
-        claim = self.record_sets.get(ledgers.owner(item))
-        return bool(ledgers.is_deleted(item) or (claim and "deletionTimestamp" in claim["metadata"]))
+        claim = self.record_sets.get(item.key)
+        return ledgers.is_deleted(item) or (claim is not None and claim.metadata.deleting)
 
-    def _ending(self, item: Document) -> tuple[str, str] | None:
+    def _predict_ending(self, item: RecordSetItem) -> Effect | None:
+        """Return how an item leaves the ledger, or None if it stays."""
         if self.is_released(item):
-            why = "does not exist" if fields_of(item).orphaned else "was deleted, perhaps with Retain"
-            return "release", f"Its RecordSet {why}. The provider keeps what it has."
-        if due := ledgers.due_at(item):
-            return "delete", f"Its RecordSet was deleted. The record stays at least until {due}."
-        claim = self.record_sets.get(owner := ledgers.owner(item))
-        is_following = (
-            claim and "deletionTimestamp" not in claim["metadata"] and claims.child_of(claim["spec"], owner[0])
-        )
-        if is_following and ledgers.is_deleted(item):
-            return "delete", "It is withdrawn for the Zone that its fromZone names."
-        return ("delete", "Its RecordSet was deleted.") if self._is_deleted(item) else None
+            why = "does not exist" if item.orphaned else "was deleted, perhaps with Retain"
+            return Effect(Action.RELEASE, f"Its RecordSet {why}. The provider keeps what it has.")
+        if due := ledgers.spell_due_time(item):
+            return Effect(Action.DELETE, f"Its RecordSet was deleted. The record stays at least until {due}.")
+        if not self._is_deleted(item):
+            return None
+        claim = self.record_sets.get(item.key)
+        if claim is not None and not claim.metadata.deleting and claim.child_key is not None:
+            return Effect(Action.DELETE, "It is withdrawn for the Zone that its fromZone names.")
+        return Effect(Action.DELETE, "Its RecordSet was deleted.")
 
-    def _outside(self, claim: Document, *, adopts: bool) -> Row:
-        record, said = claims.record(claim, self.ledger.domains), conditions(claim).get(ConditionType.ACCEPTED, {})
-        freed = (item["name"] for item, _ in self.ledger.pairs() if self._ending(item))
-        if said.get("status") != ConditionStatus.FALSE or claim["spec"]["name"] in freed:
-            note = "It waits for its name. It is then published like any new RecordSet."
-            return Row("write", record, f"{note} It may adopt an equal record." if adopts else note)
-        return Row("leave", record, said.get("message", ""))
-
-    def _is_compared(self, item: Document, entry: Document) -> bool:
-        claim = self.record_sets.get(ledgers.owner(item))
-        if claim is None or self._is_deleted(item):
-            return bool(fields_of(item).kept or self._ending(item))
-        is_refused = conditions(claim).get(ConditionType.ACCEPTED, {}).get("status") == ConditionStatus.FALSE
-        said = ledgers.programmed(entry)
-        is_current = said.get("observedGeneration") == claim["metadata"]["generation"]
-        return is_refused or claims.is_preview(claim) or (is_current and said.get("reason") in _COMPARED)
+    def _is_compared(self, row: Row) -> bool:
+        claim = self.record_sets.get(row.item.key)
+        if claim is None or self._is_deleted(row.item):
+            return bool(row.item.kept) or self._predict_ending(row.item) is not None
+        if _find_refusal(claim) is not None or claims.is_preview(claim):
+            return True
+        programmed = ledgers.find_programmed(row.entry)
+        if programmed is None or programmed.observed_generation != claim.metadata.generation:
+            return False
+        return programmed.reason in _COMPARED
 
 
-def read(cluster: Cluster, namespace: str) -> list[Review]:
+def read_reviews(cluster: Cluster, namespace: str) -> list[Review]:
     """Return the ledgers of a namespace ("" for all) that need the operator."""
-    found = [one for one in ledgers.read(cluster, namespace) if one.is_unfinished]
-    record_sets = defaultdict[ZoneKey, dict[ZoneKey, Document]](dict)
-    for claim in cluster.list("recordsets") if found else ():
-        record_sets[claims.zone_of(claim)][claims.key_of(claim)] = claim
-    reviews = [Review(one, cluster.find("zones", one.key), record_sets[one.key]) for one in found]
-    unfinished = {one.ledger.key for one in reviews if one.zone}
-    return [replace(one, obstacle=_obstacle(one, unfinished, record_sets)) for one in reviews]
+    found = [ledger for ledger in ledgers.read_ledgers(cluster, namespace) if ledger.is_unfinished]
+    if not found:
+        return []
+    by_zone = defaultdict[ObjectKey, dict[ObjectKey, RecordSet]](dict)
+    for claim in reading.list_objects(cluster, RecordSet):
+        by_zone[claim.zone_key][claim.key] = claim
+    reviews = [Review(ledger, reading.find_object(cluster, Zone, ledger.key), by_zone[ledger.key]) for ledger in found]
+    unfinished = {review.ledger.key for review in reviews if review.zone is not None}
+    return [replace(review, obstacle=_find_obstacle(review, unfinished, by_zone)) for review in reviews]
 
 
-def _obstacle(one: Review, unfinished: Container[ZoneKey], by_zone: Mapping[ZoneKey, dict[ZoneKey, Document]]) -> str:
+def _find_obstacle(
+    review: Review, unfinished: Container[ObjectKey], by_zone: Mapping[ObjectKey, dict[ObjectKey, RecordSet]]
+) -> str:
     """Return why a follower may have outdated copies, or "". No manifest updates or prunes a copy."""
-    if (leader := followers.leader_of(one.zone)) is None:
+    leader = review.zone.leader_key if review.zone else None
+    if leader is None:
         return ""
     way_out = "If the leader is lost for good, remove spec.follows instead."
     if leader in unfinished:
-        command = spell_dns("restore", namespace=leader[0])
-        return f"its leader {'/'.join(leader)} comes first. Then run `{command}` again. {way_out}"
-    staying = (key for key, claim in by_zone.get(leader, {}).items() if "deletionTimestamp" not in claim["metadata"])
-    if stale := one.stale_copies({"/".join(key) for key in staying}):
-        command = spell_kubectl("delete", "recordset", *stale, "--namespace", leader[0], "--wait=false")
+        command = spell_dns("restore", namespace=leader.namespace)
+        return f"its leader {leader} comes first. Then run `{command}` again. {way_out}"
+    originals = {key for key, claim in by_zone.get(leader, {}).items() if not claim.metadata.deleting}
+    if stale := review.list_stale_copies(originals):
+        command = spell_kubectl("delete", "recordset", *stale, "--namespace", leader.namespace, "--wait=false")
         return f"copies without an original would bring their records back. First run `{command}`. {way_out}"
     return ""
 
 
-def _is_observed(one: Document) -> bool:
-    metadata = one["metadata"]
-    is_marked = ledgers.annotations(one).get(RESTORED_ANNOTATION, metadata["uid"]) == metadata["uid"]
-    return bool(is_marked and (one.get("status") or {}).get("observedGeneration") == metadata["generation"])
+def _is_observed(stored: LedgerObject | RecordSet) -> bool:
+    if is_noted_as_restored(stored.metadata):
+        return False
+    return stored.status.observed_generation == stored.metadata.generation
 
 
-def _change(item: Document, entry: Document, *, adopts: bool) -> tuple[str, str] | None:
-    said = ledgers.programmed(entry)
-    if fields_of(item).kept or said.get("status") == ConditionStatus.TRUE or said.get("reason") == Reason.PASSIVE:
+def _find_refusal(claim: RecordSet) -> Condition | None:
+    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
+    return accepted if accepted is not None and accepted.is_false else None
+
+
+def _find_offer(entry: RecordSetItemStatus) -> Adoptable | None:
+    """Return the record that a confirmation would take over. Records of other types do not count."""
+    return entry.adoptable if entry.adoptable is not None and entry.adoptable.found else None
+
+
+def _predict_outside(claim: RecordSet, freed_names: Container[str], *, adopts: bool) -> Effect:
+    """Return what becomes of a RecordSet that has no item."""
+    refusal = _find_refusal(claim)
+    if refusal is not None and claim.spec.name not in freed_names:
+        return Effect(Action.LEAVE, refusal.message)
+    note = "It waits for its name. It is then published like any new RecordSet."
+    return Effect(Action.WRITE, f"{note} It may adopt an equal record." if adopts else note)
+
+
+def _predict_staying(row: Row, *, adopts: bool) -> Effect | None:
+    """Return what becomes of an item that stays in the ledger, or None if it needs no place in the list."""
+    item = row.item
+    programmed = ledgers.find_programmed(row.entry)
+    reason = programmed.reason if programmed else ""
+    message = programmed.message if programmed else ""
+    is_live = programmed is not None and programmed.is_true
+    if item.kept or is_live or reason == Reason.PASSIVE:
         return None
-    offer = entry["adoptable"] if entry.get("adoptable", {}).get("found") else None
-    if offer and is_over_quota(item):
-        return None  # only a confirmation lets it in
-    if offer and ("wanted" in offer or not adopts) and not claims.is_preview({"spec": item}):
-        return None  # it is in the list of takeovers
-    may_write = fields_of(item).is_allowed or (ledgers.is_unconfirmed(item) and item.get("observedGeneration"))
-    is_marked = bool((entry.get("provider") or {}).get("state"))
-    if adopts and may_write and not is_marked and (offer or said.get("reason") == Reason.PROVIDER_CONFLICT):
+    offer = _find_offer(row.entry)
+    if offer is not None and _needs_confirmation(item, offer, adopts=adopts):
+        return None
+
+    if not _may_write_afterwards(item):
+        return Effect(Action.LEAVE, message)
+    meets_record = offer is not None or reason == Reason.PROVIDER_CONFLICT
+    if adopts and meets_record and not has_state(row):
+        return Effect(Action.COMPARE, _describe_comparison(item, offer, message))
+    return Effect(Action.WRITE if reason == Reason.PROVIDER_CHANGE_DEFERRED else Action.LEAVE, message)
+
+
+def _needs_confirmation(item: RecordSetItem, offer: Adoptable, *, adopts: bool) -> bool:
+    """Return True if an item belongs into the list of takeovers instead."""
+    if is_over_quota(item):
+        return True  # only a confirmation lets it in
+    if is_preview(item.adoption):
+        return False
+    # --adopt-matching adopts only an equal record.
+    return offer.wanted is not None or not adopts
+
+
+def _may_write_afterwards(item: RecordSetItem) -> bool:
+    """Return True if an item is allowed, or will be. A restored one has a generation once core has accepted it."""
+    return item.is_allowed or (item.is_unconfirmed and bool(item.observed_generation))
+
+
+def _describe_comparison(item: RecordSetItem, offer: Adoptable | None, message: str) -> str:
+    if offer is not None:
+        facts = f"The provider has {offer.found}."
+    else:
         # The message's advice is for those who do not adopt.
-        facts = said.get("message", "").partition(" Remove the other one, or adopt it")[0]
-        facts = f"The provider has {offer['found']}." if offer else facts
-        is_restored = fields_of(item).is_restored
-        warning = "Warning: in the backup, this RecordSet did not own the record. " if is_restored else ""
-        return "compare", f"{warning}It adopts the record if that is equal, and leaves it otherwise. {facts}"
-    is_written = may_write and said.get("reason") == Reason.PROVIDER_CHANGE_DEFERRED
-    return "write" if is_written else "leave", said.get("message", "")
+        facts = message.partition(" Remove the other one, or adopt it")[0]
+    warning = "" if item.restored is None else "Warning: in the backup, this RecordSet did not own the record. "
+    return f"{warning}It adopts the record if that is equal, and leaves it otherwise. {facts}"

@@ -4,25 +4,34 @@ A token covers both sides' values, so an annotation that an interrupted command 
 """
 
 import time
+from collections import defaultdict
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import ledgers
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.objects import ledgers, reading
+from kubectl_dns.objects.ledgers import Ledger, Row
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.survey import PAUSE_SECONDS
-from kubectl_dns.shared.takeovers.takeovers import Takeover, summary_of
+from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.states import State
 
 AT_ONCE = 3000
 """The maximum number of rows in one request. With three tokens each they take 189 kB; annotations may have 256 KiB."""
 CHANGED = "it changed meanwhile. Run the command again."
-Result = tuple[State, str]
+
+
+class Result(NamedTuple):
+    """What became of a confirmed takeover."""
+
+    state: State
+    message: str = ""
 
 
 def take_over(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patience: float) -> ExitCode:
@@ -30,63 +39,102 @@ def take_over(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], pati
     results: dict[Takeover, Result] = {}
     for start in range(0, len(chosen), AT_ONCE):
         results |= _confirm(cluster, namespace, chosen[start : start + AT_ONCE], patience)
-    for one, (state, message) in results.items():
-        if state is not State.LIVE:
-            waits = state in {State.PENDING, State.HELD}
-            said = "is confirmed, and still waits" if waits else f"is not {'fully ' if one.removals else ''}taken over"
-            output.say(f"{one.name} {one.title} {said}: {message or 'its controller has not answered yet.'}")
-    states = [state for state, _ in results.values()]
+    for takeover, result in results.items():
+        if result.state is not State.LIVE:
+            output.say(_describe_failure(takeover, result))
+    states = [result.state for result in results.values()]
     output.say(f"Took over {states.count(State.LIVE)} of {len(chosen)}.")
     if State.PENDING in states:
         return ExitCode.TIMEOUT
     return ExitCode.DONE if set(states) <= {State.LIVE} else ExitCode.NO
 
 
+def _describe_failure(takeover: Takeover, result: Result) -> str:
+    if result.state in {State.PENDING, State.HELD}:
+        outcome = "is confirmed, and still waits"
+    elif takeover.removals:
+        outcome = "is not fully taken over"
+    else:
+        outcome = "is not taken over"
+    return f"{takeover.name} {takeover.title} {outcome}: {result.message or 'its controller has not answered yet.'}"
+
+
 def _confirm(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patience: float) -> dict[Takeover, Result]:
-    zones = sorted({one.zone for one in chosen})
-    for key in zones:
-        tokens = ",".join(token for one in chosen if one.zone == key for token in one.tokens)
-        annotate(cluster, "zones", key, {CONFIRM_ADOPTIONS_ANNOTATION: tokens})
-    until = time.monotonic() + patience
-    while True:
-        results = _results(chosen, {one.key: one for one in ledgers.read(cluster, namespace)})
-        if all(state is not State.PENDING for state, _ in results.values()) or time.monotonic() >= until:
-            break
-        time.sleep(PAUSE_SECONDS)
-    waiting = {one.zone for one, (state, _) in results.items() if state in {State.PENDING, State.HELD}}
-    for key in (key for key in zones if key not in waiting and cluster.find("zones", key)):
-        annotate(cluster, "zones", key, {CONFIRM_ADOPTIONS_ANNOTATION: None})
+    tokens = defaultdict[ObjectKey, list[str]](list)
+    for takeover in chosen:
+        tokens[takeover.zone] += takeover.tokens
+    for key in sorted(tokens):
+        annotate(cluster, "zones", key, {CONFIRM_ADOPTIONS_ANNOTATION: ",".join(tokens[key])})
+
+    results = _await_results(cluster, namespace, chosen, patience)
+
+    # A Zone in which a takeover still waits keeps the confirmation, so that its controller can go on.
+    waiting = {takeover.zone for takeover, result in results.items() if result.state in {State.PENDING, State.HELD}}
+    for key in sorted(tokens.keys() - waiting):
+        if reading.find_object(cluster, Zone, key) is not None:
+            annotate(cluster, "zones", key, {CONFIRM_ADOPTIONS_ANNOTATION: None})
     return results
 
 
-def _results(chosen: Sequence[Takeover], found: dict[ZoneKey, Ledger]) -> dict[Takeover, Result]:
-    pairs = {(key, ledgers.owner(pair[0])): pair for key, ledger in found.items() for pair in ledger.pairs()}
-    return {
-        one: judge_takeover(one, pairs.get((one.zone, one.owner))) if one.owner else _of_zone(one, found.get(one.zone))
-        for one in chosen
-    }
+def _await_results(
+    cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patience: float
+) -> dict[Takeover, Result]:
+    until = time.monotonic() + patience
+    while True:
+        results = _judge_all(chosen, ledgers.read_ledgers(cluster, namespace))
+        is_pending = any(result.state is State.PENDING for result in results.values())
+        if not is_pending or time.monotonic() >= until:
+            return results
+        time.sleep(PAUSE_SECONDS)
 
 
-def _of_zone(one: Takeover, ledger: Ledger | None) -> Result:
-    status = takeovers.zone_status(ledger) if ledger else {}
-    if ledger is None or status.get("adoptable", {}).get("token", one.token) != one.token:
-        return State.CONFLICT, CHANGED
-    said = summary_of({}, status)
-    return (State.PENDING, "") if "adoptable" in status else (said.state, said.message)
+def _judge_all(chosen: Sequence[Takeover], found: Sequence[Ledger]) -> dict[Takeover, Result]:
+    by_zone = {ledger.key: ledger for ledger in found}
+    rows = {}
+    for ledger in found:
+        for row in ledger.rows():
+            rows[ledger.key, row.item.key] = row
+
+    results = {}
+    for takeover in chosen:
+        if takeover.owner is None:
+            results[takeover] = _judge_zone(takeover, by_zone.get(takeover.zone))
+        else:
+            results[takeover] = judge_takeover(takeover, rows.get((takeover.zone, takeover.owner)))
+    return results
 
 
-def judge_takeover(one: Takeover, pair: tuple[Document, Document] | None) -> Result:
+def _judge_zone(takeover: Takeover, ledger: Ledger | None) -> Result:
+    if ledger is None:
+        return Result(State.CONFLICT, CHANGED)
+    adoptable = takeovers.zone_status(ledger).adoptable
+    if adoptable is None:
+        summary = takeovers.summarise_zone(ledger)
+        return Result(summary.state, summary.message)
+    return Result(State.PENDING) if adoptable.token == takeover.token else Result(State.CONFLICT, CHANGED)
+
+
+def judge_takeover(takeover: Takeover, row: Row | None) -> Result:
     """Return what became of a confirmed takeover, from its item and entry."""
-    if pair is None or not takeovers.is_wanted(pair[0]):
-        return State.CONFLICT, "its RecordSet is gone."
-    item, entry = pair
-    offer, said = entry.get("adoptable", {}), summary_of(item, entry)
-    others = offer.get("otherTypes", ()) if one.removals else ()
-    offered = {part["token"] for part in (offer, *others) if part.get("found")}
+    if row is None or not takeovers.is_wanted(row.item):
+        return Result(State.CONFLICT, "its RecordSet is gone.")
+    summary = takeovers.summarise_row(row)
+    offered = _collect_open_tokens(takeover, row)
     if not offered:
-        return said.state, said.message
-    if not offered.issubset(one.tokens):
-        return State.CONFLICT, CHANGED
-    if ledgers.is_unconfirmed(item):
-        return State.HELD, "the restore of its Zone is not finished. Run the command again, without --confirm."
-    return (said.state, said.message) if said.state is State.HELD else (State.PENDING, "")
+        return Result(summary.state, summary.message)
+    if not offered.issubset(takeover.tokens):
+        return Result(State.CONFLICT, CHANGED)
+    if row.item.is_unconfirmed:
+        return Result(State.HELD, "the restore of its Zone is not finished. Run the command again, without --confirm.")
+    return Result(State.HELD, summary.message) if summary.state is State.HELD else Result(State.PENDING)
+
+
+def _collect_open_tokens(takeover: Takeover, row: Row) -> set[str]:
+    """Return the tokens that an entry still offers. Those of other types count only if the takeover removes them."""
+    adoptable = row.entry.adoptable
+    if adoptable is None:
+        return set()
+    tokens = {adoptable.token} if adoptable.found else set()
+    if takeover.removals:
+        tokens.update(other.token for other in adoptable.other_types or () if other.found)
+    return tokens

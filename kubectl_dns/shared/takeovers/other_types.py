@@ -1,48 +1,68 @@
 """Decides which records of other types a confirmation may remove. The engine does not know a Zone's policy."""
 
 from collections.abc import Callable, Mapping, Sequence
-from functools import cache, partial
+from functools import cache
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects.fitting import read_member
 from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.objects.models import Namespace, Zone
 from kubectl_dns.shared.takeovers.takeovers import find_offers
 from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api.dns._adoptable import OtherType
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 
 
 def sort_other_types(
-    cluster: Cluster, zones: Mapping[ZoneKey, Document], found: Sequence[Ledger], *, replaces: bool
-) -> tuple[set[ZoneKey], dict[ZoneKey, list[str]]]:
+    cluster: Cluster, zones: Mapping[ObjectKey, Zone], found: Sequence[Ledger], *, replaces: bool
+) -> tuple[set[ObjectKey], dict[ObjectKey, list[str]]]:
     """Return the RecordSets that may remove their other types, and for each Zone the lines about those that stay."""
-    replacing, staying = set[ZoneKey](), dict[ZoneKey, list[str]]()
-    read_namespace = cache(partial(cluster.get, "namespaces", group="v1"))
-    for ledger, item, offer in find_offers(found):
-        if not (others := offer.get("otherTypes")):
+
+    @cache
+    def read_namespace(name: str) -> Namespace:
+        return reading.get_object(cluster, Namespace, ObjectKey("", name))
+
+    replacing: set[ObjectKey] = set()
+    staying: dict[ObjectKey, list[str]] = {}
+    for ledger, row, adoptable in find_offers(found):
+        others = adoptable.other_types
+        if not others:
             continue
-        owner, why = ledgers.owner(item), "" if replaces else "To remove it, add --replace-other-types."
-        if owner[0] != ledger.key[0]:
-            why = _check_grant(zones[ledger.key], item, others, read_namespace) or why
+        owner = row.item.key
+        why = ""
+        if owner.namespace != ledger.key.namespace:
+            why = _check_grant(zones[ledger.key], row.item, others, read_namespace)
+        if not why and not replaces:
+            why = "To remove it, add --replace-other-types."
+
         if why:
-            name, values = claims.record(ledger.as_claim(item), ledger.domains).name, (one["found"] for one in others)
-            staying.setdefault(ledger.key, []).append(f"{name}  {', '.join(values)}  {'/'.join(owner)}: {why}")
+            name = claims.full_name(ledger.as_claim(row), ledger.domains)
+            values = ", ".join(other.found for other in others)
+            staying.setdefault(ledger.key, []).append(f"{name}  {values}  {owner}: {why}")
         else:
             replacing.add(owner)
     return replacing, staying
 
 
-def _check_grant(zone: Document, item: Document, others: Sequence[Document], read: Callable[[str], Document]) -> str:
+def _check_grant(
+    zone: Zone, item: RecordSetItem, others: Sequence[OtherType], read_namespace: Callable[[str], Namespace]
+) -> str:
     """Return why the item's namespace may not remove these records, or ""."""
-    from libdnsapi.api.dns.bodies import RecordType  # noqa: PLC0415 — commands start without pydantic
-    from libdnsapi.api.dns.zone import ZoneSpec  # noqa: PLC0415 — the same
-    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — the same
+    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — a slow import that few takeovers need
 
-    namespace, rules = ledgers.owner(item)[0], ZoneSpec.model_validate(zone["spec"]).allowed_record_sets or ()
+    if any(path.startswith("spec.allowedRecordSets") for path in zone.unfit):
+        # What is left of such a rule could grant more than its author meant.
+        return "The Zone's policy cannot be checked, because this version of kubectl dns does not understand it."
+    namespace = item.record_set_namespace
     try:
-        labels = read(namespace)["metadata"].get("labels") or {}
+        labels = read_namespace(namespace).metadata.labels
     except RequestError as error:
         return f"The Zone's policy cannot be checked without the labels of the namespace {namespace}: {error}"
+    rules = zone.spec.allowed_record_sets or ()
     for other in others:
-        if policy_refusal(rules, labels, item["name"], RecordType(other["type"]), namespace):
-            return f"The Zone's spec.allowedRecordSets does not grant {namespace} the type {other['type']} here."
+        if policy_refusal(rules, labels, item.name, read_member(RecordType, other.type), namespace):
+            return f"The Zone's spec.allowedRecordSets does not grant {namespace} the type {other.type} here."
     return ""

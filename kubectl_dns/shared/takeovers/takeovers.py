@@ -4,24 +4,45 @@ from collections import defaultdict
 from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
+from typing import NamedTuple
 
-from kubectl_dns.objects import claims, ledgers, members, rivals
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.objects.ledgers import Ledger
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims, ledgers, rivals
+from kubectl_dns.objects.ledgers import Ledger, Row
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.rivals import RecordPlace
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.dns._adoptable import Adoptable, OtherType
+from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneTargetStatus
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State, Summary, summarise
-from libdnsapi.dns.exclusions import dns_excludes
+from libdnsapi.dns._record_set_key import RecordSetKey
 
 CODE_DIGITS = 12
+
+
+class Removal(NamedTuple):
+    """A record set of another type that goes with a takeover."""
+
+    token: str
+    found: str
+
+
+class Offer(NamedTuple):
+    """An item with its current status field `adoptable`."""
+
+    ledger: Ledger
+    row: Row
+    adoptable: Adoptable
 
 
 @dataclass(frozen=True, slots=True)
 class Takeover:
     """One status field `adoptable`. `owner` is the RecordSet that would get it, or None for the zone itself."""
 
-    zone: ZoneKey
-    owner: ZoneKey | None
+    zone: ObjectKey
+    owner: ObjectKey | None
     name: str
     title: str
     token: str
@@ -30,23 +51,22 @@ class Takeover:
     wanted: str = ""
     """Empty if the provider has what is wanted."""
     marker_owners: tuple[str, ...] = ()
-    rivals: tuple[ZoneKey, ...] = ()
+    rivals: tuple[ObjectKey, ...] = ()
     """The other RecordSets or Zones that ask for the same."""
     is_preview: bool = False
-    removals: tuple[tuple[str, str], ...] = ()
-    """The token and description of each record set of another type that goes."""
+    removals: tuple[Removal, ...] = ()
     is_over_quota: bool = False
     """True if a quota refuses the RecordSet until this is confirmed."""
 
     @property
     def tokens(self) -> tuple[str, ...]:
         """All that the Zone's annotation needs for it."""
-        return self.token, *(token for token, _ in self.removals)
+        return self.token, *(removal.token for removal in self.removals)
 
     @property
     def code(self) -> str:
         """What a person types to confirm it. The tokens cover all that is shown, except the rivals."""
-        return make_code(*self.tokens, *map("/".join, self.rivals))
+        return make_code(*self.tokens, *map(str, self.rivals))
 
     @property
     def is_doubtful(self) -> bool:
@@ -56,104 +76,132 @@ class Takeover:
 
 def code_of_list(listed: Iterable[Takeover]) -> str:
     """Return the code that confirms all takeovers of this list that are not doubtful."""
-    return make_code("list", *sorted(one.code for one in listed if not one.is_doubtful))
+    return make_code("list", *sorted(takeover.code for takeover in listed if not takeover.is_doubtful))
 
 
 def named_by(codes: Collection[str], listed: Sequence[Takeover]) -> tuple[list[Takeover], list[str]]:
     """Return the takeovers that these codes confirm, and the codes that confirm nothing."""
     whole = code_of_list(listed)
-    chosen = [one for one in listed if one.code in codes or (whole in codes and not one.is_doubtful)]
-    return chosen, sorted(set(codes) - {whole, *(one.code for one in chosen)})
+    confirms_list = whole in codes
+    chosen = [takeover for takeover in listed if takeover.code in codes or (confirms_list and not takeover.is_doubtful)]
+    used = {whole, *(takeover.code for takeover in chosen)}
+    return chosen, sorted(set(codes) - used)
 
 
-def in_ledgers(
-    found: Sequence[Ledger], record_sets: Iterable[Document], replacing: Container[ZoneKey] = ()
+def list_takeovers(
+    found: Sequence[Ledger], record_sets: Iterable[RecordSet], replacing: Container[ObjectKey] = ()
 ) -> list[Takeover]:
     """Return all takeovers, sorted by Zone and name. The `replacing` RecordSets also remove other types."""
-    waiting = defaultdict[object, list[Document]](list)
-    without_room = defaultdict[object, list[Document]](list)
+    waiting = defaultdict[RecordPlace, list[RecordSet]](list)
+    without_room = defaultdict[RecordPlace, list[RecordSet]](list)
     for claim in record_sets:
         if rivals.waits(claim):
             waiting[rivals.place(claim)].append(claim)
         elif claims.read_quota_refusal(claim):
             without_room[rivals.place(claim)].append(claim)
-    listed = [*_zones(found)]
-    for ledger, item, offer in find_offers(found):
-        others = offer.get("otherTypes", ()) if ledgers.owner(item) in replacing else ()
-        if offer["found"] or others:
-            place = ledger.key, item["name"]
-            contesting = [claim for claim in without_room[place] if _wants_same_record(claim["spec"], item)]
-            listed.append(_record_set(ledger, item, offer, others, [*waiting[place], *contesting]))
-    return sorted(listed, key=lambda one: (one.zone, one.name.split(".")[::-1], one.title))
+
+    listed = list(_describe_zones(found))
+    for offer in find_offers(found):
+        item = offer.row.item
+        removed = offer.adoptable.other_types if item.key in replacing else None
+        if offer.adoptable.found or removed:
+            place = RecordPlace(offer.ledger.key, item.name)
+            contesting = [claim for claim in without_room[place] if _wants_same_record(claim, item)]
+            listed.append(_describe_record_set(offer, removed or (), [*waiting[place], *contesting]))
+    return sorted(listed, key=lambda takeover: (takeover.zone, takeover.name.split(".")[::-1], takeover.title))
 
 
-def find_offers(found: Sequence[Ledger]) -> Iterator[tuple[Ledger, Document, Document]]:
-    """Yield each item that has a current `adoptable`, with its ledger and that field."""
+def find_offers(found: Sequence[Ledger]) -> Iterator[Offer]:
+    """Yield each item that has a current `adoptable`."""
     for ledger in found:
-        for item, entry in ledger.pairs():
-            if "adoptable" in entry and is_wanted(item) and _is_current(item, entry):
-                yield ledger, item, entry["adoptable"]
+        for row in ledger.rows():
+            adoptable = row.entry.adoptable
+            if adoptable is not None and is_wanted(row.item) and _is_current(row):
+                yield Offer(ledger, row, adoptable)
 
 
-def summary_of(item: Document, entry: Document) -> Summary:
+def summarise_row(row: Row) -> Summary:
     """Return the provider's result for an item."""
-    shaped = {"metadata": {"generation": item.get("observedGeneration", 0)}, "status": entry}
+    return _summarise_result(row.entry_document, row.item.observed_generation or 0)
+
+
+def summarise_zone(ledger: Ledger) -> Summary:
+    """Return the provider's result for the zone itself."""
+    status = ledger.unit.document.get("status") or {}
+    return _summarise_result(status.get("zone") or {}, 0)
+
+
+def _summarise_result(status: Document, generation: int) -> Summary:
+    shaped = {"metadata": {"generation": generation}, "status": status}
     accepted = summarise(shaped, [ConditionType.ACCEPTED])
     return accepted if accepted.state is State.REFUSED else summarise(shaped, [ConditionType.PROGRAMMED])
 
 
-def is_over_quota(item: Document) -> bool:
+def is_over_quota(item: RecordSetItem) -> bool:
     """Return True if an item is a preview only because a quota refuses its RecordSet."""
-    return bool(item.get("overQuota")) and is_wanted(item)
+    return bool(item.over_quota) and is_wanted(item)
 
 
-def zone_status(ledger: Ledger) -> Document:
-    """Return the provider's result for the zone itself, which may be empty."""
-    return (ledger.unit.get("status") or {}).get("zone") or {}
+def zone_status(ledger: Ledger) -> ZoneTargetStatus:
+    """Return the provider's status of the zone itself, which may be empty."""
+    return ledger.unit.status.zone or ZoneTargetStatus()
 
 
-def is_wanted(item: Document) -> bool:
+def is_wanted(item: RecordSetItem) -> bool:
     """Return True if an item's RecordSet exists and is not deleted."""
     return state_of(item) in {ItemState.ACTIVE, ItemState.SUSPENDED, ItemState.RESTORED, ItemState.REVOKED}
 
 
-def _wants_same_record(spec: Document, item: Document) -> bool:
-    if spec["type"] != item["type"]:
-        return dns_excludes(spec["type"], item["type"])
-    identifiers = {members.identifier(spec), members.identifier(item)}
-    return len(identifiers) == 1 or "" in identifiers
+def has_state(row: Row) -> bool:
+    """Return True if the provider's controller has stored a state for an item, such as its mark of ownership."""
+    return row.entry.provider is not None and bool(row.entry.provider.state)
 
 
-def _is_current(item: Document, entry: Document) -> bool:
-    return bool(ledgers.programmed(entry).get("observedGeneration") == item.get("observedGeneration"))
+def _wants_same_record(claim: RecordSet, item: RecordSetItem) -> bool:
+    wanted = RecordSetKey(claim.spec.type, claim.spec.set_identifier or "")
+    return wanted.conflicts_with(RecordSetKey(item.type, item.set_identifier or ""))
 
 
-def _zones(found: Sequence[Ledger]) -> Iterator[Takeover]:
-    offers = {one.key: (one.domains[one.key], offer) for one in found if (offer := zone_status(one).get("adoptable"))}
-    for key, (domain, offer) in offers.items():
-        same = (other for other, (name, its) in offers.items() if (name, its["found"]) == (domain, offer["found"]))
-        others = tuple(sorted(set(same) - {key}))
-        yield Takeover(key, None, domain, "zone", offer["token"], offer["found"], rivals=others)
+def _is_current(row: Row) -> bool:
+    programmed = ledgers.find_programmed(row.entry)
+    compared = programmed.observed_generation if programmed else None
+    return compared == row.item.observed_generation
 
 
-def _record_set(
-    ledger: Ledger, item: Document, offer: Document, others: Sequence[Document], waiting: Iterable[Document]
-) -> Takeover:
-    claim = ledger.as_claim(item)
-    record = claims.record(claim, ledger.domains)
+def _describe_zones(found: Sequence[Ledger]) -> Iterator[Takeover]:
+    """Yield the zones that can be taken over. Zones that have found the same one are rivals."""
+    offers = []
+    seekers = defaultdict[tuple[str, str], set[ObjectKey]](set)
+    for ledger in found:
+        if adoptable := zone_status(ledger).adoptable:
+            domain = ledger.unit.spec.zone.domain_name
+            offers.append((ledger.key, domain, adoptable))
+            seekers[domain, adoptable.found].add(ledger.key)
+    for key, domain, adoptable in offers:
+        others = tuple(sorted(seekers[domain, adoptable.found] - {key}))
+        yield Takeover(key, None, domain, "zone", adoptable.token, adoptable.found, rivals=others)
+
+
+def _describe_record_set(offer: Offer, removed: Sequence[OtherType], waiting: Iterable[RecordSet]) -> Takeover:
+    ledger, row, adoptable = offer
+    claim = ledger.as_claim(row)
+    record = claims.describe_record(claim, ledger.domains)
+    marker_owners = set(adoptable.marker_owners or ())
+    for other in removed:
+        marker_owners.update(other.marker_owners or ())
     return Takeover(
-        ledger.key,
-        ledgers.owner(item),
-        record.name,
-        record.title,
-        offer["token"],
-        offer["found"],
-        offer.get("wanted", ""),
-        tuple(sorted({owner for one in (offer, *others) for owner in one.get("markerOwners", ())})),
-        tuple(sorted(set(map(claims.key_of, waiting)) - {ledgers.owner(item)})),
-        claims.is_preview(claim) and not is_over_quota(item),
-        tuple((one["token"], one["found"]) for one in others),
-        is_over_quota(item),
+        zone=ledger.key,
+        owner=row.item.key,
+        name=record.name,
+        title=record.title,
+        token=adoptable.token,
+        found=adoptable.found,
+        wanted=adoptable.wanted or "",
+        marker_owners=tuple(sorted(marker_owners)),
+        rivals=tuple(sorted({rival.key for rival in waiting} - {row.item.key})),
+        is_preview=claims.is_preview(claim) and not is_over_quota(row.item),
+        removals=tuple(Removal(other.token, other.found) for other in removed),
+        is_over_quota=is_over_quota(row.item),
     )
 
 

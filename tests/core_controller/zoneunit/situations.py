@@ -10,7 +10,8 @@ from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
-from kubectl_dns.commands.restore.finishing import finished
+from kubectl_dns.commands.restore.finishing import make_finished
+from kubectl_dns.objects.models import ZoneUnit
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
@@ -58,7 +59,7 @@ def after(base: UnitSnapshot, item: RecordSetItem | None, situation: str) -> dic
     assert words <= {"live", *RECORD_SET, *ZONE_WORDS, *RESULTS, *OTHERS, *OPERATOR}
     if words & OPERATOR:
         unit = {"kind": "ZoneUnit", "metadata": {}, "spec": {"recordSets": [item.to_json()]}}
-        left = finished(unit, {WWW}, adopts=False)["spec"]["recordSets"]
+        left = make_finished(ZoneUnit.read(unit), {WWW}, adopts=False)["spec"]["recordSets"]
         documents = [as_restored(item.to_json(), base.now)] if "restore" in words else left
         return {one.key: one for one in map(RecordSetItem.model_validate, documents)}
     now = base.now + timedelta(hours="later" in words)

@@ -15,7 +15,7 @@ from tests.simulation.world.world import Stage, World
 with suppress(ImportError):  # 0.3.0 has no such command, and the other steps can still be played on its code
     from kubectl_dns.commands.restore import finishing, loading
     from kubectl_dns.commands.restore.review import Review
-    from kubectl_dns.objects import ledgers
+    from kubectl_dns.objects import ledgers, models
 
 LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
 Store = dict[ResourceType, dict[ObjectKey, Document]]
@@ -71,15 +71,15 @@ class Backups:
                 elif "deletionTimestamp" not in metadata:
                     world.run(api.replace(kind, key, body))
 
-    def finish(self) -> None:
+    def finish(self, *, adopts: bool = False) -> None:
         """Do what `kubectl dns restore --yes` does. Like the command, wait until the list is complete."""
         for world in self._worlds if self._today else ():
-            self._finish(world)
+            self._finish(world, adopts=adopts)
 
-    def _finish(self, world: World) -> None:
+    def _finish(self, world: World, *, adopts: bool) -> None:
         api = self._api
         for _ in range(15):
-            if (review := self._review(world)).is_complete:
+            if (review := self.review(world)).is_complete:
                 break
             world.wait(60)
         else:
@@ -89,13 +89,19 @@ class Backups:
         for kind in reversed(LEDGER):
             for key in world.keys(kind):
                 if found := api.read(kind, key):
-                    body = finishing.finished(found, finishing.left_over(review), adopts=False)
+                    body = finishing.make_finished(
+                        read_ledger_object(found), finishing.left_over(review), adopts=adopts
+                    )
                     world.run(api.replace(kind, key, body))
 
-    def _review(self, world: World) -> "Review":
+    def review(self, world: World) -> "Review":
+        """Read what the command would list."""
         read = self._api.read
-        (ledger,) = ledgers.grouped(read(kind, key) for kind in LEDGER for key in world.keys(kind))
-        return Review(ledger, read(ZONES, world.key), {key: read(RECORD_SETS, key) for key in world.keys(RECORD_SETS)})
+        objects = (read_ledger_object(read(kind, key)) for kind in LEDGER for key in world.keys(kind))
+        (ledger,) = ledgers.group_objects(objects)
+        zone = read(ZONES, world.key)
+        record_sets = {key: models.RecordSet.read(read(RECORD_SETS, key)) for key in world.keys(RECORD_SETS)}
+        return Review(ledger, models.Zone.read(zone) if zone else None, record_sets)
 
     def _lose_cluster(self) -> None:
         """Wait for calls that are on their way. From then on, another judge decides."""
@@ -117,7 +123,8 @@ class Backups:
 
     def _put_back(self, way: str, kind: ResourceType, document: Document) -> None:
         if way in {"command", "etcd"} and kind in LEDGER:
-            document["metadata"]["annotations"] = ledgers.annotations(document) | loading.first_annotations(document)
+            saved = document["metadata"].get("annotations") or {}
+            document["metadata"]["annotations"] = saved | loading.first_annotations(document)
         if way == "etcd":
             self._api.seed(kind, document)
         elif kind in LEDGER:
@@ -143,6 +150,10 @@ class Backups:
 
     def _read(self, *kinds: ResourceType) -> Store:
         return {kind: {key: self._api.read(kind, key) for key in self._keys(kind)} for kind in kinds}
+
+
+def read_ledger_object(document: Document) -> "ledgers.LedgerObject":
+    return (models.ZoneUnit if document["kind"] == "ZoneUnit" else models.ZoneUnitSlice).read(document)
 
 
 def _is_live(claim: Document) -> bool:

@@ -3,8 +3,9 @@
 from kubectl_dns.commands.restore import finishing, loading
 from kubectl_dns.commands.restore.review import Review
 from kubectl_dns.objects import ledgers
+from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
+from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups, read_ledger_object
 from tests.simulation.actors.faults import BEFORE_LIST
 from tests.simulation.dnssec.objects import is_live, key
 
@@ -33,14 +34,17 @@ class SignedBackups(Backups):
 
     def finish(self) -> None:
         """Do what `kubectl dns restore --yes` does, for each Zone."""
-        world, kinds = self._world, {kind.kind: kind for kind in LEDGER}
-        for ledger in ledgers.grouped(each for found in self._read(*LEDGER).values() for each in found.values()):
-            zone = world.objects.zone(ledger.unit["metadata"]["name"])
-            left = finishing.left_over(Review(ledger, zone or None, self._read(RECORD_SETS)[RECORD_SETS]))
+        world = self._world
+        objects = [read_ledger_object(each) for found in self._read(*LEDGER).values() for each in found.values()]
+        for ledger in ledgers.group_objects(objects):
+            zone = world.objects.zone(ledger.key.name)
+            record_sets = {name: RecordSet.read(each) for name, each in self._read(RECORD_SETS)[RECORD_SETS].items()}
+            left = finishing.left_over(Review(ledger, Zone.read(zone) if zone else None, record_sets))
             for each in (*ledger.slices, ledger.unit):
-                place = kinds[each["kind"]], key(each["metadata"]["name"])
+                place = each.resource, key(each.key.name)
                 if found := self._api.read(*place):
-                    world.run(self._api.replace(*place, finishing.finished(found, left, adopts=False)))
+                    body = finishing.make_finished(read_ledger_object(found), left, adopts=False)
+                    world.run(self._api.replace(*place, body))
 
     def _lose_cluster(self) -> None:
         world = self._world

@@ -46,14 +46,13 @@ class PairBackups(Backups):
         follows = any("follows" in each["spec"] for each in self._today[ZONES].values())
         return not (follows and _annotation(claim, "original"))
 
-    def _finish(self, world: World) -> None:
+    def _finish(self, world: World, *, adopts: bool) -> None:
         """The leader comes first. Then the operator deletes the copies that the command names."""
         if world is not self._world:
             world.wait(60)
-            existing = {"{namespace}/{name}".format_map(x["metadata"]) for x in self._today[RECORD_SETS].values()}
-            for name in self._review(world).stale_copies(existing):
+            for name in self.review(world).list_stale_copies(self._today[RECORD_SETS]):
                 world.delete(RECORD_SETS, world.key._replace(name=name))
-        super()._finish(world)
+        super()._finish(world, adopts=adopts)
 
     def _has_no_source(self, claim: Document) -> bool:
         """Return True for a copy that has changed since the backup, and that no live original can bring up to date."""

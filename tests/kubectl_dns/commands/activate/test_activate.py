@@ -7,7 +7,7 @@ import pytest
 
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands.activate import warnings
-from kubectl_dns.objects import inventory, ledgers
+from kubectl_dns.objects import inventory
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.takeovers import confirming
 from kubectl_dns.terminal.errors import RequestError
@@ -25,6 +25,10 @@ from tests.kubectl_dns.shared.sources.test_problem_list import TARGET, ingress
 
 PASSIVE = {"role": "Passive", "active": "blue", "token": "turn-1"}
 ACTIVE = {"role": "Active", "active": "green"}
+
+
+def annotations(document: Document) -> dict[str, str]:
+    return document["metadata"].get("annotations") or {}
 
 
 def unprogrammed(reason: str) -> list[Document]:
@@ -63,19 +67,19 @@ class Served(MemoryCluster):
 
     def _answer(self) -> None:
         for key, one in self.objects.items():
-            if request := ledgers.annotations(one).get(names.RECONCILE_REQUEST_ANNOTATION):
+            if request := annotations(one).get(names.RECONCILE_REQUEST_ANNOTATION):
                 one["status"]["handledReconcileRequest"] = request
-            if tokens := ledgers.annotations(one).get(CONFIRM):
+            if tokens := annotations(one).get(CONFIRM):
                 self.confirmed.append(set(tokens.split(",")))
                 self.obey(one, self.objects["zoneunits", *key[1:]]["status"])
 
     @property
     def is_confirmed(self) -> bool:
-        return CONFIRM in ledgers.annotations(self.objects[ZONE])
+        return CONFIRM in annotations(self.objects[ZONE])
 
 
 def switch(confirmed: Document, status: Document) -> None:
-    tokens = [None, *ledgers.annotations(confirmed)[CONFIRM].split(",")]
+    tokens = [None, *annotations(confirmed)[CONFIRM].split(",")]
     assert status["zone"]["activePassive"].get("token") in tokens
     status["zone"]["activePassive"] = ACTIVE
     for one in status["recordSets"]:
@@ -181,7 +185,7 @@ def change_row(confirmed: Document, status: Document) -> None:
 ENDS = {
     "cluster is red": (1, lambda _, status: status["zone"]["activePassive"].update({"active": "red", "token": "2"})),
     "ProviderAccessDenied": (1, lambda one, _: one["status"].update(conditions=unprogrammed("ProviderAccessDenied"))),
-    "withdrawn": (1, lambda one, _: ledgers.annotations(one).pop(CONFIRM)),
+    "withdrawn": (1, lambda one, _: annotations(one).pop(CONFIRM)),
     "changed": (1, change_row),
     "still stands": (4, lambda *_: None),
     f"annotate zone public --namespace dns {CONFIRM}-": (130, interrupt),

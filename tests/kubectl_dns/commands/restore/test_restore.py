@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.testing.items import a, unit_document

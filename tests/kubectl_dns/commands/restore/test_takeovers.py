@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.dns._markers import marked_names
 from tests.apiserver.manifests import changed
@@ -125,3 +125,14 @@ def test_a_live_record_is_no_success_until_its_other_family_is_gone(
     assert (called(*command, "--confirm", *codes()[0]).status, cluster.writes) == (1, [])
     (code,) = re.findall(r"--confirm (\w{12})", called(*command, "--dry-run").err)
     assert called(*command, "--confirm", code).status == status
+
+
+def test_a_policy_of_a_later_release_grants_no_removal(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = served(monkeypatch, offering(otherTypes=[{"token": "six", "type": "AAAA", "found": "AAAA (::1)"}]))
+    selector = {"matchExpressions": [{"key": "dns", "operator": "Matches", "values": ["y.*"]}]}
+    records = [{"name": {"pattern": ".*"}, "types": ["A", "AAAA"]}]
+    cluster.objects[ZONE]["spec"]["allowedRecordSets"] = [{"namespaces": {"selector": selector}, "records": records}]
+
+    ended = called("restore", "--timeout=0", "--replace-other-types", "--dry-run")
+
+    assert (ended.status, "policy cannot be checked, because" in ended.out, "removes:" in ended.out) == (1, True, False)
