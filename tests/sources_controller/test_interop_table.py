@@ -11,11 +11,12 @@ from e2e.switch.installation import IMAGE
 from kubectl_dns.commands.migrate.progress import results
 from kubectl_dns.commands.migrate.progress.causes import with_causes
 from kubectl_dns.commands.migrate.progress.results import Result
-from kubectl_dns.objects.claims import key_of
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.pipelines import ClusterDNSProvider
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import ResourceType
+from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.reasons import WarningReason
 from tests.kubectl_dns.commands.migrate.external_dns.installations import deployment, translated
@@ -59,8 +60,8 @@ def report_aaaa_aliases(world: World, table: Table) -> None:
 def compared(world: World, table: Table) -> Iterator[results.Row]:
     """Yield the results that the provider's controller would give if its zone had the column of ExternalDNS."""
     theirs = {records.Record(row.name, text): Result(row.result) for row in table.rows for text in row.external_dns}
-    ours = {key_of(one): records.of_record_set(one["spec"], ZONE_ID) for one in world.record_sets()}
-    existing, zone = {one.key for one in theirs}, ("dns", "zone")
+    ours = {RecordSet.read(one).key: records.of_record_set(one["spec"], ZONE_ID) for one in world.record_sets()}
+    existing, zone = {one.key for one in theirs}, ObjectKey("dns", "zone")
     for owner, one in ours.items():
         result = theirs.get(one, Result.OVERWRITTEN if one.key in existing else Result.CREATED)
         yield results.Row(*one.key, result, zone, owner)
@@ -78,7 +79,8 @@ async def test_the_translated_pipeline_publishes_what_the_table_says_and_notes_t
 
     ours = [records.of_record_set(one["spec"], ZONE_ID) for one in world.record_sets()]
     pipeline = world.api.read(CLUSTER_DNS_PROVIDERS, *world.api.keys(CLUSTER_DNS_PROVIDERS))
-    preview = with_causes(list(compared(world, table)), world.record_sets(), pipeline)
+    made = map(RecordSet.read, world.record_sets())
+    preview = with_causes(list(compared(world, table)), made, ClusterDNSProvider.read(pipeline))
     mistakes = table.mistakes(lambda row: row.dnsapi, ours) + table.unexplained([one.as_json() for one in preview])
     assert not mistakes, "\n".join(mistakes)
 

@@ -6,8 +6,10 @@ from kubectl_dns.commands.migrate.progress import report
 from kubectl_dns.commands.migrate.progress.causes import with_causes
 from kubectl_dns.commands.migrate.progress.comparison import Comparison
 from kubectl_dns.commands.migrate.progress.results import Result, Row
-from kubectl_dns.objects.claims import key_of
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.pipelines import ClusterDNSProvider
 from kubectl_dns.shared.installation.pipelines import PipelineRef
+from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
@@ -118,15 +120,15 @@ async def previewed(world: World, objects: Objects, record: str, result: Result)
     for kind, body in objects:
         world.put(kind, body)
     await world.settle(5)
-    (name, type_), zone, made = record.split(" "), ("dns", "example-com"), world.record_sets()
+    name, type_ = record.split(" ")
+    zone = ObjectKey("dns", "example-com")
+    made = [*map(RecordSet.read, world.record_sets())]
+    stored = ClusterDNSProvider.read(pipeline(world))
     asked = Row(f"{name}.example.com".lstrip("."), type_, result, zone)
     rows = [
-        Row(one["metadata"]["annotations"][HOSTNAME_ANNOTATION], one["spec"]["type"], result, zone, key_of(one))
-        for one in made
+        Row(one.metadata.annotations[HOSTNAME_ANNOTATION], str(one.spec.type), result, zone, one.key) for one in made
     ]
-    (row,) = (
-        one for one in with_causes(rows + [asked] * (result is LEFT), made, pipeline(world)) if one.key == asked.key
-    )
+    (row,) = (one for one in with_causes(rows + [asked] * (result is LEFT), made, stored) if one.key == asked.key)
     return row
 
 
@@ -169,7 +171,8 @@ async def test_the_notes_of_a_preview_go_at_the_switch(world: World) -> None:
 
 
 def show(world: World, *rows: Row) -> None:
-    reports, found = {("dns", "example-com"): {"count": 2}}, pipeline(world)
+    reports = {ObjectKey("dns", "example-com"): MarkerReport(request="", count=2)}
+    found = ClusterDNSProvider.read(pipeline(world))
     report.show(Comparison(PipelineRef("", "main"), found, {}, reports, with_causes(rows, [], found)))
 
 

@@ -4,8 +4,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from kubectl_dns.commands.migrate.progress.results import Result, Row
-from kubectl_dns.objects.claims import Document, key_of
-from kubectl_dns.shared.installation.pipelines import annotations, status
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.pipelines import Pipeline
+from libdnsapi.api.externaldns._compatibility import OmittedName
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference, Effect
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION
 
@@ -20,40 +21,50 @@ _EFFECTS = {
 }
 
 
-def with_causes(rows: Sequence[Row], record_sets: Iterable[Document], pipeline: Document) -> list[Row]:
+def with_causes(rows: Sequence[Row], record_sets: Iterable[RecordSet], pipeline: Pipeline) -> list[Row]:
     """Add to each row of `migrate status` the differences from ExternalDNS's behaviour that can explain it."""
-    noted = {key_of(one): annotations(one).get(DIFFERENCES_ANNOTATION, "").split(",") for one in record_sets}
-    by_name: dict[str, set[str]] = {}
+    annotated = {claim.key: claim.metadata.annotations.get(DIFFERENCES_ANNOTATION, "") for claim in record_sets}
+    by_name: dict[str, set[str]] = {row.name: set() for row in rows}
     namespaces: dict[str, str] = {}
     for row in rows:
-        by_name.setdefault(row.name, set()).update(noted[row.owner] if row.owner else ())
-        if row.owner and namespaces.setdefault(row.name, row.owner[0]) != row.owner[0]:
+        if row.owner is None:
+            continue
+        by_name[row.name].update(annotated[row.owner].split(","))
+        first_namespace = namespaces.setdefault(row.name, row.owner.namespace)
+        if first_namespace != row.owner.namespace:
             by_name[row.name].add(Difference.SHARED_NAME)
-    omitted: dict[str, Document] = {}
-    for one in status(pipeline).get("omitted") or ():
-        by_name.setdefault(one["name"], set()).add(one["cause"])
-        omitted[one["name"]] = one  # the reasons of Events come last
-    return [replace(_with_object(row, omitted.get(row.name)), differences=_differences(row, by_name)) for row in rows]
+
+    omissions: dict[str, OmittedName] = {}
+    for omitted in pipeline.status.omitted or ():
+        by_name.setdefault(omitted.name, set()).add(omitted.cause)
+        omissions[omitted.name] = omitted  # the reasons of Events come last
+    return [
+        replace(_with_object(row, omissions.get(row.name)), differences=_find_differences(row, by_name)) for row in rows
+    ]
 
 
-def _with_object(row: Row, omitted: Document | None) -> Row:
+def _with_object(row: Row, omitted: OmittedName | None) -> Row:
     if omitted is None or row.result is not Result.UNMANAGED:
         return row
-    reason = "" if omitted["cause"] in DIFFERENCES else omitted["cause"]
-    return replace(row, reason=reason, message=f"The pipeline does not publish it for {omitted['source']}.")
+    reason = "" if omitted.cause in DIFFERENCES else omitted.cause
+    return replace(row, reason=reason, message=f"The pipeline does not publish it for {omitted.source}.")
 
 
-def _differences(row: Row, by_name: Mapping[str, set[str]]) -> tuple[Difference, ...]:
+def _find_differences(row: Row, by_name: Mapping[str, set[str]]) -> tuple[Difference, ...]:
     if (effect := _EFFECTS.get(row.result)) is None:
         return ()
     # A pod's name has one label more than its Service's, and an SRV record has two.
     parent = row.name.split(".", 2 if row.type == "SRV" else 1)[-1]
     above = by_name.get(parent, ()) if effect is Effect.OMITS else ()
-    found = tuple(
-        id_
-        for id_, one in DIFFERENCES.items()
-        if not one.types or row.type in one.types
-        if (id_ in by_name[row.name] and effect in one.effect) or (id_ in above and Effect.OMITS_BELOW in one.effect)
-    )
+
+    found = []
+    for difference, description in DIFFERENCES.items():
+        if description.types and row.type not in description.types:
+            continue
+        explains_here = difference in by_name[row.name] and effect in description.effect
+        explains_from_above = difference in above and Effect.OMITS_BELOW in description.effect
+        if explains_here or explains_from_above:
+            found.append(difference)
     # Every annotated object has some prefix, so that is the last guess.
-    return tuple(one for one in found if one is not Difference.EITHER_PREFIX) or found
+    likelier = [difference for difference in found if difference is not Difference.EITHER_PREFIX]
+    return tuple(likelier or found)

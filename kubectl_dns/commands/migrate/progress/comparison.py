@@ -9,13 +9,16 @@ from kubectl_dns.commands.migrate.progress import results
 from kubectl_dns.commands.migrate.progress.causes import with_causes
 from kubectl_dns.commands.migrate.progress.results import CHANGING, Result, Row
 from kubectl_dns.commands.migrate.progress.zone_requests import ZoneRequests, taken_back
-from kubectl_dns.objects import claims, ledgers
-from kubectl_dns.objects.claims import Document, ZoneKey, is_preview
+from kubectl_dns.objects import claims, ledgers, reading
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.installation import pipelines
 from kubectl_dns.shared.installation.pipelines import PipelineRef
 from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
@@ -32,19 +35,19 @@ class Comparison:
     """The current result. `waits` says what is still pending, and `problems` says why the result is incomplete."""
 
     ref: PipelineRef
-    pipeline: Document
-    zones: dict[ZoneKey, Document]
-    reports: dict[ZoneKey, Document]
+    pipeline: Pipeline
+    zones: dict[ObjectKey, Zone]
+    reports: dict[ObjectKey, MarkerReport]
     rows: list[Row]
     problems: tuple[str, ...] = ()
     waits: str = ""
-    unread: frozenset[ZoneKey] = frozenset()
+    unread: frozenset[ObjectKey] = frozenset()
     """The Zones whose ledgers may not be read, so that unmarked records count as another owner's."""
 
     @property
     def is_preview(self) -> bool:
         """True if the pipeline has `spec.preview`, so it has not taken over from ExternalDNS yet."""
-        return bool(self.pipeline["spec"].get("preview"))
+        return bool(self.pipeline.spec.preview)
 
     @property
     def counts(self) -> Counter[Result]:
@@ -54,17 +57,34 @@ class Comparison:
     @property
     def unlisted(self) -> int:
         """How many unmanaged records with an ExternalDNS marker the Zones count but do not list."""
-        return sum(one.get("unmanagedCount", 0) - len(one.get("unmanaged") or ()) for one in self.reports.values())
+        return sum(report.unmanaged_count - len(report.unmanaged or ()) for report in self.reports.values())
 
-    def total(self, field: str) -> int:
-        """Return the sum of one field over all Zones' reports about ExternalDNS markers."""
-        return sum(report.get(field) or 0 for report in self.reports.values())
+    @property
+    def owner_id(self) -> str:
+        """The owner id of the ExternalDNS that the pipeline takes over from, or ""."""
+        settings = self.pipeline.spec.take_over
+        return settings.txt_owner_id if settings else ""
+
+    @property
+    def marker_count(self) -> int:
+        """How many markers that owner has in all Zones."""
+        return sum(report.count for report in self.reports.values())
+
+    @property
+    def kept_count(self) -> int:
+        """How many of these a removal leaves in place."""
+        return sum(report.kept_count for report in self.reports.values())
+
+    @property
+    def seems_encrypted(self) -> bool:
+        """True if the owner has no marker that dnsapi can read, and some records look like encrypted ones."""
+        return not self.marker_count and any(report.encrypted_count for report in self.reports.values())
 
     @property
     def code(self) -> ExitCode:
         """The exit code, which says whether switching from ExternalDNS would change a DNS answer, or is unfinished."""
         counts = self.counts
-        if self.problems or counts[Result.UNKNOWN] or (self.total("encryptedCount") and not self.total("count")):
+        if self.problems or counts[Result.UNKNOWN] or self.seems_encrypted:
             return ExitCode.UNKNOWN
         if self.waits:
             return ExitCode.TIMEOUT
@@ -77,36 +97,43 @@ class Progress:
 
     def __init__(self) -> None:
         """Start with nothing printed."""
-        self._said, self._next_at = "", 0.0
+        self._printed = ""
+        self._next_at = 0.0
 
     def say(self, text: str) -> None:
         """Print a text if it differs from the last one."""
-        if text and text != self._said and time.monotonic() >= self._next_at:
+        if text and text != self._printed and time.monotonic() >= self._next_at:
             output.say(text)
-            self._said, self._next_at = text, time.monotonic() + PROGRESS_SECONDS
+            self._printed = text
+            self._next_at = time.monotonic() + PROGRESS_SECONDS
 
 
 def compare(cluster: Cluster, ref: PipelineRef, until: float) -> Comparison:
     """Return the result of a fresh comparison, or what is known at the time `until` of the monotonic clock."""
-    requests, progress = ZoneRequests(cluster, pipelines.marker_request(ref.get(cluster))), Progress()
+    requests = ZoneRequests(cluster, pipelines.marker_request(ref.get(cluster)))
+    progress = Progress()
     asked_for: object = None
     last: object = None
     since = time.monotonic()
     with taken_back(cluster, LIST_MARKERS_ANNOTATION, requests.annotated):
         while True:
-            now, found = time.monotonic(), _look(cluster, ref, requests)
+            now = time.monotonic()
+            found = _read_comparison(cluster, ref, requests)
             # The list of marked records is right only if the ledger had all RecordSets when it was made.
             subject = ({row.owner for row in found.rows if row.owner}, set(found.zones))
             if not found.counts[Result.PENDING] and subject != asked_for:
                 requests.ask(found.zones)
-                asked_for, found = subject, replace(found, waits=found.waits or "Comparing with the provider.")
+                asked_for = subject
+                found = replace(found, waits=found.waits or "Comparing with the provider.")
             else:
-                requests.ask(
-                    key for key in requests.asked & found.zones.keys() if requests.was_withdrawn(found.zones[key])
-                )
-            if (picture := (found.rows, found.problems, found.waits)) != last:
-                last, since = picture, now
-            if not found.waits and now - since >= _quiet(found):
+                asked = requests.asked & found.zones.keys()
+                requests.ask(key for key in asked if requests.was_withdrawn(found.zones[key]))
+
+            picture = (found.rows, found.problems, found.waits)
+            if picture != last:
+                last = picture
+                since = now
+            if not found.waits and now - since >= _choose_quiet_time(found):
                 return found
             if now >= until:
                 return replace(found, waits=found.waits or "The result may still change.")
@@ -114,46 +141,48 @@ def compare(cluster: Cluster, ref: PipelineRef, until: float) -> Comparison:
             time.sleep(PAUSE_SECONDS)
 
 
-def _quiet(found: Comparison) -> float:
-    is_ready = summarise(found.pipeline, CONDITIONS[found.ref.kind]).state is State.LIVE
+def _choose_quiet_time(found: Comparison) -> float:
+    is_ready = summarise(found.pipeline.document, CONDITIONS[found.ref.kind]).state is State.LIVE
     return QUIET_SECONDS if is_ready and any(row.owner for row in found.rows) else DOUBT_SECONDS
 
 
-def _look(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Comparison:
+def _read_comparison(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests) -> Comparison:
     pipeline = ref.get(cluster)
-    keys = pipelines.zone_keys(pipeline)
-    zones = requests.read(keys)
+    domains = {zone.ref.key: zone.domain_name for zone in pipeline.status.zones or ()}
+    zones = requests.read(domains)
     answered = {key for key in requests.asked & zones.keys() if requests.is_answered(zones[key])}
     reports = {key: report for key in sorted(answered) if (report := requests.report(zones[key]))}
-    domains = dict(zip(keys, (one["domainName"] for one in pipelines.status(pipeline).get("zones") or ()), strict=True))
     record_sets = ref.record_sets(cluster)
     rows, unread = _with_unmarked(cluster, results.rows(record_sets, domains, zones, reports))
     found = Comparison(ref, pipeline, zones, reports, with_causes(rows, record_sets, pipeline), unread=unread)
-    problems = tuple(problem for key in keys if (problem := requests.problem(key, zones.get(key))))
+
+    problems = tuple(problem for key in domains if (problem := requests.problem(key, zones.get(key))))
     problems += tuple(pipelines.ambiguous_zones(domains, {key: zones[key] for key in answered}))
-    if found.is_preview and (published := sum(not is_preview(one) for one in record_sets)):
+    published = sum(not claims.is_preview(claim) for claim in record_sets)
+    if found.is_preview and published:
         problems += (
             f"An earlier pipeline of this name has published {output.count(published, 'RecordSet')}. The preview "
             "neither compares nor updates them. When you remove preview, they follow their objects again.",
         )
-    ready = summarise(pipeline, CONDITIONS[ref.kind])
+
+    ready = summarise(pipeline.document, CONDITIONS[ref.kind])
     if ready.state is State.PENDING:
         return replace(found, problems=problems, waits=f"Waiting for the sources' controller to check {ref}.")
     if ready.state is not State.LIVE:
         return replace(found, problems=(f"{ref} is not Ready: {ready.reason}: {ready.message}", *problems))
-    return replace(found, problems=problems, waits=_waits(found, set(keys) - answered - requests.forbidden))
+    return replace(found, problems=problems, waits=_describe_wait(found, set(domains) - answered - requests.forbidden))
 
 
-def _with_unmarked(cluster: Cluster, rows: list[Row]) -> tuple[list[Row], frozenset[ZoneKey]]:
+def _with_unmarked(cluster: Cluster, rows: list[Row]) -> tuple[list[Row], frozenset[ObjectKey]]:
     """Look up in the ledgers which records have no marker at all. Also return the Zones whose ledgers are closed."""
     keys = {row.zone for row in rows if row.result is Result.LEFT}
-    found = [ledger for key in sorted(keys) if (ledger := ledgers.readable(cluster, key))]
-    record_sets = claims.widest(cluster, "recordsets", found[0].key[0])[0] if found else []
-    unread = frozenset(keys - {one.key for one in found})
-    return results.with_unmarked(rows, takeovers.in_ledgers(found, record_sets)), unread
+    found = [ledger for key in sorted(keys) if (ledger := ledgers.find_readable(cluster, key))]
+    record_sets = reading.list_visible(cluster, RecordSet, found[0].key.namespace) if found else []
+    unread = frozenset(keys - {ledger.key for ledger in found})
+    return results.with_unmarked(rows, takeovers.list_takeovers(found, record_sets)), unread
 
 
-def _waits(found: Comparison, open_zones: set[ZoneKey]) -> str:
+def _describe_wait(found: Comparison, open_zones: set[ObjectKey]) -> str:
     if pending := found.counts[Result.PENDING]:
         return f"Waiting for {pending} of {output.count(sum(bool(row.owner) for row in found.rows), 'RecordSet')}."
     return f"Waiting for the comparison of {output.count(len(open_zones), 'Zone')}." if open_zones else ""

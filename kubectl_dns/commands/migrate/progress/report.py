@@ -1,17 +1,16 @@
 """Prints a comparison: a row for each name and type, warnings, a summary and the next step."""
 
 from collections.abc import Callable, Iterator
+from itertools import chain
 
-from kubectl_dns.client.cluster import conditions
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.progress.comparison import Comparison
 from kubectl_dns.commands.migrate.progress.results import CHANGING, WORDS, Result, Row
-from kubectl_dns.objects import active_passive
-from kubectl_dns.objects.claims import Document
-from kubectl_dns.shared.installation.pipelines import status
+from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api.condition_types import ConditionStatus, ConditionType
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.externaldns._compatibility import MAX_OMITTED
 from libdnsapi.api.externaldns._differences import DIFFERENCES
 
@@ -34,7 +33,7 @@ def as_json(found: Comparison) -> Document:
         "preview": found.is_preview,
         "result": VERDICTS[found.code],
         "summary": {result.value: counts[result] for result in Result},
-        "markers": found.total("count"),
+        "markers": found.marker_count,
         "items": [row.as_json() for row in found.rows],
         "message": _pipeline_says(found),
         "warnings": list(warnings(found)),
@@ -46,9 +45,9 @@ def show(found: Comparison) -> None:
     """Print the table on standard output, and all else on standard error."""
     if found.rows:
         headings, cells = identities(found)
-        said = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
-        output.table((*headings, "RESULT", "DETAIL"), said)
-    for difference in sorted({one for row in found.rows for one in row.differences}):
+        lines = ((*first, WORDS[row.result], _detail(row)) for first, row in zip(cells, found.rows, strict=True))
+        output.table((*headings, "RESULT", "DETAIL"), lines)
+    for difference in sorted(set(chain.from_iterable(row.differences for row in found.rows))):
         output.say(f"{difference}: {DIFFERENCES[difference]}")
     counts = found.counts
     parts = "; ".join(f"{counts[result]} {WORDS[result]}" for result in Result if counts[result])
@@ -66,12 +65,12 @@ def show(found: Comparison) -> None:
 def identities(found: Comparison) -> tuple[list[str], list[list[str]]]:
     """Return the headings and cells that tell rows apart. Set identifier and Zone appear only if they are needed."""
     rows = found.rows
-    private = {key for key, zone in found.zones.items() if status(zone).get("visibility") == "Private"}
+    private = {key for key, zone in found.zones.items() if zone_facts.is_private(zone)}
     columns: dict[str, Callable[[Row], str]] = {"NAME": lambda row: row.name, "TYPE": lambda row: row.type}
     if any(row.set_identifier for row in rows):
         columns["IDENTIFIER"] = lambda row: row.set_identifier
     if len({(row.name, row.zone) for row in rows}) > len({row.name for row in rows}):
-        columns["ZONE"] = lambda row: "/".join(row.zone) + " (private)" * (row.zone in private)
+        columns["ZONE"] = lambda row: f"{row.zone} (private)" if row.zone in private else str(row.zone)
     return list(columns), [[cell(row) for cell in columns.values()] for row in rows]
 
 
@@ -81,9 +80,11 @@ def _detail(row: Row) -> str:
 
 
 def _result_detail(row: Row) -> str:
-    if one := row.takeover:
-        values = f"The provider has {one.found}, the RecordSet {one.wanted}." if one.wanted else f"Equal: {one.found}."
-        others = f" Also wanted by {', '.join(map('/'.join, one.rivals))}." if one.rivals else ""
+    if takeover := row.takeover:
+        values = f"Equal: {takeover.found}."
+        if takeover.wanted:
+            values = f"The provider has {takeover.found}, the RecordSet {takeover.wanted}."
+        others = f" Also wanted by {', '.join(map(str, takeover.rivals))}." if takeover.rivals else ""
         return values + others
     if row.result in _WITH_CAUSE and row.reason:
         return f"{row.reason}: {row.message}"
@@ -101,7 +102,7 @@ def problems(found: Comparison) -> Iterator[str]:
     if unknown := [row for row in found.rows if row.result is Result.UNKNOWN]:
         first = unknown[0]
         yield f"{output.count(len(unknown), 'name')} cannot be compared, such as {first.name}: {_detail(first)}"
-    if found.total("encryptedCount") and not found.total("count"):
+    if found.seems_encrypted:
         yield (
             "The markers seem to be encrypted, and dnsapi cannot read them. Use adoption: Matching instead of "
             "takeOver, or have ExternalDNS write plain markers first."
@@ -114,10 +115,10 @@ def warnings(found: Comparison) -> Iterator[str]:
     """Yield warnings about a comparison that its table does not show, such as truncated lists."""
     if found.unlisted:
         yield f"{found.unlisted} more records are no longer managed. A Zone lists only the first ones."
-    if found.counts[Result.UNMANAGED] and len(status(found.pipeline).get("omitted") or ()) >= MAX_OMITTED:
+    if found.counts[Result.UNMANAGED] and len(found.pipeline.status.omitted or ()) >= MAX_OMITTED:
         yield "The pipeline lists only the first names that it omits. For other causes, see the Events of your objects."
     for key in sorted(found.unread):
-        yield f"You may not read the ledger of Zone {'/'.join(key)}, so a record left to an owner may have no marker."
+        yield f"You may not read the ledger of Zone {key}, so a record left to an owner may have no marker."
     yield from filter(None, map(active_passive.explain_passive, found.zones.values()))
     yield from _requested_in_vain(found)
     if hint := settings_hint(found):
@@ -130,8 +131,8 @@ def _requested_in_vain(found: Comparison) -> Iterator[str]:
             f"Objects still request {output.count(len(refused), 'record')} listed as no longer managed. "
             "Their Events say what to do. Solve this before the next step."
         )
-    omitted = status(found.pipeline).get("omitted") or ()
-    if names := sorted({one["name"] for one in omitted if one["cause"] == "AmbiguousPipeline"}):
+    omissions = found.pipeline.status.omitted or ()
+    if names := sorted({omitted.name for omitted in omissions if omitted.cause == "AmbiguousPipeline"}):
         yield (
             f"Several pipelines select {output.count(len(names), 'name')}, such as {names[0]}. After the switch, none "
             "publishes such a name. Narrow their filters, or name one in the annotation cluster-provider or provider."
@@ -140,8 +141,8 @@ def _requested_in_vain(found: Comparison) -> Iterator[str]:
 
 def _pipeline_says(found: Comparison) -> str:
     """Return the message of a Ready pipeline. It names what the spec asks for and the pipeline does not serve."""
-    ready = conditions(found.pipeline).get(ConditionType.READY) or {}
-    return str(ready.get("message", "")) if ready.get("status") == ConditionStatus.TRUE else ""
+    ready = find_condition(found.pipeline.status.conditions, ConditionType.READY)
+    return ready.message if ready is not None and ready.is_true else ""
 
 
 def settings_hint(found: Comparison) -> str | None:
@@ -151,13 +152,13 @@ def settings_hint(found: Comparison) -> str | None:
     is_taken = any(counts[result] for result in (Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN))
     if not found.reports or is_taken or counts[Result.LEFT] + counts[Result.UNMARKED] <= counts[Result.LIVE]:
         return None
-    owner = found.pipeline["spec"]["takeOver"]["txtOwnerId"]
-    if total := found.total("count"):
+    owner = found.owner_id
+    if total := found.marker_count:
         return (
             f"Owner {owner} has {output.count(total, 'marker')}, but most records of this pipeline have none. Check "
             "txtPrefix, txtSuffix and txtWildcardReplacement in spec.takeOver."
         )
-    others = sorted({other for report in found.reports.values() for other in report.get("otherOwners") or ()})
+    others = sorted(set(chain.from_iterable(report.other_owners or () for report in found.reports.values())))
     seen = f" The markers there name: {', '.join(others)}." if others else ""
     return f"No marker names the owner {owner}. Check spec.takeOver.txtOwnerId.{seen}"
 
@@ -171,14 +172,15 @@ def _unmarked(found: Comparison) -> Iterator[str]:
     elif listed:
         yield f"The switch is not complete: dnsapi does not update {records}."
         yield "If a record is somebody else's, stop publishing its name. If it is yours, the Zone's owner runs"
-        for one in listed:
-            effect = "overwrites" if one.wanted else "keeps"
-            command = spell_dns("restore", namespace=one.zone[0], confirm=one.code)
-            yield f"  {command}   # {effect} {one.name} {one.title}"
+        for takeover in listed:
+            effect = "overwrites" if takeover.wanted else "keeps"
+            command = spell_dns("restore", namespace=takeover.zone.namespace, confirm=takeover.code)
+            yield f"  {command}   # {effect} {takeover.name} {takeover.title}"
 
 
 def _conclusion(found: Comparison) -> Iterator[str]:
-    counts, ref = found.counts, found.ref
+    counts = found.counts
+    ref = found.ref
     changes = output.count(sum(counts[result] for result in CHANGING), "answer")
     if found.code not in {ExitCode.DONE, ExitCode.CHANGES}:
         yield "The result is incomplete. Run this command again when the errors are solved."
@@ -196,6 +198,6 @@ def _conclusion(found: Comparison) -> Iterator[str]:
         patch += ["--type=merge", "-p", _SWITCH]
         yield "Next, if the list is right: stop ExternalDNS, then remove preview from the pipeline's manifest, or run"
         yield f"  {spell_kubectl(*patch)}"
-    elif found.total("count") > found.total("keptCount") and not counts[Result.UNMARKED]:
+    elif found.marker_count > found.kept_count and not counts[Result.UNMARKED]:
         yield "Next, when you no longer want to go back to ExternalDNS, run"
         yield f"  {spell_dns('migrate remove-markers', ref.path)}"

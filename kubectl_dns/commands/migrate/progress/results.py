@@ -4,13 +4,15 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
-from kubectl_dns.shared.installation.pipelines import annotations
 from kubectl_dns.shared.takeovers.takeovers import Takeover
-from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
 from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
@@ -70,8 +72,8 @@ class Row:
     name: str
     type: str
     result: Result
-    zone: ZoneKey
-    owner: ZoneKey | None = None
+    zone: ObjectKey
+    owner: ObjectKey | None = None
     reason: str = ""
     message: str = ""
     set_identifier: str = ""
@@ -80,60 +82,71 @@ class Row:
     """How the Zone's owner can take over an unmarked record."""
 
     @property
-    def key(self) -> tuple[ZoneKey, str, str, str]:
+    def key(self) -> tuple[ObjectKey, str, str, str]:
         """Identifies the record set at the provider."""
         return self.zone, self.name, self.type, self.set_identifier
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
-        zone, owner = (key and {"namespace": key[0], "name": key[1]} for key in (self.zone, self.owner))
-        said = {"result": self.result.value, "reason": self.reason, "message": self.message}
-        member = {"setIdentifier": self.set_identifier} if self.set_identifier else {}
-        causes = {"differences": list(map(str, self.differences))} if self.differences else {}
-        said |= {"code": self.takeover.code} if self.takeover and not self.takeover.is_preview else {}
-        return {"name": self.name, "type": self.type, **member, **said, **causes, "zone": zone, "owner": owner}
+        fields: Document = {"name": self.name, "type": self.type}
+        if self.set_identifier:
+            fields["setIdentifier"] = self.set_identifier
+        fields |= {"result": self.result.value, "reason": self.reason, "message": self.message}
+        if self.takeover and not self.takeover.is_preview:
+            fields["code"] = self.takeover.code
+        if self.differences:
+            fields["differences"] = list(map(str, self.differences))
+        return fields | {"zone": as_reference(self.zone), "owner": as_reference(self.owner) if self.owner else None}
 
 
 def rows(
-    record_sets: Iterable[Document],
-    domains: Mapping[ZoneKey, str],
-    zones: Mapping[ZoneKey, Document],
-    reports: Mapping[ZoneKey, Document],
+    record_sets: Iterable[RecordSet],
+    domains: Mapping[ObjectKey, str],
+    zones: Mapping[ObjectKey, Zone],
+    reports: Mapping[ObjectKey, MarkerReport],
 ) -> list[Row]:
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
-    found = [_row(one, domains, zones) for one in record_sets]
+    found = [_describe_claim(claim, domains, zones) for claim in record_sets]
     asked = {row.key for row in found}
     # An AAAA alias gets its RecordSet only after its A alias was compared.
     asked |= {replace(row, type="AAAA").key for row in found if row.type == "A" and row.result in _UNDECIDED}
     for zone, report in reports.items():
-        marked = (_unmanaged(one, zone) for one in report.get("unmanaged") or ())
+        marked = (_describe_unmanaged(record, zone) for record in report.unmanaged or ())
         found += [row for row in marked if row.key not in asked]
     return sorted(found, key=lambda row: (row.name.split(".")[::-1], row.type, row.key, row.owner or ("", "")))
 
 
 def with_unmarked(found: Iterable[Row], takeovers: Iterable[Takeover]) -> list[Row]:
     """Tell the records without any marker from those of another owner. ExternalDNS often has none for the apex."""
-    unmarked = {one.owner: one for one in takeovers if one.owner and not one.marker_owners}
-    return [
-        replace(row, result=Result.UNMARKED, takeover=unmarked[row.owner])
-        if row.result is Result.LEFT and row.owner in unmarked
-        else row
-        for row in found
-    ]
+    unmarked = {takeover.owner: takeover for takeover in takeovers if takeover.owner and not takeover.marker_owners}
+    changed = []
+    for row in found:
+        if row.result is Result.LEFT and row.owner in unmarked:
+            changed.append(replace(row, result=Result.UNMARKED, takeover=unmarked[row.owner]))
+        else:
+            changed.append(row)
+    return changed
 
 
-def _unmanaged(marked: Document, zone: ZoneKey) -> Row:
-    return Row(marked["name"], marked["type"], Result.UNMANAGED, zone, set_identifier=marked.get("setIdentifier", ""))
+def _describe_unmanaged(record: MarkedRecord, zone: ObjectKey) -> Row:
+    return Row(record.name, record.type, Result.UNMANAGED, zone, set_identifier=record.set_identifier or "")
 
 
-def _row(claim: Document, domains: Mapping[ZoneKey, str], zones: Mapping[ZoneKey, Document]) -> Row:
-    record = claims.record(claim, domains)
-    summary, zone = record.summary, zones.get(record.zone)
-    is_foreign = record.owner[0] != record.zone[0] and "marker" in (claim["spec"].get("adoption") or {})
-    allows = zone is not None and is_true(annotations(zone).get(ALLOW_ADOPTION_ANNOTATION))
-    result = result_of(summary, lacks_permission=is_foreign and not allows)
-    said, member = (summary.reason, summary.message), claim["spec"].get("setIdentifier") or ""
-    return Row(record.name, record.type, result, record.zone, record.owner, *said, member)
+def _describe_claim(claim: RecordSet, domains: Mapping[ObjectKey, str], zones: Mapping[ObjectKey, Zone]) -> Row:
+    record = claims.describe_record(claim, domains)
+    zone = zones.get(record.zone)
+    needs_permission = record.owner.namespace != record.zone.namespace and "marker" in (claim.spec.adoption or {})
+    has_permission = zone is not None and zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION)
+    return Row(
+        name=record.name,
+        type=record.type,
+        result=result_of(record.summary, lacks_permission=needs_permission and not has_permission),
+        zone=record.zone,
+        owner=record.owner,
+        reason=record.summary.reason,
+        message=record.summary.message,
+        set_identifier=record.set_identifier,
+    )
 
 
 def result_of(summary: Summary, *, lacks_permission: bool) -> Result:

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 import pytest
 
 from kubectl_dns.commands.migrate.progress.results import Result, rows
+from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.sources.simulation import SourcesSimulation
 
@@ -22,7 +23,7 @@ def s() -> Iterator[SourcesSimulation]:
 def results(s: SourcesSimulation) -> set[tuple[str, Result]]:
     """Return what `migrate status` says about each namespace."""
     stored = [s.world.api.read(RECORD_SETS, key) for key in s.world.api.keys(RECORD_SETS)]
-    return {(row.owner[0], row.result) for row in rows(stored, {}, {}, {})}
+    return {(row.owner.namespace, row.result) for row in rows(map(RecordSet.read, stored), {}, {}, {})}
 
 
 def preview(s: SourcesSimulation, first: str, second: str, balancer: str = "one") -> None:

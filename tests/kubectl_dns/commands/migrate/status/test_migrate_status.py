@@ -14,10 +14,12 @@ import pytest
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.commands.migrate.progress.results import Result, rows
 from kubectl_dns.inputs.options import ConnectionOptions
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
 
 Document = dict[str, Any]
@@ -280,7 +282,12 @@ def test_markers_are_removed_after_the_consequences_were_named(world: World) -> 
     [
         (lambda world: world.pipeline["spec"].update(preview=True), ["--yes"], 1, "is a preview"),
         (lambda world: world.pipeline["spec"].clear(), ["--yes"], 2, "has no spec.takeOver"),
-        (lambda world: world.more_status.update(paused={"since": "x"}), ["--yes"], 1, "resume dns/z"),
+        (
+            lambda world: world.more_status.update(paused={"since": "2026-01-01T00:00:00Z"}),
+            ["--yes"],
+            1,
+            "resume dns/z",
+        ),
         (not_ready, ["--yes"], 2, "no removal was started"),
         (lambda _: None, [], 2, "without a terminal, use --yes"),
         (lambda _: None, ["--dry-run"], 0, "2 markers of the owner prod can be removed"),
@@ -335,7 +342,7 @@ def test_the_second_namespace_that_wants_a_name_is_blocked_whatever_its_answers(
     for one, value in ((first, "192.0.2.1"), (second, address)):
         one["spec"] |= {"a": {"addresses": [value]}, "adoption": {"preview": True}}
 
-    found = rows([first, second], {("dns", "z"): "example.com"}, {}, {})
+    found = rows(map(RecordSet.read, [first, second]), {ObjectKey("dns", "z"): "example.com"}, {}, {})
     assert [row.result for row in found] == [Result.ADOPTED, Result.BLOCKED]
 
 
@@ -349,8 +356,9 @@ def test_a_wrong_owner_id_is_named_after_the_switch_too(world: World) -> None:
 
 
 def test_an_aaaa_alias_is_not_called_unmanaged_while_its_a_alias_cannot_be_compared() -> None:
-    reports = {("dns", "z"): {"unmanaged": [{"name": "www.example.com", "type": "AAAA"}]}}
-    found = rows([record_set("www", "NotAllowedByZone")], {("dns", "z"): "example.com"}, {}, reports)
+    zone = ObjectKey("dns", "z")
+    reports = {zone: MarkerReport(request="", count=1, unmanaged=[{"name": "www.example.com", "type": "AAAA"}])}
+    found = rows([RecordSet.read(record_set("www", "NotAllowedByZone"))], {zone: "example.com"}, {}, reports)
 
     assert [(row.type, row.result) for row in found] == [("A", Result.UNKNOWN)]
 
