@@ -124,8 +124,9 @@ TYPES: Mapping[str, Row] = MappingProxyType(
 
 
 def body_field(type_: str) -> str:
-    """Return the field of a RecordSet's spec that has the body of a type."""
-    return "rdata" if is_generic(type_) else type_.lower()
+    """Return the field of a RecordSet's spec that has the body of a type. A later release's type has `rdata`."""
+    has_own_body = type_.upper() in TYPES and not is_generic(type_)
+    return type_.lower() if has_own_body else "rdata"
 
 
 def is_generic(type_: str) -> bool:

@@ -23,7 +23,6 @@ CHANGES = {
 }
 WITHOUT_OBJECTS = {"init", "release", "mistakes"}
 LEFT_OUT = {
-    "types": ("check --no-dns --rollback-to",),
     "values": ("wait team-a/inside --for resolvable",),  # only the visibility says that DNS cannot be asked
 }
 REBUILT = {("zoneRef",), ("adoption",)}
@@ -127,7 +126,15 @@ def test_printed_manifests_keep_unknown_fields(case: str, recording: Recording, 
             assert later_release.find_lost_fields(stored, manifest) <= REBUILT, metadata
 
 
-@pytest.mark.parametrize("case", ["export dns/example.com", "keep dns/held.example --dry-run"])
+@pytest.mark.parametrize(
+    "case",
+    [
+        "export dns/example.com",
+        "keep dns/held.example --dry-run",
+        "keep dns/example.com --dry-run",
+        "undo gone.apps.example.com -n team-a",
+    ],
+)
 def test_printed_manifests_keep_a_record_of_an_unknown_type(case: str, recording: Recording, folder: Path) -> None:
     server = Server(later_release.change_types(recording), OWNER, "dns")
 
