@@ -8,25 +8,26 @@ from collections.abc import Callable, Sequence
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
-from kubectl_dns.objects import claims, grants, zone_facts
+from kubectl_dns.objects import claims, grants, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 KINDS = {"zones": ("zone", "zones", "dnszone"), "recordsets": ("recordset", "recordsets", "rset")}
 """The kind names that kubectl accepts before the slash."""
 
 
-def zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> ZoneKey:
+def zone(cluster: Cluster, text: str, connection: ConnectionOptions) -> ObjectKey:
     """Return the Zone of a name or domain. A domain is looked for in all namespaces, unless one is given."""
     namespace = "" if "/" in without_kind("zones", text) else namespace_of(connection)
     return find_zone(cluster, text, namespace, within=connection.namespace)
 
 
 def find_zone(
-    cluster: Cluster, text: str, namespace: str, *, within: str = "", listed: Sequence[Document] = ()
-) -> ZoneKey:
+    cluster: Cluster, text: str, namespace: str, *, within: str = "", listed: Sequence[RecordSet] = ()
+) -> ObjectKey:
     """Return the Zone of a name in `namespace`, or of a domain in `within` ("" for all namespaces).
 
     RecordSets in `listed` tell the domains of Zones that may not be read. The namespace's ZoneGrants come last.
@@ -34,36 +35,54 @@ def find_zone(
     if found := _existing(cluster, "zones", text, namespace):
         return found
     rest = without_kind("zones", text)
-    key, within = _key(rest, namespace), claims.named(rest, within)[0]
-    zones = claims.readable(cluster, "zones", [""]) or claims.readable(cluster, "zones", [key[0]])
-    domains = claims.domains(zones, listed)
+    key = _key(rest, namespace)
+    zones = reading.list_readable(cluster, Zone, [""]) or reading.list_readable(cluster, Zone, [key.namespace])
+    domains = claims.index_domains(zones, listed)
     if key in domains:
         return key
-    wanted = dns_name(key[1])
+
+    # The text is no name of a Zone, so read it as a domain.
+    wanted = dns_name(key.name)
     if namespace and wanted not in domains.values():
-        domains = grants.domains(cluster, [namespace])
-    team = "" if domains.keys() <= set(map(claims.key_of, zones)) else namespace
-    if (leaders := claims.leaders(cluster, zones, team)) and team:
-        domains |= {one: name for one, name in grants.domains(cluster, [team]).items() if one in leaders.values()}
-    fitting = [one for one, domain in domains.items() if domain == wanted and within in ("", one[0])]
-    fitting = [one for one in fitting if one not in leaders] or fitting
-    # A domain means a follower only if the leader is known to have another one.
-    if len(fitting) == 1 and fitting[0] in leaders and leaders[fitting[0]] not in domains:
-        message = f"Zone {'/'.join(fitting[0])} has the domain {wanted}, but follows {'/'.join(leaders[fitting[0]])}"
-        raise CommandError(message, "Name the one that you mean.")
+        domains = grants.read_domains(cluster, [namespace])
+    are_all_readable = domains.keys() <= {zone.key for zone in zones}
+    team = "" if are_all_readable else namespace
+    leaders = claims.read_leaders(cluster, zones, team)
+    if leaders and team:
+        for granted, domain in grants.read_domains(cluster, [team]).items():
+            if granted in leaders.values():
+                domains[granted] = domain
+
+    within = claims.parse_key(rest, within).namespace
+    fitting = [zone for zone, domain in domains.items() if domain == wanted and within in ("", zone.namespace)]
+    fitting = [zone for zone in fitting if zone not in leaders] or fitting
+    if not fitting:
+        return key
     if len(fitting) > 1:
-        visibility = {claims.key_of(one): zone_facts.visibility(one) for one in zones}
-        lines = (f"  {'/'.join(one)}  {visibility.get(one, '')}".rstrip() for one in fitting)
-        raise CommandError(f"{len(fitting)} Zones have the domain {wanted}", "Name the one that you mean:", *lines)
-    return fitting[0] if fitting else key
+        raise _ask_for_zone(wanted, fitting, zones)
+
+    # A domain means a follower only if the leader is known to have another one.
+    chosen = fitting[0]
+    leader = leaders.get(chosen)
+    if leader is not None and leader not in domains:
+        raise CommandError(
+            f"Zone {chosen} has the domain {wanted}, but follows {leader}", "Name the one that you mean."
+        )
+    return chosen
 
 
-def record_set(cluster: Cluster, text: str, namespace: str) -> ZoneKey:
+def _ask_for_zone(domain: str, fitting: Sequence[ObjectKey], zones: Sequence[Zone]) -> CommandError:
+    visibility = {zone.key: zone_facts.visibility(zone) for zone in zones}
+    lines = [f"  {key}  {visibility.get(key, '')}".rstrip() for key in fitting]
+    return CommandError(f"{len(fitting)} Zones have the domain {domain}", "Name the one that you mean:", *lines)
+
+
+def record_set(cluster: Cluster, text: str, namespace: str) -> ObjectKey:
     """Return the one RecordSet of a name or full DNS name."""
     key, fitting = record_sets(cluster, text, namespace)
     fitting = outside_followers(cluster, fitting)
     if len(fitting) > 1:
-        lines = (f"  {'/'.join(one.owner)}  {one.title}  in Zone {'/'.join(one.zone)}" for one in fitting)
+        lines = (f"  {record.owner}  {record.title}  in Zone {record.zone}" for record in fitting)
         message = f"{len(fitting)} RecordSets have the DNS name {fitting[0].name}"
         raise CommandError(message, "Name the one that you mean:", *lines)
     return fitting[0].owner if fitting else key
@@ -71,7 +90,7 @@ def record_set(cluster: Cluster, text: str, namespace: str) -> ZoneKey:
 
 def record_sets(
     cluster: Cluster, text: str, namespace: str, listing: Callable[[str], list[ClaimedRecord]] | None = None
-) -> tuple[ZoneKey, list[ClaimedRecord]]:
+) -> tuple[ObjectKey, list[ClaimedRecord]]:
     """Parse an argument as a RecordSet's key. If none has that key, also return the RecordSets with that DNS name.
 
     Only one namespace is searched. `listing` replaces `records_in`, so that several names can share one list.
@@ -80,10 +99,10 @@ def record_sets(
         return found, []
     rest = without_kind("recordsets", text)
     key = _key(rest, namespace)
-    if rest != text or "." not in key[1]:
+    if rest != text or "." not in key.name:
         return key, []
-    records = listing(key[0]) if listing else records_in(cluster, key[0])
-    return key, select_by_dns_name(records, key[1])
+    records = listing(key.namespace) if listing else records_in(cluster, key.namespace)
+    return key, select_by_dns_name(records, key.name)
 
 
 def select_by_dns_name(records: Sequence[ClaimedRecord], text: str) -> list[ClaimedRecord]:
@@ -95,18 +114,19 @@ def select_by_dns_name(records: Sequence[ClaimedRecord], text: str) -> list[Clai
 
 def outside_followers(cluster: Cluster, fitting: list[ClaimedRecord]) -> list[ClaimedRecord]:
     """Leave out the RecordSets of followers, unless there are no others. All are in one namespace."""
-    if len(keys := {one.zone for one in fitting}) <= 1:
+    keys = {record.zone for record in fitting}
+    if len(keys) <= 1:
         return fitting
-    zones = filter(None, (claims.readable_zone(cluster, key) for key in keys))
-    leaders = claims.leaders(cluster, zones, fitting[0].owner[0])
-    return [one for one in fitting if one.zone not in leaders and not one.is_copy] or fitting
+    zones = filter(None, (reading.find_readable(cluster, Zone, key) for key in keys))
+    leaders = claims.read_leaders(cluster, zones, fitting[0].owner.namespace)
+    return [record for record in fitting if record.zone not in leaders and not record.is_copy] or fitting
 
 
 def records_in(cluster: Cluster, namespace: str) -> list[ClaimedRecord]:
     """Return the RecordSets of a namespace, none if they may not be listed."""
-    listed = claims.readable(cluster, "recordsets", [namespace])
-    zones = claims.zones_of(cluster, (one for one in listed if "fqdn" not in (one.get("status") or {})))
-    return claims.records(listed, claims.known_domains(cluster, zones.values(), listed))
+    listed = reading.list_readable(cluster, RecordSet, [namespace])
+    zones = claims.read_zones_of(cluster, (claim for claim in listed if claim.status.fqdn is None))
+    return claims.describe_records(listed, claims.read_domains(cluster, zones.values(), listed))
 
 
 def without_kind(resource: str, text: str) -> str:
@@ -123,21 +143,21 @@ def dns_name(text: str) -> str:
         raise CommandError(f"{text} is not a domain name") from error
 
 
-def _key(text: str, namespace: str) -> ZoneKey:
-    key = claims.named(text, namespace)
-    if not key[1].strip(".") or "/" in key[1] or text.startswith("/"):
+def _key(text: str, namespace: str) -> ObjectKey:
+    key = claims.parse_key(text, namespace)
+    if not key.name.strip(".") or "/" in key.name or text.startswith("/"):
         raise CommandError(f'"{text}" is not a name', "Write NAME, NAMESPACE/NAME or a full DNS name.")
     return key
 
 
-def _existing(cluster: Cluster, resource: str, text: str, namespace: str) -> ZoneKey | None:
+def _existing(cluster: Cluster, resource: str, text: str, namespace: str) -> ObjectKey | None:
     """Return the object that has exactly this name. A namespace called `zone` or `rset` has priority over the kind."""
     rest = without_kind(resource, text)
     own = _key(rest, namespace)
     is_namespace = rest != text and "/" not in rest and not text.startswith(("recordset/", "recordsets/"))
-    for key in [claims.named(text, namespace), own] if is_namespace else [own]:
+    for key in [claims.parse_key(text, namespace), own] if is_namespace else [own]:
         try:
-            if key[0] and cluster.find(resource, key):
+            if key.namespace and cluster.find(resource, key):
                 return key
         except RequestError as error:
             if error.status != FORBIDDEN:

@@ -67,7 +67,8 @@ def new_value_problem(spec: Mapping[str, Any], before: Mapping[str, Any] | None 
         stored = [RecordContent.model_validate({"caa": (before or {}).get("caa")})]
     except ValidationError:
         stored = []
-    return next((str(one.at("spec")) for one in new_value_problems(RecordContent.model_validate(spec), stored)), "")
+    problems = new_value_problems(RecordContent.model_validate(spec), stored)
+    return next((str(problem.at("spec")) for problem in problems), "")
 
 
 def misread(given: object, read: object, path: str = "spec", *, only_unknown: bool = False) -> Iterator[str]:

@@ -28,9 +28,13 @@ def read_grants(cluster: Cluster, namespace: str) -> list[ZoneGrant] | None:
 
 
 def read_granted(cluster: Cluster, namespace: str) -> list[ZoneGrantSpec]:
-    """Return the specs of the ZoneGrants that allow a namespace something, by domain. Others only list deletions."""
-    specs = [grant.spec for grant in read_grants(cluster, namespace) or () if grant.spec.records]
-    return sorted(specs, key=lambda spec: spec.domain_name)
+    """Return the specs of the ZoneGrants that allow a namespace something, by domain."""
+    return [grant.spec for grant in select_allowing(read_grants(cluster, namespace) or ())]
+
+
+def select_allowing(grants: Iterable[ZoneGrant]) -> list[ZoneGrant]:
+    """Return the ZoneGrants that allow their namespace something, by domain. Others only list deletions."""
+    return sorted((grant for grant in grants if grant.spec.records), key=lambda grant: grant.spec.domain_name)
 
 
 def as_zone(grant: ZoneGrantSpec) -> Zone:

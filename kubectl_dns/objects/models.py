@@ -13,6 +13,8 @@ from kubectl_dns.objects.fitting import fit_model
 from libdnsapi.api.dns import _zonegrant, recordset, zone, zoneclass, zoneunit, zoneunitslice
 from libdnsapi.api.meta import NAMESPACES, KubernetesObject, ResourceType
 
+_ADDED_FIELDS = {"document", "unfit", "item", "unclaimed", "due_at", "dueAt", "is_unguarded", "isUnguarded"}
+
 
 class Stored(KubernetesObject):
     """An object of any kind, with its JSON."""
@@ -26,11 +28,13 @@ class Stored(KubernetesObject):
     @classmethod
     def read(cls, document: Document) -> Self:
         """Return the model of a document. This never fails: see `fitting.py`."""
+        # A manifest may have any key, and must not set the fields that the classes here add.
+        fields = {name: value for name, value in document.items() if name not in _ADDED_FIELDS}
         try:
-            return cls.model_validate({**document, "document": document, "unfit": ()})
+            return cls.model_validate(fields | {"document": document, "unfit": ()})
         except ValidationError:
             unfit: set[str] = set()
-            fitted = fit_model(cls, {**document, "document": None, "unfit": None}, unfit)
+            fitted = fit_model(cls, fields, unfit)
         return fitted.model_copy(update={"document": document, "unfit": tuple(sorted(unfit))})
 
 

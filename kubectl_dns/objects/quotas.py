@@ -14,7 +14,6 @@ from kubectl_dns.objects.models import RecordSet, Zone, ZoneGrant
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._acme import is_wildcard_copy
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.zone import Quota
 
 LARGEST = 5
@@ -113,20 +112,20 @@ def _describe_quota(quota: Quota, used: int | None) -> str:
     return f"Quota {quota.name}: {', '.join(parts) or 'no limit'}."
 
 
-def describe_grant(namespace: str, spec: ZoneGrantSpec, record_sets: Iterable[RecordSet]) -> QuotaUse:
+def describe_grant(grant: ZoneGrant, record_sets: Iterable[RecordSet]) -> QuotaUse:
     """Return a team's limit and its own count. Only a refused RecordSet tells it that a total is full."""
+    spec = grant.spec
     own = [claim for claim in record_sets if claim.zone_key == spec.zone_ref.key]
     limit = spec.record_set_limit
     refusals = Counter(filter(None, map(claims.read_quota_refusal, own)))
     if limit is None and not refusals:
         return QuotaUse()
 
-    grant = ZoneGrant.read({"metadata": {"namespace": namespace}, "spec": spec.to_json()})
     used = len(list_visible(own, [grant]))
     fields = {"limit": limit, "used": used, "refused": refusals.total()}
     lines = []
     if limit is not None:
-        lines.append(f"{namespace} uses {used} of {count(limit, 'record set')}.")
+        lines.append(f"{grant.metadata.namespace} uses {used} of {count(limit, 'record set')}.")
     if left_over := spec.left_over_record_sets:
         lines.append(f"{count(left_over, 'of them has', 'of them have')} no RecordSet: {_LEFT_OVER}")
         fields["leftOver"] = left_over

@@ -12,6 +12,21 @@ from libdnsapi.api.meta import ObjectKey
 S = TypeVar("S", bound=Stored)
 
 
+class SharingCluster(Cluster):
+    """A connection that returns the same documents again and again. Each of them is read into a model only once."""
+
+    models: dict[int, Stored]
+    """By the id of their document, which they keep alive."""
+
+    def share_model(self, model: type[S], document: Document) -> S:
+        """Return the model of a document."""
+        known = self.models.get(id(document))
+        if not isinstance(known, model):
+            known = read_stored(model, document)
+            self.models[id(document)] = known
+        return known
+
+
 def read_stored(model: type[S], document: Document) -> S:
     """Return the model of an object from the API server. The user is told if a part of it is not understood."""
     stored = model.read(document)
@@ -52,7 +67,8 @@ def list_objects(
     """Return the objects of a namespace, or of all if it is "". `Cluster.list` explains `exact`."""
     resource = model.resource
     documents = cluster.list(resource.plural, namespace, resource.api_version, selector, exact=exact)
-    return [read_stored(model, document) for document in documents]
+    read = cluster.share_model if isinstance(cluster, SharingCluster) else read_stored
+    return [read(model, document) for document in documents]
 
 
 def list_requested(

@@ -43,8 +43,10 @@ def list_of_grant(grant: ZoneGrant) -> list[RecordSet]:
     deletions = grant.spec.deletions
     if deletions is None or not deletions.records:
         return []
-    references = {"zoneRef": grant.spec.zone_ref.to_json(), "provider": deletions.provider.to_json()}
-    documents = grant.document["spec"]["deletions"]["records"]
+    # `undo` prints these records as manifests, so their specs come from the grant's JSON.
+    spec = grant.document["spec"]
+    references = {"zoneRef": spec["zoneRef"], "provider": spec["deletions"]["provider"]}
+    documents = spec["deletions"]["records"]
 
     found = []
     for record, document in zip(deletions.records, documents, strict=True):

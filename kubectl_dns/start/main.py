@@ -71,8 +71,8 @@ def run() -> int:
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a locale may lack characters that users wrote
     end = [*sys.argv, "--"].index("--")  # only values follow it
-    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", one) for one in sys.argv[1:end]]  # kubectl takes -o=json, click -ojson
-    arguments = ordered([one for one in given if one != "--debug"]) + sys.argv[end:]
+    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", word) for word in sys.argv[1:end]]  # kubectl takes -o=json, click -ojson
+    arguments = ordered([word for word in given if word != "--debug"]) + sys.argv[end:]
     try:
         result = program.main(arguments, prog_name=called(), standalone_mode=False)
     except CommandError as error:
@@ -120,7 +120,7 @@ def _read_connection(arguments: Sequence[str]) -> tuple[list[str], str]:
 
 def _failed(arguments: Sequence[str], error: CommandError) -> int:
     """Print an error. With JSON output, also print it as an object."""
-    if any(re.fullmatch(r"(-o|--output=?)?json", one) for one in arguments):
+    if any(re.fullmatch(r"(-o|--output=?)?json", word) for word in arguments):
         output.document("Error", {"code": int(error.code), "message": error.message})
     for line in (f"error: {error.message}", *error.hints):
         output.say(line)

@@ -19,7 +19,7 @@ def _command(path: str, summary: str) -> click.Command:
     name, parameters = path.rpartition(" ")[2], _parameters(path)
     if path not in GROUPS:
         return click.Command(name, params=parameters, short_help=summary, add_help_option=False)
-    below = [_command(f"{path} {one}", text) for one, text in GROUPS[path].items()]
+    below = [_command(f"{path} {name}", text) for name, text in GROUPS[path].items()]
     return click.Group(name, below, params=parameters, short_help=summary, add_help_option=False)
 
 
@@ -43,4 +43,4 @@ def _values(kind: str, _context: click.Context, _parameter: click.Parameter, typ
     *found, directive = values_of(kind, typed, []).splitlines()
     if directive == FILES:
         return [CompletionItem(typed, type="file")]
-    return [CompletionItem(word, help=text or None) for word, _, text in (one.partition("\t") for one in found)]
+    return [CompletionItem(word, help=text or None) for word, _, text in (line.partition("\t") for line in found)]

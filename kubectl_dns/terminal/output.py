@@ -52,7 +52,9 @@ def table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> None:
 
 def _too_wide(row: Sequence[str], widths: Mapping[int, int], room: int) -> list[int]:
     """Return the widest columns that must move below their row. The first column and the state never move."""
-    movable = sorted((one for one in widths if one and not isinstance(row[one], Sign)), key=widths.__getitem__)
+    movable = sorted(
+        (column for column in widths if column and not isinstance(row[column], Sign)), key=widths.__getitem__
+    )
     needed, moved = sum(widths.values()) + GAP * (len(widths) - 1), list[int]()
     while needed > room and movable:
         moved.append(movable.pop())

@@ -11,14 +11,13 @@ import pytest
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer, Document
 from kubectl_dns.inputs.options import ConnectionOptions
-from kubectl_dns.objects import ledgers
 from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import RECORD_SET, ZONE, ZONE_CLASS, changed
 from tests.kubectl_dns.exported import LIVE
 
 _PATH = re.compile(r"/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/(\w+)(?:/([^/?]+))?(\?.*)?")
 _RESOURCES = {"Zone": "zones", "RecordSet": "recordsets", "ZoneClass": "zoneclasses", "ZoneGrant": "zonegrants"}
-_RESOURCES |= ledgers.RESOURCES
+_RESOURCES |= {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
 
 
 def zone(name: str, domain: str = "example.com", **status: object) -> Document:

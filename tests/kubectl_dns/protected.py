@@ -1,6 +1,6 @@
 """A protected Zone whose record of www waits for its deletion."""
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.restore.test_restore import unit
 from tests.kubectl_dns.histories import OLD_ZONE, at

@@ -54,6 +54,7 @@ REASONS = {
     ),
     "Zone files and octoDNS have forms for the options of single providers, and a backup has the id of a zone.": (
         "kubectl_dns/commands/export/*.py",
+        "kubectl_dns/shared/exports/*.py",
     ),
     "Flags and chart values of ExternalDNS are named after providers.": (
         "kubectl_dns/commands/migrate/external_dns/*.py",

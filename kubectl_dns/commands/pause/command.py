@@ -17,4 +17,4 @@ def command(connection: ConnectionOptions, zone: str) -> None:
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         annotate(cluster, "zones", key, PAUSE)
-    output.say(f"Zone {'/'.join(key)} is paused. To resume: {spell_dns('resume', '/'.join(key))}")
+    output.say(f"Zone {key} is paused. To resume: {spell_dns('resume', str(key))}")

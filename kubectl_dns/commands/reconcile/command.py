@@ -9,11 +9,12 @@ import click
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import claims, drift, zone_facts
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects import drift, reading, zone_facts
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
@@ -35,19 +36,29 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     Differences are corrected, unless the Zone is paused. In a shared zone, other content is never overwritten.
     Exit status: 0 compared, 1 the Zone cannot be compared, 4 timed out.
     """
-    until, request = time.monotonic() + seconds("--timeout", timeout), datetime.now(UTC).isoformat()
+    until = time.monotonic() + seconds("--timeout", timeout)
+    request = datetime.now(UTC).isoformat()
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        before, called = cluster.get("zones", key[1], key[0]), f"Zone {'/'.join(key)}"
-        namespaces = {claims.key_of(one)[0] for one in _record_sets(cluster, key)[0]} if waits else set()
-        known = drift.reported(cluster, namespaces)[0] if waits else Counter[ZoneKey]()
-        annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
+        before = reading.get_object(cluster, Zone, key)
+        called = f"Zone {key}"
         if not waits:
+            annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
             output.say(f"{called} is being compared. {drift.limits(cluster, before) or 'Events report differences.'}")
             return ExitCode.DONE
+
+        # Count the Events before the request, so that the new ones can be told from them.
+        listed, _ = _record_sets(cluster, key)
+        namespaces = {claim.metadata.namespace for claim in listed}
+        known, _ = drift.reported(cluster, namespaces)
+        annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
         if _is_troubled(before):
             output.say(f"Waiting for {called} to recover. {_state(before)}")
-        while (code := verdict(before, now := cluster.get("zones", key[1], key[0]), request)) is None:
+        while True:
+            now = reading.get_object(cluster, Zone, key)
+            code = verdict(before, now, request)
+            if code is not None:
+                break
             if time.monotonic() > until:
                 output.say(f"Timed out; {called} may still be compared. {_state(now)}")
                 return ExitCode.TIMEOUT
@@ -62,61 +73,61 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     return code
 
 
-def _record_sets(cluster: Cluster, key: ZoneKey) -> tuple[list[Document], bool]:
-    listed, whole = claims.widest(cluster, "recordsets", key[0], exact=False)
-    return [one for one in listed if claims.zone_of(one) == key], whole
+def _record_sets(cluster: Cluster, key: ObjectKey) -> tuple[list[RecordSet], bool]:
+    listed, whole = reading.list_all_or_own_namespace(cluster, RecordSet, key.namespace, exact=False)
+    return [claim for claim in listed if claim.zone_key == key], whole
 
 
 def _settled(
-    cluster: Cluster, namespaces: set[str], counts: Counter[ZoneKey], until: float
-) -> tuple[Counter[ZoneKey], bool]:
+    cluster: Cluster, namespaces: set[str], counts: Counter[ObjectKey], until: float
+) -> tuple[Counter[ObjectKey], bool]:
     """Return the reported drift once no more Events arrive."""
     while True:
         time.sleep(SETTLE_SECONDS)
-        earlier, (counts, whole) = counts, drift.reported(cluster, namespaces)
-        if not any(key[0] in namespaces for key in counts - earlier) or time.monotonic() > until:
+        earlier = counts
+        counts, whole = drift.reported(cluster, namespaces)
+        if not any(key.namespace in namespaces for key in counts - earlier) or time.monotonic() > until:
             return counts, whole
 
 
-def _report(cluster: Cluster, zone: Document, drifted: set[ZoneKey]) -> None:
-    key = claims.key_of(zone)
+def _report(cluster: Cluster, zone: Zone, drifted: set[ObjectKey]) -> None:
+    key = zone.key
     listed, whole = _record_sets(cluster, key)
-    rows = [(one.name, one.title, "/".join(one.owner), text) for one, text in drift.differences(zone, listed, drifted)]
+    rows = []
+    for record, text in drift.differences(zone, listed, drifted):
+        rows.append((record.name, record.title, str(record.owner), text))
     if rows:
         output.table(("NAME", "TYPE", "OWNER", "RESULT"), rows[:SHOWN])
     found = f"{output.count(len(rows), 'record set')} differed" if rows else "No difference was reported"
     cut = f"; the first {SHOWN} are listed" if len(rows) > SHOWN else ""
-    said = (f"Zone {'/'.join(key)} was compared. {found}{cut}.", drift.limits(cluster, zone), _state(zone))
-    output.say(" ".join(filter(None, said)))
-    if stalled := zone_facts.warnings(cluster.get("zones", key[1], key[0])).get(WarningReason.SIGNING_STALLED):
+    sentences = (f"Zone {key} was compared. {found}{cut}.", drift.limits(cluster, zone), _state(zone))
+    output.say(" ".join(filter(None, sentences)))
+    if stalled := zone_facts.warnings(reading.get_object(cluster, Zone, key)).get(WarningReason.SIGNING_STALLED):
         output.say(f"Warning: {stalled}")
     if not whole:
-        output.say(f"You may not list RecordSets in all namespaces, so only those of {key[0]} are listed.")
+        output.say(f"You may not list RecordSets in all namespaces, so only those of {key.namespace} are listed.")
 
 
-def verdict(before: Document, now: Document, request: str) -> ExitCode | None:
+def verdict(before: Zone, now: Zone, request: str) -> ExitCode | None:
     """Return the exit code once it is known, or None to keep waiting.
 
     A Zone that already had a problem may be about to recover, so only a new problem ends the wait.
     """
-    status = now.get("status") or {}
-    if status.get("handledReconcileRequest") == request:
+    if now.status.handled_reconcile_request == request:
         return ExitCode.DONE
-    changed = status.get("conditions") != (before.get("status") or {}).get("conditions")
+    changed = now.status.conditions != before.status.conditions
     return ExitCode.NO if changed and _is_troubled(now) else None
 
 
-def _is_troubled(zone: Document) -> bool:
-    found = summarise(zone, CONDITIONS["Zone"])
+def _is_troubled(zone: Zone) -> bool:
+    found = summarise(zone.document, CONDITIONS["Zone"])
     is_unread = found.reason == Reason.PROVIDER_IDENTITY_NOT_READY or bool(zone_facts.why_unread(zone))
     return is_unread or found.state in {State.REFUSED, State.CONFLICT, State.FAILED}
 
 
-def _state(zone: Document) -> str:
+def _state(zone: Zone) -> str:
     """Return what is wrong with a Zone, "" if nothing is."""
-    found = summarise(zone, CONDITIONS["Zone"])
-    return (
-        zone_facts.why_unread(zone)
-        if found.state is State.LIVE
-        else f"It is {found.state}: {found.message or 'not decided yet'}"
-    )
+    found = summarise(zone.document, CONDITIONS["Zone"])
+    if found.state is State.LIVE:
+        return zone_facts.why_unread(zone)
+    return f"It is {found.state}: {found.message or 'not decided yet'}"

@@ -1,7 +1,7 @@
 """The filters of `kubectl dns records`."""
 
 import ipaddress
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
@@ -9,8 +9,9 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ObjectKey
 
 Test = Callable[[ClaimedRecord], bool]
 
@@ -30,15 +31,15 @@ class RecordFilter:
         tests: list[Test] = []
         if self.pattern:
             wanted = typed_names.dns_name(self.pattern)
-            tests.append(lambda one: _matches_pattern(one.name, wanted))
+            tests.append(lambda record: _matches_pattern(record.name, wanted))
         if type_ := self.type.upper():
-            tests.append(lambda one: one.type == type_)
+            tests.append(lambda record: record.type == type_)
         if state := self.state.lower():
-            tests.append(lambda one: one.summary.state.lower() == state)
+            tests.append(lambda record: record.summary.state.lower() == state)
         if self.points_to:
             tests.append(points_to(self.points_to))
         if self.problems:
-            tests.append(lambda one: bool(one.problem))
+            tests.append(lambda record: bool(record.problem))
         return tests
 
     def matches_name(self, name: str) -> bool:
@@ -50,31 +51,42 @@ def _matches_pattern(name: str, pattern: str) -> bool:
     return fnmatchcase(name, pattern) or name == pattern
 
 
-def zone(cluster: Cluster, text: str, namespace: str, found: list[Document]) -> tuple[ZoneKey, str]:
+def find_zone(cluster: Cluster, text: str, namespace: str, found: list[RecordSet]) -> tuple[ObjectKey, str]:
     """Return the Zone of --zone, and a hint if another one may be meant.
 
     A name that RecordSets refer to comes first, even if there is no such Zone.
     """
-    referred = set(map(claims.zone_of, found))
+    referred = {claim.zone_key for claim in found}
     for reading in (text, typed_names.without_kind("zones", text)):
-        wanted = claims.named(reading, namespace)
-        if any(matches(one, wanted) for one in referred):
+        wanted = claims.parse_key(reading, namespace)
+        if any(matches(key, wanted) for key in referred):
             return wanted, ""
     wanted = typed_names.find_zone(cluster, text, namespace, listed=found)
-    if wanted not in referred and (others := sorted("/".join(one) for one in referred if one[1] == wanted[1])):
+    others = sorted(str(key) for key in referred if key.name == wanted.name)
+    if others and wanted not in referred:
         return wanted, f"No RecordSet is in Zone {'/'.join(wanted)}. Do you mean --zone {' or '.join(others)}?"
     return wanted, ""
+
+
+def select_records(records: Iterable[ClaimedRecord], tests: Sequence[Test]) -> list[ClaimedRecord]:
+    """Return the records that pass all tests."""
+    return [record for record in records if all(test(record) for test in tests)]
+
+
+def in_zone(wanted: ObjectKey) -> Test:
+    """Return the filter for the Zone of --zone."""
+    return lambda record: matches(record.zone, wanted)
 
 
 def owned_by(text: str, namespace: str, records: list[ClaimedRecord]) -> Test:
     """Return the filter for --owner: the name of an object, or else a full DNS name."""
     for reading in (text, typed_names.without_kind("recordsets", text)):
-        wanted = claims.named(reading, namespace)
-        if owners := {one.owner for one in records if matches(one.owner, wanted)}:
-            return lambda one: one.owner in owners
-    within, typed = claims.named(typed_names.without_kind("recordsets", text), namespace)
+        wanted = claims.parse_key(reading, namespace)
+        if owners := {record.owner for record in records if matches(record.owner, wanted)}:
+            return lambda record: record.owner in owners
+    within, typed = claims.parse_key(typed_names.without_kind("recordsets", text), namespace)
     name = typed_names.dns_name(typed)
-    return lambda one: one.name == name and within in ("", one.owner[0])
+    return lambda record: record.name == name and within in ("", record.owner.namespace)
 
 
 def points_to(text: str) -> Test:
@@ -87,9 +99,9 @@ def points_to(text: str) -> Test:
                 f"--points-to {text}: write an address, a network such as 192.0.2.0/24, or a host name"
             ) from None
         host = text.lower().rstrip(".")
-        return lambda one: any(value.split()[-1].rstrip(".").lower() == host for value in one.values if value)
-    return lambda one: (
-        one.type in {"A", "AAAA"} and not one.alias and any(_within(value, network) for value in one.values)
+        return lambda record: any(value.split()[-1].rstrip(".").lower() == host for value in record.values if value)
+    return lambda record: (
+        record.type in {"A", "AAAA"} and not record.alias and any(_within(value, network) for value in record.values)
     )
 
 
@@ -100,6 +112,6 @@ def _within(address: str, network: ipaddress.IPv4Network | ipaddress.IPv6Network
         return False
 
 
-def matches(key: tuple[str, str], wanted: tuple[str, str]) -> bool:
-    """Return True if a key is the wanted one. The namespace "" is any."""
-    return key[1] == wanted[1] and wanted[0] in ("", key[0])
+def matches(key: ObjectKey, wanted: ObjectKey) -> bool:
+    """Return True if a key is the wanted record. The namespace "" is any."""
+    return key.name == wanted.name and wanted.namespace in ("", key.namespace)

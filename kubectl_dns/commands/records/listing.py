@@ -7,12 +7,12 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Cluster, collection
 from kubectl_dns.commands.records import filters
 from kubectl_dns.commands.records.filters import Test
-from kubectl_dns.objects import claims, grants, inventory, unclaimed, zone_facts
+from kubectl_dns.objects import claims, grants, inventory, reading, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document, ZoneKey
-from kubectl_dns.objects.waiting import beside
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._followers import COPY_LABEL
+from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.problems.model import ProblemList
@@ -37,15 +37,15 @@ class RecordList:
     """True if ZoneGrants stand in for the ledgers."""
     copies: Sequence[ClaimedRecord] = ()
     """The followers' copies that match too, but were not asked for."""
-    zone: ZoneKey | None = None
+    zone: ObjectKey | None = None
     """The Zone that the user has chosen. Its namespace is "" if any was meant."""
-    used: Collection[ZoneKey] = ()
+    used: Collection[ObjectKey] = ()
     """The Zones that the namespace's RecordSets refer to."""
     hidden_kept: int = 0
     """How many kept records among the namespace's names the user may not see."""
 
 
-def read(
+def read_records(
     cluster: Cluster,
     namespace: str,
     tests: Sequence[Test] = (),
@@ -55,31 +55,58 @@ def read(
     selector: str = "",
 ) -> RecordList:
     """Return the records of a namespace ("" for all). `zone` and `owners` are names as the user typed them."""
-    found = claims.requested(cluster, "recordsets", namespace, selector, exact=False)
-    left = unclaimed.Visible() if selector else unclaimed.visible(cluster, namespace)
-    found += [one for one in beside(found, left.records) if namespace in ("", one["metadata"]["namespace"])]
-    hint, wanted = "", None
+    found = reading.list_requested(cluster, RecordSet, namespace, selector, exact=False)
+    # A record without a RecordSet has no labels, so no selector matches it.
+    left = unclaimed.Visible() if selector else unclaimed.read_visible(cluster, namespace)
+    for claim in waiting.drop_shown(found, left.records):
+        if namespace in ("", claim.metadata.namespace):
+            found.append(claim)
+
+    tests = list(tests)
+    hint = ""
+    wanted = None
     if zone:
-        key, hint = filters.zone(cluster, zone, namespace, found)
-        tests, wanted = [*tests, lambda one: filters.matches(one.zone, key)], key
-    zones = claims.zones_of(cluster, found)
-    domains = claims.known_domains(cluster, zones.values(), found) if any(map(_lacks_name, found)) else {}
-    records = claims.records(found, domains, zones)
-    tests = [*tests, *(filters.owned_by(owner, namespace, records) for owner in owners)]
-    chosen = [one for one in records if all(test(one) for test in tests)]
-    hides = not (zone or COPY_LABEL in selector or (owners and all(one.is_copy for one in chosen)))
+        wanted, hint = filters.find_zone(cluster, zone, namespace, found)
+        tests.append(filters.in_zone(wanted))
+    zones = claims.read_zones_of(cluster, found)
+    records = _describe_records(cluster, found, zones)
+    for owner in owners:
+        tests.append(filters.owned_by(owner, namespace, records))
+    chosen = filters.select_records(records, tests)
+
+    # A follower's copies would double the list, so they are shown only to somebody who asks for them.
+    names_only_copies = bool(owners) and all(record.is_copy for record in chosen)
+    shows_copies = bool(zone) or COPY_LABEL in selector or names_only_copies
+    items, copies = _set_copies_aside(chosen, shows_copies=shows_copies)
+    listable, _ = _set_copies_aside(records, shows_copies=shows_copies)
     return RecordList(
-        items=[one for one in chosen if not (hides and one.is_copy)],
-        copies=[one for one in chosen if hides and one.is_copy],
-        total=sum(not (hides and one.is_copy) for one in records),
+        items=items,
+        copies=copies,
+        total=len(listable),
         hint=hint,
         doubt=left.doubt,
         expects_waiting=bool(left.omitted) or any(map(zone_facts.waiting_deletions, zones.values())),
         lacks_kept=left.has_grants,
         hidden_kept=left.hidden_kept,
         zone=wanted,
-        used={one.zone for one in records if one.is_published},
+        used={record.zone for record in records if record.is_published},
     )
+
+
+def _describe_records(cluster: Cluster, found: list[RecordSet], zones: Mapping[ObjectKey, Zone]) -> list[ClaimedRecord]:
+    lacks_full_names = any(claim.status.fqdn is None for claim in found)
+    domains = claims.read_domains(cluster, zones.values(), found) if lacks_full_names else {}
+    return claims.describe_records(found, domains, zones)
+
+
+def _set_copies_aside(
+    records: list[ClaimedRecord], *, shows_copies: bool
+) -> tuple[list[ClaimedRecord], list[ClaimedRecord]]:
+    """Return the records to show, and the copies that are only counted."""
+    if shows_copies:
+        return records, []
+    copies = [record for record in records if record.is_copy]
+    return [record for record in records if not record.is_copy], copies
 
 
 def keep_problems(found: RecordList, troubles: "ProblemList") -> RecordList:
@@ -100,26 +127,28 @@ def has_others(cluster: Cluster, namespace: str) -> bool:
     return is_cut or namespaces != {namespace}
 
 
-def zones_in_scope(cluster: Cluster, namespace: str, found: RecordList) -> dict[ZoneKey, Document | None]:
+def zones_in_scope(cluster: Cluster, namespace: str, found: RecordList) -> dict[ObjectKey, Zone | None]:
     """Return the Zones whose unmanaged records a list is about: the namespace's own, and those that it uses.
 
     A Zone that the user may not read is None.
     """
-    readable = {claims.key_of(zone): zone for zone in claims.widest(cluster, "zones", namespace or "default")[0]}
-    keys = {*found.used, *(key for key in readable if namespace in ("", key[0]) or found.zone)}
-    keys.update(map(grants.zone_of, grants.granted(cluster, namespace) if namespace else ()))
+    readable = reading.index_by_key(reading.list_visible(cluster, Zone, namespace or "default"))
+    keys = set(found.used)
+    keys.update(key for key in readable if namespace in ("", key.namespace) or found.zone)
+    if namespace:
+        keys.update(grant.zone_ref.key for grant in grants.read_granted(cluster, namespace))
     return {key: readable.get(key) for key in sorted(keys) if found.zone is None or filters.matches(key, found.zone)}
 
 
 def read_unmanaged(
-    cluster: Cluster, zones: Mapping[ZoneKey, Document | None], tests: Sequence[Test], owned: Sequence[ClaimedRecord]
+    cluster: Cluster, zones: Mapping[ObjectKey, Zone | None], tests: Sequence[Test], owned: Sequence[ClaimedRecord]
 ) -> tuple[list[ClaimedRecord], list[str]]:
     """Return the unmanaged records that pass the filters, and the sentences about those that cannot be seen."""
-    lists = [inventory.read(cluster, zone) if zone else inventory.unreadable(key) for key, zone in zones.items()]
-    records = [record for found in lists for record in found.without(owned).records]
-    return [one for one in records if all(test(one) for test in tests)], [one.doubt for one in lists if one.doubt]
-
-
-def _lacks_name(claim: Document) -> bool:
-    """Return True if a RecordSet's status does not have its full name."""
-    return "fqdn" not in (claim.get("status") or {})
+    records: list[ClaimedRecord] = []
+    doubts = []
+    for key, zone in zones.items():
+        found = inventory.read_inventory(cluster, zone) if zone else inventory.unreadable(key)
+        records += found.without(owned).records
+        if found.doubt:
+            doubts.append(found.doubt)
+    return filters.select_records(records, tests), doubts

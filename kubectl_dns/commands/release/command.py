@@ -39,11 +39,11 @@ def command(
     if any(namespace) == all_namespaces:
         raise CommandError("give either --namespace or --all-namespaces")
     switches = {"--all-namespaces": all_namespaces, "--dry-run": dry_run, "--yes": yes}
-    arguments = [*(f"--namespace={one}" for one in namespace), *(name for name, on in switches.items() if on)]
+    arguments = [*(f"--namespace={name}" for name in namespace), *(name for name, on in switches.items() if on)]
     flags = [f"--{name.replace('_', '-')}={value}" for name, value in kubectl.items() if value]
     flags += [f"--as-group={group}" for group in as_group]
     is_list = os.pathsep in (kubectl["kubeconfig"] or "")
-    if (is_list or shutil.which("kubectl") is None) and all(one.startswith("--kubeconfig=") for one in flags):
+    if (is_list or shutil.which("kubectl") is None) and all(flag.startswith("--kubeconfig=") for flag in flags):
         return _core([*arguments, *flags])  # core reads plain kubeconfigs itself, and a list of them
     with connect(flags) as cluster:
         output.line(f"Cluster: {_server(flags)}")

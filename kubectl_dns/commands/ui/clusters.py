@@ -1,45 +1,58 @@
 """Connections that need little memory, and that let several commands share their long lists."""
 
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from kubectl_dns.client.cluster import DNS, Cluster, Document
+from kubectl_dns.client.cluster import DNS, Document
 from kubectl_dns.commands.ui.session import Session
-from kubectl_dns.objects import claims
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.reading import SharingCluster
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.dns.references import LocalRef
+from libdnsapi.api.meta import ObjectKey
 
 MOST_RECORDS = 20_000
-Lists = dict[tuple[str, str], list[Document]]
-"""Objects by resource and namespace ("" for all)."""
 _Objects = list[Document]
 _SPEC: Document = {"f:spec": {}}
 
 
-class LiveCluster(Cluster):
+class ListKey(NamedTuple):
+    """What a list has. The namespace "" is all."""
+
+    resource: str
+    namespace: str
+
+
+Lists = dict[ListKey, list[Document]]
+
+
+class LiveCluster(SharingCluster):
     """Reads RecordSets in pages. It returns the `known` copy of an unchanged one."""
 
-    def __init__(self, session: Session, known: Sequence[Document] = ()) -> None:
+    def __init__(self, session: Session, known: Sequence[RecordSet] = ()) -> None:
         super().__init__(session.socket)
         self._known = known
+        self.models = {id(claim.document): claim for claim in known}
 
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         if resource != "recordsets":
             yield from super()._pages(resource, namespace, group, selector, exact=exact)
             return
-        known = {claims.key_of(one): one for one in self._known}
+        known = {claim.metadata.uid: claim.document for claim in self._known}
         for page in super()._pages(resource, namespace, group, selector, exact=True):
-            for one in page["items"]:
-                _trim(one["metadata"])
-            page["items"] = [
-                old if (old := known.get(claims.key_of(one), one)) == one else one for one in page["items"]
-            ]
-            yield page
+            documents = []
+            for document in page["items"]:
+                _trim(document["metadata"])
+                old = known.get(document["metadata"].get("uid", ""))
+                documents.append(old if old == document else document)
+            yield page | {"items": documents}
 
 
 class CachingCluster(LiveCluster):
     """Reads each list of our kinds only once. All other requests go to the API server."""
 
-    def __init__(self, session: Session, lists: Lists, known: Sequence[Document] = ()) -> None:
+    def __init__(self, session: Session, lists: Lists, known: Sequence[RecordSet] = ()) -> None:
         super().__init__(session, known)
         self._session = session
         self.lists = dict(lists)
@@ -52,18 +65,23 @@ class CachingCluster(LiveCluster):
         """Return a list. With --zone, it has only that Zone's RecordSets. Raises CommandError for too many."""
         if group != DNS or selector:
             return super().list(resource, namespace, group, selector, exact=exact)
-        if namespace and (resource, "") in self.lists:
-            return [one for one in self.lists[resource, ""] if one["metadata"]["namespace"] == namespace]
-        if (resource, namespace) not in self.lists:
+        everywhere = self.lists.get(ListKey(resource, ""))
+        if namespace and everywhere is not None:
+            return [document for document in everywhere if document["metadata"]["namespace"] == namespace]
+        key = ListKey(resource, namespace)
+        if key not in self.lists:
             found = self._record_sets(namespace) if resource == "recordsets" else super().list(resource, namespace)
-            self.lists[resource, namespace] = found
-        return [*self.lists[resource, namespace]]
+            self.lists[key] = found
+        return [*self.lists[key]]
 
     def _record_sets(self, namespace: str) -> _Objects:
-        zone, found = self._session.zone, _Objects()
+        zone = self._session.zone
+        found = _Objects()
         for page in self._pages("recordsets", namespace, DNS, "", exact=True):
-            found += (one for one in page["items"] if zone in (None, claims.zone_of(one)))
-            if len(found) + (0 if zone else page["metadata"].get("remainingItemCount", 0)) > MOST_RECORDS:
+            found += (document for document in page["items"] if zone is None or _read_zone_key(document) == zone)
+            # The rest of the list counts at once, unless most of it may belong to other Zones.
+            remaining = 0 if zone else page["metadata"].get("remainingItemCount", 0)
+            if len(found) + remaining > MOST_RECORDS:
                 raise self._too_many(namespace)
         return found
 
@@ -77,5 +95,10 @@ class CachingCluster(LiveCluster):
 
 def _trim(metadata: Document) -> None:
     """Cut `managedFields`, which is half of most objects. Commands only ask who has set the spec, and when."""
-    of_spec = (one for one in metadata.get("managedFields", ()) if "f:spec" in one.get("fieldsV1", ()))
-    metadata["managedFields"] = [one | {"fieldsV1": _SPEC} for one in of_spec]
+    of_spec = (entry for entry in metadata.get("managedFields", ()) if "f:spec" in entry.get("fieldsV1", ()))
+    metadata["managedFields"] = [entry | {"fieldsV1": _SPEC} for entry in of_spec]
+
+
+def _read_zone_key(record_set: Document) -> ObjectKey:
+    """Return the Zone of a RecordSet that may be dropped at once, and so is not worth a whole model."""
+    return LocalRef.model_validate(record_set["spec"]["zoneRef"]).key(record_set["metadata"]["namespace"])

@@ -54,14 +54,14 @@ class Guard:
     def redeem(self, key: str) -> str:
         """Use up a key, and return the value for Set-Cookie."""
         with self._lock:
-            if not any(_same(key, one) for one in self._keys):
+            if not any(_same(key, known) for known in self._keys):
                 raise RefusedError(f"The key in this address is missing, wrong or used. It works once. {_AGAIN}")
             self._keys.remove(key)
         return f"{self._cookie}; Path={self.root}; HttpOnly; SameSite=Strict"
 
     def page_of(self, path: str, headers: Message) -> str:
         """Return the part of a path below the root, if the request has the cookie."""
-        has_cookie = any(_same(one.strip(), self._cookie) for one in headers.get("Cookie", "").split(";"))
+        has_cookie = any(_same(cookie.strip(), self._cookie) for cookie in headers.get("Cookie", "").split(";"))
         if not (has_cookie and path.startswith(self.root)):
             raise RefusedError(f"This browser has not opened the address that the console printed. {_AGAIN}")
         return path.removeprefix(self.root)

@@ -26,7 +26,7 @@ def _shown(value: object) -> str:
 def _argument(record: ClaimedRecord) -> str:
     """Return the NAME by which `explain` finds a record. For a full name, it explains only the winner of a conflict."""
     may_have_lost = record.summary.state in {State.CONFLICT, State.REFUSED}
-    return record.name if record.has_full_name and not may_have_lost else f"rset/{'/'.join(record.owner)}"
+    return record.name if record.has_full_name and not may_have_lost else f"rset/{record.owner}"
 
 
 def _colour(word: str, problem: object = None) -> str:

@@ -54,12 +54,15 @@ def answer(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, st
 
 
 def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, str]) -> Response:
-    session, status, cached = snapshots.session, HTTPStatus.OK, None
+    session = snapshots.session
+    status = HTTPStatus.OK
+    cached = None
     try:
         cached = _current(snapshots)
+        known = cached.snapshot.view.around.listed
         with (
-            closing(CachingCluster(session, cached.snapshot.lists)) as caching,
-            closing(LiveCluster(session, cached.snapshot.view.around.listed)) as live,
+            closing(CachingCluster(session, cached.snapshot.lists, known)) as caching,
+            closing(LiveCluster(session, known)) as live,
         ):
             page = PAGES[method, path](Visit(session, path, fields, cached.snapshot, caching, live))
     except CommandError as error:

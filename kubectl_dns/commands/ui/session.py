@@ -8,9 +8,9 @@ from pathlib import Path
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
-from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal.commands import list_flags
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,7 +23,7 @@ class Session:
     home: str
     """The namespace of --namespace, or of the context."""
     only_home: bool = False
-    zone: ZoneKey | None = None
+    zone: ObjectKey | None = None
     servers: Sequence[str] | None = None
     """The name servers to query instead of a Zone's own. None forbids all queries."""
     allow_changes: bool = False

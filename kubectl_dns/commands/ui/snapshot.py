@@ -7,20 +7,19 @@ from contextlib import closing
 from dataclasses import dataclass
 from typing import NamedTuple, TypeVar
 
-from kubectl_dns.commands.records import listing as records
-from kubectl_dns.commands.records.listing import RecordList
+from kubectl_dns.commands.records.listing import KEPT_UNSEEN, RecordList, read_records
 from kubectl_dns.commands.ui.clusters import MOST_RECORDS, CachingCluster, Lists
 from kubectl_dns.commands.ui.session import Session
-from kubectl_dns.commands.zones import listing as zones
-from kubectl_dns.commands.zones.listing import Grant, ListedZone
-from kubectl_dns.objects import grants, ledgers
+from kubectl_dns.commands.zones.listing import Grant, ListedZone, read_granted, read_zones, with_problems
+from kubectl_dns.objects import grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import ZoneKey
+from kubectl_dns.objects.models import ZoneUnit, ZoneUnitSlice
 from kubectl_dns.shared.diagnosis.view import View, read_view
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import Problem
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from libdnsapi.api.meta import ObjectKey
 
 T = TypeVar("T")
 LIFETIME_IN_READS = 40
@@ -53,32 +52,45 @@ class Snapshot:
     version: str
     """Changes with what the lists show."""
 
+    def find_zone(self, key: ObjectKey) -> ListedZone | None:
+        """Return a Zone that the user may read."""
+        return next((zone for zone in self.zones or () if zone.key == key), None)
+
+    def find_grant(self, key: ObjectKey) -> Grant | None:
+        """Return what a Zone allows the user's namespace."""
+        return next((grant for grant in self.grants or () if grant.key == key), None)
+
     def records_in(self, zone: str) -> list[ClaimedRecord]:
         """Return the records of the Zone NAMESPACE/NAME, with its copies."""
-        found = (one for one in (*(self.records or ()), *self.copies) if "/".join(one.zone) == zone)
-        return sorted(found, key=lambda one: one.name.split(".")[::-1])
+        found = (record for record in (*(self.records or ()), *self.copies) if str(record.zone) == zone)
+        return sorted(found, key=lambda record: record.name.split(".")[::-1])
 
 
 def read(session: Session, before: Snapshot | None) -> Snapshot:
     """Read the cluster. Raises CommandError."""
-    home, only = session.home, session.zone
-    with closing(CachingCluster(session, {}, before.view.around.listed if before else ())) as cluster:
+    home = session.home
+    only = session.zone
+    named_zone = str(only) if only else None
+    known = before.view.around.listed if before else ()
+    with closing(CachingCluster(session, {}, known)) as cluster:
         if only and _unless_forbidden(lambda: not cluster.find("zones", only)):
             raise _no_zone(only)
-        view = read_view(cluster, home, only and "/".join(only))
+        view = read_view(cluster, home, named_zone)
         namespace = "" if view.whole and not session.only_home else home
-        found = _unless_forbidden(lambda: records.read(cluster, namespace, zone="/".join(only or ())))
-        above = "" if view.around.has_all_zones and (only or not session.only_home) else only[0] if only else home
-        listed = _unless_forbidden(lambda: [one for one in zones.read(cluster, above) if only in (None, one.key)])
-        granted = [one for one in zones.granted(cluster, home) if only in (None, one.key)]
+        found = _unless_forbidden(lambda: read_records(cluster, namespace, zone=named_zone or ""))
+        listed = _unless_forbidden(lambda: _read_zones(cluster, session, view))
+        granted = [grant for grant in read_granted(cluster, home) if only in (None, grant.key)]
         troubles = find_problems(view, namespace, with_copies=bool(only))
-        listed = listed and zones.with_problems(listed, troubles)
-        has_grants = grants.read(cluster, home) is not None
-    if only and not (listed or granted or view.pairs):
+        has_grants = grants.read_grants(cluster, home) is not None
+
+    if listed:
+        listed = with_problems(listed, troubles)
+    # A team may not read the Zone, so only a grant or a record shows that it exists.
+    if only and not any((listed, granted, view.pairs)):
         raise _no_zone(only)
     return Snapshot(
         namespace=namespace,
-        scope=(namespace or "all namespaces") + (f", in Zone {'/'.join(only)}" if only else ""),
+        scope=_describe_scope(namespace, only),
         records=troubles.correct(found.items) if found else None,
         copies=found.copies if found else (),
         problems=troubles.items,
@@ -88,18 +100,38 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         grants=granted if has_grants else None,
         limits=[*_limits(view, found, is_narrowed=cluster.is_narrowed)],
         view=view,
-        lists={key: one for key, one in cluster.lists.items() if key[0] not in ledgers.RESOURCES.values()},
+        lists=_drop_ledgers(cluster.lists),
         version=f"{hash(repr((found, listed, granted, troubles.items, troubles.unseen))):x}",
     )
 
 
-def _no_zone(key: ZoneKey) -> CommandError:
-    return CommandError(f"you can see no Zone {'/'.join(key)}", f"To list your Zones: {spell_dns('zones')}")
+def _read_zones(cluster: CachingCluster, session: Session, view: View) -> list[ListedZone]:
+    """Return the Zone of --zone, or else those of all namespaces if the user may see them and has not chosen one."""
+    if session.zone is not None:
+        namespace = "" if view.around.has_all_zones else session.zone.namespace
+        return [zone for zone in read_zones(cluster, namespace) if zone.key == session.zone]
+    shows_all = view.around.has_all_zones and not session.only_home
+    return read_zones(cluster, "" if shows_all else session.home)
 
 
-def _unless_forbidden(reading: Callable[[], T]) -> T | None:
+def _describe_scope(namespace: str, zone: ObjectKey | None) -> str:
+    namespaces = namespace or "all namespaces"
+    return f"{namespaces}, in Zone {zone}" if zone else namespaces
+
+
+def _drop_ledgers(lists: Lists) -> Lists:
+    """Return the lists that a snapshot keeps. Ledgers are as large as all RecordSets, and few pages need them."""
+    ledgers = (ZoneUnit.resource.plural, ZoneUnitSlice.resource.plural)
+    return {key: documents for key, documents in lists.items() if key.resource not in ledgers}
+
+
+def _no_zone(key: ObjectKey) -> CommandError:
+    return CommandError(f"you can see no Zone {key}", f"To list your Zones: {spell_dns('zones')}")
+
+
+def _unless_forbidden(attempt: Callable[[], T]) -> T | None:
     try:
-        return reading()
+        return attempt()
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
@@ -116,7 +148,7 @@ def _limits(view: View, found: RecordList | None, *, is_narrowed: bool) -> Itera
     if found.doubt:
         yield found.doubt
     if found.lacks_kept:
-        yield records.KEPT_UNSEEN
+        yield KEPT_UNSEEN
 
 
 class Cached(NamedTuple):
@@ -143,7 +175,8 @@ class Snapshots:
             return found
         with self._reading:
             if not (found := self._usable(early=early)):
-                began, snapshot = self.clock(), read(self.session, self._newest.snapshot if self._newest else None)
+                began = self.clock()
+                snapshot = read(self.session, self._newest.snapshot if self._newest else None)
                 lifetime = min((self.clock() - began) * LIFETIME_IN_READS, LONGEST_LIFETIME)
                 found = self._newest = Cached(snapshot, began, lifetime)
             return found
@@ -155,4 +188,7 @@ class Snapshots:
 
     def _usable(self, *, early: bool) -> Cached | None:
         found = self._newest
-        return found if found and 0 <= self.clock() - found.began < found.lifetime / (2 if early else 1) else None
+        if found is None:
+            return None
+        lifetime = found.lifetime / 2 if early else found.lifetime
+        return found if 0 <= self.clock() - found.began < lifetime else None

@@ -24,10 +24,10 @@ class Node:
     """The number of records below it that are not in `children`."""
 
 
-def of(domain: str, records: Iterable[ClaimedRecord], room: int = ROWS) -> Node:
+def build_tree(domain: str, records: Iterable[ClaimedRecord], room: int = ROWS) -> Node:
     """Return at most `room` names below the apex. Higher names come first; among them problems and large branches."""
     root = Node(domain, domain)
-    queue = deque([(root, _branches(root, (one for one in records if is_subdomain(one.name, domain))))])
+    queue = deque([(root, _branches(root, (record for record in records if is_subdomain(record.name, domain))))])
     while queue:
         node, branches = queue.popleft()
         ranked = sorted(branches, key=lambda label: _rank(label, branches[label]))
@@ -43,12 +43,12 @@ def of(domain: str, records: Iterable[ClaimedRecord], room: int = ROWS) -> Node:
 def _branches(node: Node, records: Iterable[ClaimedRecord]) -> dict[str, list[ClaimedRecord]]:
     """Give a node its own records, and return the others by their next label."""
     found: dict[str, list[ClaimedRecord]] = {}
-    for one in records:
-        found.setdefault(one.name[: -len(node.name) - 1].rpartition(".")[2], []).append(one)
+    for record in records:
+        found.setdefault(record.name[: -len(node.name) - 1].rpartition(".")[2], []).append(record)
     node.records = found.pop("", [])
     return found
 
 
 def _rank(label: str, records: list[ClaimedRecord]) -> tuple[bool, int, str]:
-    is_notable = label == "*" or any(one.problem or one.type == "NS" for one in records)
+    is_notable = label == "*" or any(record.problem or record.type == "NS" for record in records)
     return not is_notable, -len(records), label

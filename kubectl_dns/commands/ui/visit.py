@@ -9,10 +9,10 @@ from urllib.parse import urlencode
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshot
-from kubectl_dns.objects.claims import ZoneKey
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
+from libdnsapi.api.meta import ObjectKey
 
 T = TypeVar("T")
 ROWS = 100
@@ -66,12 +66,12 @@ class Visit:
         return self.fields.get(name, "").strip()
 
     @property
-    def zone(self) -> ZoneKey:
+    def zone(self) -> ObjectKey:
         """The field `zone`. Raises CommandError if it could change the path of a request."""
         namespace, _, name = self.text("zone").partition("/")
         if not (is_namespace_name(namespace) and is_object_name(name)):
             raise CommandError(f'"{self.text("zone")}" is not a Zone', "Write NAMESPACE/NAME.")
-        return namespace, name
+        return ObjectKey(namespace, name)
 
     @property
     def namespace(self) -> str:
@@ -83,7 +83,7 @@ class Visit:
     @property
     def chosen_zone(self) -> str:
         """The field `zone` if there is one, or else the Zone of --zone, or ""."""
-        return "/".join(self.zone if self.text("zone") else self.session.zone or ())
+        return str(self.zone if self.text("zone") else self.session.zone or "")
 
     def command(self, command: str, *arguments: str, **options: str | bool | Sequence[str]) -> str:
         """Return a command line with those options that have a value. The namespace "" means all."""
@@ -91,12 +91,11 @@ class Visit:
 
     def rows(self, items: Sequence[T], name: str = "page") -> Rows[T]:
         """Return the part of a list that the field `name` asks for."""
-        last, asked = max(len(items) - 1, 0) // ROWS + 1, self.text(name)[:9]
+        last = max(len(items) - 1, 0) // ROWS + 1
+        asked = self.text(name)[:9]
         number = min(max(int(asked), 1), last) if asked.isdecimal() else 1
-        before, after = (
-            link(self.path, **{**self.fields, name: str(one)}) if 1 <= one <= last else ""
-            for one in (number - 1, number + 1)
-        )
+        before = link(self.path, **{**self.fields, name: str(number - 1)}) if number > 1 else ""
+        after = link(self.path, **{**self.fields, name: str(number + 1)}) if number < last else ""
         start = (number - 1) * ROWS
         return Rows(items[start : start + ROWS], start, len(items), before, after)
 

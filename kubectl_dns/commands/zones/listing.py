@@ -4,21 +4,34 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import active_passive as roles
-from kubectl_dns.objects import claims, followers, grants, inventory, ledgers, problems, quotas, zone_facts
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.objects import (
+    active_passive,
+    followers,
+    grants,
+    ledgers,
+    problems,
+    quotas,
+    reading,
+    zone_facts,
+)
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.objects.claims import Document, ZoneKey
+from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.dns.zone import AllowedRecords
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
-_TOLD = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
+_SHOWN_ELSEWHERE = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that are not listed, because other status fields report them in more detail."""
 
 _SELECTS = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
@@ -35,31 +48,37 @@ class Rule:
 
 @dataclass(frozen=True, slots=True)
 class Grant:
-    """What a namespace may use of another namespace's Zone. `spec` is the ZoneGrant's, for scripts."""
+    """What a namespace may use of another namespace's Zone."""
 
-    key: ZoneKey
+    key: ObjectKey
     domain: str
     visibility: str
     rules: Sequence[Rule]
-    spec: Document
+    spec: ZoneGrantSpec
+    document: Document
+    """The JSON of `spec`."""
     quota: quotas.QuotaUse
 
     @property
     def notes(self) -> list[str]:
         """What the team should know about its names."""
-        kept = self.spec.get("keptRecordSets")
+        kept = self.spec.kept_record_sets
         return [grants.describe_kept_records(kept)] if kept else []
+
+    def as_json(self) -> Document:
+        """Return the fields that scripts read."""
+        return self.document | {"quota": self.quota.fields} if self.quota.fields else self.document
 
 
 @dataclass(frozen=True, slots=True)
 class ListedZone:
     """A Zone as people see it."""
 
-    key: ZoneKey
+    key: ObjectKey
     domain: str
     visibility: str
     summary: Summary
-    zone_class: Mapping[str, str]
+    zone_class: Document
     provider: str
     name_servers: Sequence[str]
     delegated: bool | None
@@ -121,16 +140,17 @@ class ListedZone:
         }
 
 
-def read(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[ListedZone]:
+def read_zones(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[ListedZone]:
     """Return the Zones of a namespace ("" for all), by domain. With `ask`, DNS says whether they are delegated."""
-    zones = sorted(claims.requested(cluster, "zones", namespace), key=lambda one: str(one["spec"]["domainName"]))
-    by_key = {claims.key_of(zone): zone for zone in zones}
+    zones = sorted(reading.list_requested(cluster, Zone, namespace), key=lambda zone: zone.spec.domain_name)
+    by_key = reading.index_by_key(zones)
     counts = {key: Counter[State]() for key in by_key}
-    for claim in claims.widest(cluster, "recordsets", namespace, exact=False)[0]:
-        if (key := claims.zone_of(claim)) in by_key:
-            counts[key][problems.summary_of(claim, by_key[key]).state] += 1
-    delegated = _delegated([one for one in zones if not zone_facts.is_private(one)]) if ask else {}
-    return [_listed(cluster, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+    record_sets, _ = reading.list_all_or_own_namespace(cluster, RecordSet, namespace, exact=False)
+    for claim in record_sets:
+        if zone := by_key.get(claim.zone_key):
+            counts[zone.key][problems.summary_of(claim, zone).state] += 1
+    delegated = _ask_for_delegations([zone for zone in zones if not zone_facts.is_private(zone)]) if ask else {}
+    return [_describe_zone(cluster, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
 
 
 def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[ListedZone]:
@@ -139,86 +159,128 @@ def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[Liste
     return [replace(zone, problems=counts[zone.key]) for zone in zones]
 
 
-def granted(cluster: Cluster, namespace: str) -> list[Grant]:
+def read_granted(cluster: Cluster, namespace: str) -> list[Grant]:
     """Return what the Zones of other namespaces allow a namespace, by domain."""
-    specs = grants.granted(cluster, namespace)
-    own = claims.readable(cluster, "recordsets", [namespace]) if specs else []
-    uses = (quotas.describe_grant(namespace, spec, own) for spec in specs)
-    return [
-        Grant(grants.zone_of(spec), spec["domainName"], spec.get("visibility", ""), _rules(spec), spec, use)
-        for spec, use in zip(specs, uses, strict=True)
-    ]
+    allowing = grants.select_allowing(grants.read_grants(cluster, namespace) or ())
+    own = reading.list_readable(cluster, RecordSet, [namespace]) if allowing else []
+    found = []
+    for grant in allowing:
+        spec = grant.spec
+        listed = Grant(
+            key=spec.zone_ref.key,
+            domain=spec.domain_name,
+            visibility=spec.visibility or "",
+            rules=_list_rules(spec.records),
+            spec=spec,
+            document=grant.document["spec"],
+            quota=quotas.describe_grant(grant, own),
+        )
+        found.append(listed)
+    return found
 
 
-def _listed(cluster: Cluster, zone: Document, counts: Counter[State], delegated: bool | None) -> ListedZone:
-    spec = zone["spec"]
-    ledger = ledgers.readable(cluster, claims.key_of(zone)) if spec.get("quotas") else None
+def _describe_zone(cluster: Cluster, zone: Zone, counts: Counter[State], delegated: bool | None) -> ListedZone:
+    rules: list[Rule] = []
+    for allowed in zone.spec.allowed_record_sets or ():
+        rules += _list_rules(allowed.records, _spell_selector(allowed.namespaces.selector))
+    notices = _list_notices(zone)
+    if delegated is False:
+        notices.append("the parent zone does not delegate to it")
+    quota = quotas.QuotaUse()
+    if zone.spec.quotas:
+        quota = quotas.describe_zone(zone, ledgers.find_readable(cluster, zone.key))
+
     return ListedZone(
-        key=claims.key_of(zone),
-        domain=spec["domainName"],
+        key=zone.key,
+        domain=zone.spec.domain_name,
         visibility=zone_facts.visibility(zone),
-        summary=summarise(zone, CONDITIONS["Zone"]),
-        zone_class=spec["zoneClassRef"],
-        provider=spec["provider"]["name"],
-        name_servers=(zone.get("status") or {}).get("nameServers") or [],
+        summary=summarise(zone.document, CONDITIONS["Zone"]),
+        zone_class=zone.document["spec"]["zoneClassRef"],
+        provider=zone.spec.provider.name,
+        name_servers=list(zone.status.name_servers or ()),
         delegated=delegated,
-        deletion_delay=_delay(zone),
-        rules=[rule for one in spec.get("allowedRecordSets") or () for rule in _rules(one)],
+        deletion_delay=_spell_delay(zone),
+        rules=rules,
         counts={state: counts[state] for state in State if counts[state]},
-        notices=[*_notices(zone), *(["the parent zone does not delegate to it"] if delegated is False else [])],
-        warnings={reason: text for reason, text in zone_facts.warnings(zone).items() if reason not in _TOLD},
+        notices=notices,
+        warnings=_select_warnings(zone),
         unread=zone_facts.why_unread(zone),
         paused=zone_facts.is_paused(zone),
         held=zone_facts.held_deletions(zone),
         held_namespaces=zone_facts.sum_up_hold(zone),
         waiting=zone_facts.waiting_deletions(zone),
-        quota=quotas.describe_zone(zone, ledger) if spec.get("quotas") else quotas.QuotaUse(),
+        quota=quota,
         dnssec=zone_facts.signing(zone),
-        active_passive={name: value for name, value in roles.read_role(zone).items() if name != "token"},
-        role_summary=roles.sum_up_role(zone),
+        active_passive=_copy_role(zone),
+        role_summary=active_passive.sum_up_role(zone),
         following=followers.progress(zone),
-        unmanaged=None if roles.explain_passive(zone) else inventory.count(zone),
+        unmanaged=None if active_passive.explain_passive(zone) else zone.status.unmanaged_record_sets,
     )
 
 
-def _rules(allowed: Document) -> list[Rule]:
-    """Read an entry of `allowedRecordSets`, or the spec of a ZoneGrant."""
-    selector = allowed.get("namespaces", {}).get("selector", {})
-    terms = [f"{key}={value}" for key, value in (selector.get("matchLabels") or {}).items()]
-    expressions = selector.get("matchExpressions") or ()
-    terms += (_SELECTS[one["operator"]].format(one["key"], ",".join(one.get("values") or ())) for one in expressions)
-    return [Rule(entry["name"]["pattern"], entry["types"], ",".join(terms)) for entry in allowed["records"]]
+def _select_warnings(zone: Zone) -> dict[str, str]:
+    return {reason: text for reason, text in zone_facts.warnings(zone).items() if reason not in _SHOWN_ELSEWHERE}
 
 
-def _delegated(zones: Sequence[Document]) -> dict[ZoneKey, bool | None]:
+def _copy_role(zone: Zone) -> Document:
+    """Return `status.activePassive` for scripts, without the token that only `activate` needs."""
+    if zone.status.active_passive is None:
+        return {}
+    return {name: value for name, value in zone.document["status"]["activePassive"].items() if name != "token"}
+
+
+def _list_rules(records: Sequence[AllowedRecords], namespaces: str = "") -> list[Rule]:
+    return [Rule(entry.name.pattern, list(entry.types), namespaces) for entry in records]
+
+
+def _spell_selector(selector: LabelSelector) -> str:
+    terms = [f"{key}={value}" for key, value in (selector.match_labels or {}).items()]
+    for expression in selector.match_expressions or ():
+        terms.append(_SELECTS[expression.operator].format(expression.key, ",".join(expression.values or ())))
+    return ",".join(terms)
+
+
+def _ask_for_delegations(zones: Sequence[Zone]) -> dict[ObjectKey, bool | None]:
     from kubectl_dns.shared.installation.delegations import DELEGATED, asked  # noqa: PLC0415 — slow imports that only --dns needs
 
-    return {claims.key_of(zone): DELEGATED.get(step.result) for zone, step in zip(zones, asked(zones), strict=True)}
+    return {zone.key: DELEGATED.get(step.result) for zone, step in zip(zones, asked(zones), strict=True)}
 
 
-def _delay(zone: Document) -> str | None:
-    if not zone_facts.is_protected(zone):
+def _spell_delay(zone: Zone) -> str | None:
+    protection = zone.spec.protection
+    if protection is None:
         return None
-    return str(zone["spec"]["protection"].get("deletionDelay", f"{DEFAULT_DELAY.seconds // 60}m"))
+    if protection.deletion_delay is None:
+        return f"{DEFAULT_DELAY.seconds // 60}m"
+    return protection.deletion_delay
 
 
-def _notices(zone: Document) -> list[str]:
+def _list_notices(zone: Zone) -> list[str]:
     """Return the problems of a Zone that need attention, from its status."""
-    status = zone.get("status") or {}
-    found = [following.headline] if (following := followers.progress(zone)) else []
-    if not following and (last := status.get("following")):
-        until = f" until {last['until']}" if "until" in last else ""
-        found.append(f"{last['state']}{until}, and edits are no longer copied")
-    if hold := status.get("heldDeletions"):
-        deletions, key = output.count(hold["count"], "deletion"), "/".join(claims.key_of(zone))
-        found.append(f"{deletions} held: {spell_dns('confirm', key)}, or {spell_dns('keep', key)}")
-    elif delayed := status.get("waitingDeletions"):
-        found.append(f"{output.count(delayed['count'], 'deletion')} waiting")
-    if full := zone_facts.why_full(zone):
-        found.append(full.removesuffix("."))
-    if paused := status.get("paused"):
-        found.append(f"paused since {paused['since']}")
-    if (signing := zone_facts.signing(zone)) and signing.state not in {SigningState.READY, SigningState.UNSIGNED}:
-        found.append(f"DNSSEC {signing.state}")
-    reasons = (one["reason"] for one in status.get("warnings") or ())
-    return [*filter(None, [roles.sum_up_role(zone)]), *found, *(reason for reason in reasons if reason not in _TOLD)]
+    status = zone.status
+    found = [active_passive.sum_up_role(zone), _describe_following(zone)]
+    if status.held_deletions:
+        deletions = output.count(status.held_deletions.count, "deletion")
+        found.append(f"{deletions} held: {spell_dns('confirm', str(zone.key))}, or {spell_dns('keep', str(zone.key))}")
+    elif status.waiting_deletions:
+        found.append(f"{output.count(status.waiting_deletions.count, 'deletion')} waiting")
+    found.append(zone_facts.why_full(zone).removesuffix("."))
+    if status.paused:
+        found.append(f"paused since {spell_time(status.paused.since)}")
+    if status.dnssec and status.dnssec.state not in {SigningState.READY, SigningState.UNSIGNED}:
+        found.append(f"DNSSEC {status.dnssec.state}")
+    for warning in status.warnings or ():
+        if warning.reason not in _SHOWN_ELSEWHERE:
+            found.append(warning.reason)
+    return [notice for notice in found if notice]
+
+
+def _describe_following(zone: Zone) -> str:
+    """Say how far a follower is. A Zone that has stopped following keeps that status for a while."""
+    if progress := followers.progress(zone):
+        return progress.headline
+    last = zone.status.following
+    if last is None:
+        return ""
+    until = f" until {spell_time(last.until)}" if last.until else ""
+    return f"{last.state}{until}, and edits are no longer copied"

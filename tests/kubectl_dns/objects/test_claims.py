@@ -2,16 +2,17 @@
 
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.records.filters import points_to
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import CommandError
 
 
-def record_set(name: str = "www", namespace: str = "team-a", fqdn: str | None = None, **spec: object) -> Document:
+def record_set(name: str = "www", namespace: str = "team-a", fqdn: str | None = None, **spec: object) -> RecordSet:
     status = {} if fqdn is None else {"fqdn": fqdn}
     found: Document = {"zoneRef": {"namespace": "dns", "name": "shop"}, "type": "A", "name": name, "ttl": 60, **spec}
-    return {"metadata": {"namespace": namespace, "name": f"{name}-a"}, "spec": found, "status": status}
+    return RecordSet.read({"metadata": {"namespace": namespace, "name": f"{name}-a"}, "spec": found, "status": status})
 
 
 @pytest.mark.parametrize(
@@ -27,13 +28,13 @@ def record_set(name: str = "www", namespace: str = "team-a", fqdn: str | None = 
     ],
 )
 def test_values_are_written_as_in_a_zone_file(spec: Document, values: tuple[str, ...]) -> None:
-    assert claims.values(spec) == values
+    assert claims.list_values(RecordSet.read({"spec": spec})) == values
 
 
 def test_full_names_come_from_the_status_then_from_the_zone() -> None:
     domains = {("dns", "shop"): "shop.example"}
     found = [record_set("www"), record_set("@"), record_set("api", fqdn="api.told.example")]
-    assert [one.name for one in claims.records(found, domains)] == [
+    assert [one.name for one in claims.describe_records(found, domains)] == [
         "shop.example",
         "www.shop.example",
         "api.told.example",
@@ -43,12 +44,12 @@ def test_full_names_come_from_the_status_then_from_the_zone() -> None:
 def test_a_zone_that_may_not_be_read_has_the_domain_that_its_records_tell() -> None:
     told = [record_set("www.eu", fqdn="www.eu.shop.example"), record_set("@", fqdn="shop.example"), record_set("api")]
 
-    assert claims.domains([], told[:1]) == claims.domains([], told[1:]) == {("dns", "shop"): "shop.example"}
-    assert claims.domains([], told[2:]) == {}
+    assert claims.index_domains([], told[:1]) == claims.index_domains([], told[1:]) == {("dns", "shop"): "shop.example"}
+    assert claims.index_domains([], told[2:]) == {}
 
 
 def test_a_name_whose_zone_may_not_be_read_says_which_zone_it_is() -> None:
-    assert claims.record(record_set("www"), {}).name == "www.[dns/shop]"
+    assert claims.describe_record(record_set("www"), {}).name == "www.[dns/shop]"
 
 
 @pytest.mark.parametrize(
@@ -63,13 +64,13 @@ def test_a_name_whose_zone_may_not_be_read_says_which_zone_it_is() -> None:
     ],
 )
 def test_an_address_is_found_by_itself_and_by_its_network(text: str, matches: bool) -> None:
-    one = claims.record(record_set(a={"addresses": ["192.0.2.10"]}), {})
+    one = claims.describe_record(record_set(a={"addresses": ["192.0.2.10"]}), {})
     assert points_to(text)(one) is matches
 
 
 def test_a_target_is_found_without_regard_to_case_and_final_dot() -> None:
     mail = record_set(type="MX", mx={"records": [{"preference": 10, "exchange": "mx.example"}]})
-    assert points_to("MX.example.")(claims.record(mail, {}))
+    assert points_to("MX.example.")(claims.describe_record(mail, {}))
 
 
 def test_what_is_no_address_no_network_and_no_name_is_refused() -> None:

@@ -7,11 +7,13 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import backup
 from kubectl_dns.objects import claims
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.takeovers import survey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
+from libdnsapi.dns._shown_values import child_of
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.dnssec_zones import DS, LAB, MISMATCH, NO_DS, NS, RIGHT, WRONG, child, fixed
@@ -116,23 +118,25 @@ def test_a_ds_is_resolvable_when_dns_has_what_the_child_offers(
     ("stored", "shape"), [(DS, "manifests"), (DS, "json"), (NO_DS, "json"), (NO_DS, "bind"), (NO_DS, "octodns")]
 )
 def test_a_ds_still_follows_after_export_and_import(tmp_path: Path, stored: Document, shape: str) -> None:
-    text = backup.of(PUBLIC, [NS, stored], shape).text
+    text = backup.build_backup(Zone.read(PUBLIC), [RecordSet.read(NS), RecordSet.read(stored)], shape).text
 
     found = imported(tmp_path, text, "--domain=example.com", name="backup").specs["lab", "DS"]
 
     assert found.keys() == {"ttl", "rdata"}
-    assert claims.child_of(found | {"type": "DS"}, "dns") == ("dns", "lab")
+    assert child_of(found | {"type": "DS"}, "dns") == ("dns", "lab")
 
 
 def test_a_moved_ds_follows_the_same_child() -> None:
-    assert claims.movable(DS) == DS["spec"] | {"rdata": {"fromZone": {"namespace": "dns", "name": "lab"}}}
+    assert claims.make_movable_spec(RecordSet.read(DS)) == DS["spec"] | {
+        "rdata": {"fromZone": {"namespace": "dns", "name": "lab"}}
+    }
 
 
 @pytest.mark.parametrize("dnssec", [{}, {"state": "Signed"}])
 def test_a_backup_has_the_field_but_not_the_word_that_the_ds_is_removed(dnssec: Document) -> None:
     stored = child(spec__dnssec=dnssec, metadata__annotations={DS_REMOVED_ANNOTATION: "ds-1"})
 
-    found = yaml.safe_load(backup.of(stored, [], "manifests").text)
+    found = yaml.safe_load(backup.build_backup(Zone.read(stored), [], "manifests").text)
 
     assert (found["spec"]["dnssec"], found["metadata"].get("annotations")) == (dnssec, None)
 
@@ -140,4 +144,4 @@ def test_a_backup_has_the_field_but_not_the_word_that_the_ds_is_removed(dnssec: 
 def test_a_restore_does_not_wait_for_a_child_to_settle(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = MemoryCluster(monkeypatch, PUBLIC, waiting("ChildKeys"))
 
-    assert not survey.settled(cluster, "", 0, lambda _: False).uncompared
+    assert not survey.await_survey(cluster, "", 0, lambda _: False).uncompared

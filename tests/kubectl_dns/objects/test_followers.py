@@ -12,6 +12,7 @@ from kubectl_dns.commands.check import findings
 from kubectl_dns.commands.keep import manifests
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import followers
+from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.deletions.keeping import Hold
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
@@ -85,7 +86,9 @@ def test_a_wait_in_the_zones_namespace_ignores_the_copy(monkeypatch: pytest.Monk
     ],
 )
 def test_a_copy_is_recognised_also_after_its_deletion(claim: Document, zone: Document | None, expected: bool) -> None:
-    assert followers.is_copy(claim, zone) is expected
+    record = RecordSet.read(claim).model_copy(update={"unclaimed": claim.get("unclaimed", "")})
+
+    assert followers.is_copy(record, zone and Zone.read(zone)) is expected
 
 
 @pytest.mark.parametrize("command", ["zones -A", "explain www.example.com --no-dns"])
@@ -167,7 +170,8 @@ def test_a_second_domain_names_its_zone_but_gets_no_new_record(monkeypatch: pyte
 
 def test_a_teams_domain_never_means_the_follower(monkeypatch: pytest.MonkeyPatch) -> None:
     both = TeamCluster(monkeypatch, *GRANTS)
-    for listed in ([], [ORIGINAL, OVERRIDE], [OVERRIDE]):
+    for documents in ([], [ORIGINAL, OVERRIDE], [OVERRIDE]):
+        listed = [RecordSet.read(document) for document in documents]
         assert typed_names.find_zone(both, "example.com", "team-a", listed=listed) == ("dns", "public")
     with pytest.raises(CommandError, match="follows dns/public"):
         typed_names.find_zone(TeamCluster(monkeypatch, GRANTS[1]), "example.com", "team-a")
@@ -218,7 +222,7 @@ def test_the_undo_of_a_name_points_out_a_changed_override(monkeypatch: pytest.Mo
 
 
 def test_keep_prints_no_copy(capsys: pytest.CaptureFixture[str]) -> None:
-    hold = Hold(FOLLOWER, [COPY, OVERRIDE])
+    hold = Hold(Zone.read(FOLLOWER), [RecordSet.read(COPY), RecordSet.read(OVERRIDE)])
 
     manifests.write(hold)
 
@@ -230,7 +234,7 @@ def test_a_backup_has_the_whole_follower() -> None:
     done = run("export dns/second")
     zone, copy = yaml.safe_load_all(done.out)
 
-    assert (zone["spec"]["follows"], followers.original(copy)) == ({"name": "public"}, "team-a/www")
+    assert (zone["spec"]["follows"], str(RecordSet.read(copy).original_key)) == ({"name": "public"}, "team-a/www")
     assert "kubectl dns export dns/public" in done.err
 
 

@@ -11,6 +11,7 @@ import pytest
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands.check import findings
 from kubectl_dns.commands.reconcile import command as reconcile
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import RequestError
@@ -182,7 +183,7 @@ def test_reconcile_says_why_the_provider_cannot_be_read(
     MemoryCluster(monkeypatch, unread)
     done = called("reconcile", "dns/public", "--timeout", "0s")
 
-    assert reconcile.verdict(PUBLIC, unread, "1") == 1
+    assert reconcile.verdict(Zone.read(PUBLIC), Zone.read(unread), "1") == 1
     assert (done.status, done.err.count("No witness.")) == (4, 2), done.err
 
 

@@ -2,8 +2,8 @@
 
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Remark
-from kubectl_dns.objects.claims import Document
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called

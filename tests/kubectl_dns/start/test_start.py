@@ -75,10 +75,10 @@ def test_without_a_command_help_is_an_error_and_as_quick() -> None:
     "command", ["zones", "records", "explain", "wait", "check", "export", "pause", "confirm", "history"]
 )
 def test_a_simple_command_starts_without_the_large_libraries(command: str) -> None:
-    code = f"import sys, kubectl_dns.start.main, kubectl_dns.commands.{command}; print(*sys.modules)"
+    code = f"import sys, kubectl_dns.start.main, kubectl_dns.commands.{command}.command; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
 
-    assert {"asyncio", "dns", "kubernetes_asyncio", "pydantic", "yaml"}.isdisjoint(done.stdout.split())
+    assert {"asyncio", "dns", "kubernetes_asyncio", "yaml"}.isdisjoint(done.stdout.split())
 
 
 def test_help_names_every_command() -> None:

@@ -143,12 +143,12 @@ RUNNABLE = re.compile(
 )
 """A command that stands alone, follows a colon or has arguments. Elsewhere, a sentence only mentions its name."""
 NOT_BUILT = {
-    "explain/explanation.py": "Create the RecordSet again",  # goes through complete_advice
-    "imports/manifests.py": "manifests without a namespace",  # names an option
-    "migration/reading/argo.py": "helm",  # a field
-    "migration/reading/search.py": "An ApplicationSet",  # Argo CD may run in another cluster
-    "scaffold/advice.py": "Give the chart",  # names an option
-    "undo/decision.py": "kubectl",  # a field manager
+    "shared/diagnosis/explanation.py": "Create the RecordSet again",  # goes through complete_advice
+    "commands/import_/manifests.py": "manifests without a namespace",  # names an option
+    "commands/migrate/external_dns/reading/argo.py": "helm",  # a field
+    "commands/migrate/external_dns/reading/search.py": "An ApplicationSet",  # Argo CD may run in another cluster
+    "commands/init/advice.py": "Give the chart",  # names an option
+    "commands/undo/decision.py": "kubectl",  # a field manager
 }
 
 

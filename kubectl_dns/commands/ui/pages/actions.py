@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 
 from kubectl_dns.commands.ui.visit import Page, Response, Visit, link, redirect
-from kubectl_dns.objects import drift, zone_actions
+from kubectl_dns.objects import drift, reading, zone_actions
 from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.deletions import reviews
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
@@ -36,7 +37,8 @@ class Effect:
 
 def _confirm(visit: Visit) -> Effect:
     found = reviews.confirmation(visit.live, visit.zone, visit.text("name"))
-    going, what = found.deletions, count(found.deletions.count, "record set")
+    going = found.deletions
+    what = count(going.count, "record set")
     if not going.count:
         return Effect("", found.notes, {})
     notes = [f"Confirming deletes {what} at the provider, without further delay."]
@@ -57,7 +59,7 @@ def _resume(visit: Visit) -> Effect:
 
 
 def _reconcile(visit: Visit) -> Effect:
-    limits = drift.limits(visit.live, visit.live.get("zones", visit.zone[1], visit.zone[0]))
+    limits = drift.limits(visit.live, reading.get_object(visit.live, Zone, visit.zone))
     notes = ["The Zone is compared with its provider now.", limits or "Managed records that differ are written again."]
     return Effect("Compare now", notes, {RECONCILE_REQUEST_ANNOTATION: datetime.now(UTC).isoformat()})
 
@@ -83,7 +85,9 @@ def obstacle(visit: Visit) -> str:
 
 def review(visit: Visit) -> Page:
     """Show the effect of an action, with its button."""
-    action, zone, effect = visit.path, "/".join(visit.zone), ACTIONS[visit.path](visit)
+    action = visit.path
+    zone = str(visit.zone)
+    effect = ACTIONS[action](visit)
     name = visit.text("name") if action == "confirm" else ""
     if visit.text("token") not in ("", effect.token):
         raise _changed()

@@ -2,6 +2,7 @@
 
 import ipaddress
 import re
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
@@ -12,6 +13,7 @@ from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.objects import waiting
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.inventory import Inventory
+from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.history.writes import shown_time
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.states import State
@@ -27,7 +29,7 @@ _URL = re.compile(r"^https?://([^/:?#]+).*")
 def start(visit: Visit) -> Page:
     """Show what needs somebody, the Zones, and where the namespace may publish."""
     snapshot = visit.snapshot
-    zones = sorted(snapshot.zones or (), key=lambda one: not one.needs_attention)
+    zones = sorted(snapshot.zones or (), key=lambda zone: not zone.needs_attention)
     commands = [
         visit.command("records", problems=True, zone=visit.chosen_zone, namespace=snapshot.namespace),
         visit.command("zones", namespace=snapshot.namespace),
@@ -36,60 +38,102 @@ def start(visit: Visit) -> Page:
         "problems": visit.rows(snapshot.problems),
         "zones": visit.rows(zones, "zones"),
         "grants": visit.rows(snapshot.grants or (), "grants"),
-        "deleted": sum(one.deleted for one in snapshot.records or ()),
+        "deleted": sum(record.deleted for record in snapshot.records or ()),
     }
     return Page("start", "Start", commands, values)
 
 
 def names(visit: Visit) -> Page:
     """List the records that match a search and the filters."""
-    every, zone, namespace = visit.snapshot.records or (), visit.chosen_zone, visit.text("namespace")
-    state = visit.text("state").capitalize()
-    if state not in {"", PROBLEMS, *State}:
-        raise CommandError(f'"{visit.text("state")}" is not a state')
-    chosen = RecordFilter(type=visit.text("type"), state="" if state == PROBLEMS else state, problems=state == PROBLEMS)
-    readings = _readings(search := _URL.sub(r"\1", visit.text("q")), chosen)
-    alternatives = [one.tests() for one in readings]
-    within = [one for one in (visit.snapshot.records_in(zone) if zone else every) if namespace in ("", one.owner[0])]
-    every = [*every, *visit.snapshot.copies]
+    chosen = _read_filter(visit)
+    text = _URL.sub(r"\1", visit.text("q"))
+    search = _Search(text, chosen)
+    zone = visit.chosen_zone
+    namespace = visit.text("namespace")
 
-    def is_found(record: ClaimedRecord) -> bool:
-        return any(all(test(record) for test in tests) for tests in alternatives)
+    found = []
+    in_values = []
+    for record in _select_scope(visit):
+        if search.finds(record):
+            found.append(record)
+        elif search.finds_in_value(record):
+            in_values.append(record)
 
-    part, filters = search.casefold().removesuffix("."), chosen.tests()
+    # An unmanaged record has no namespace and no state.
+    may_be_unmanaged = not namespace and not visit.text("state")
+    inventories = _read_inventories(visit) if may_be_unmanaged and (text or zone) else []
+    unmanaged: list[ClaimedRecord] = []
+    for inventory in inventories:
+        unmanaged += filter(search.finds_anywhere, inventory.records)
 
-    def has_part(record: ClaimedRecord) -> bool:
-        is_in_value = part != "" and any(part in value.casefold() for value in record.values)
-        return is_in_value and all(test(record) for test in filters)
-
-    found = [*filter(is_found, within)]
     where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
-    choices = {
-        "zone": sorted(map("/".join, {one.zone for one in every})),
-        "namespace": sorted({one.owner[0] for one in every}),
-        "type": sorted({one.type for one in every}),
-        "state": [PROBLEMS, *State],
-    }
-    commands = [_records_command(visit, one, **where) for one in readings]
-    is_wider = bool(search or zone) and not (namespace or state)
-    listed = _read_inventories(visit) if is_wider else []
-    others = (record for inventory in listed for record in inventory.records)
+    commands = [_records_command(visit, reading, **where) for reading in search.readings]
     values = {
         "rows": visit.rows(found),
-        "in_values": visit.rows([one for one in within if has_part(one) and not is_found(one)], "in_values"),
-        "unmanaged": visit.rows([one for one in others if is_found(one) or has_part(one)], "unmanaged"),
-        "doubts": [inventory.doubt for inventory in listed if inventory.doubt][:_DOUBTS],
-        "choices": choices,
-        "search": search,
-        "is_name": len(readings) > 1,
+        "in_values": visit.rows(in_values, "in_values"),
+        "unmanaged": visit.rows(unmanaged, "unmanaged"),
+        "doubts": [inventory.doubt for inventory in inventories if inventory.doubt][:_DOUBTS],
+        "choices": _list_choices([*(visit.snapshot.records or ()), *visit.snapshot.copies]),
+        "search": text,
+        "is_name": len(search.readings) > 1,
     }
     return Page("names", "Names", commands, values)
+
+
+class _Search:
+    """A text from the search field, together with the filters."""
+
+    def __init__(self, text: str, chosen: RecordFilter) -> None:
+        self.readings = _readings(text, chosen)
+        self._alternatives = [reading.tests() for reading in self.readings]
+        self._filters = chosen.tests()
+        self._part = text.casefold().removesuffix(".")
+
+    def finds(self, record: ClaimedRecord) -> bool:
+        """Return True if `kubectl dns records` would find a record with one of the readings."""
+        return any(all(test(record) for test in tests) for tests in self._alternatives)
+
+    def finds_in_value(self, record: ClaimedRecord) -> bool:
+        """Return True if the text is a part of a value."""
+        if not self._part or not any(self._part in value.casefold() for value in record.values):
+            return False
+        return all(test(record) for test in self._filters)
+
+    def finds_anywhere(self, record: ClaimedRecord) -> bool:
+        """Return True if a record is found in either way."""
+        return self.finds(record) or self.finds_in_value(record)
+
+
+def _read_filter(visit: Visit) -> RecordFilter:
+    state = visit.text("state").capitalize()
+    if state == PROBLEMS:
+        return RecordFilter(type=visit.text("type"), problems=True)
+    if state not in {"", *State}:
+        raise CommandError(f'"{visit.text("state")}" is not a state')
+    return RecordFilter(type=visit.text("type"), state=state)
+
+
+def _select_scope(visit: Visit) -> list[ClaimedRecord]:
+    """Return the records of the chosen Zone and namespace."""
+    zone = visit.chosen_zone
+    namespace = visit.text("namespace")
+    records = visit.snapshot.records_in(zone) if zone else visit.snapshot.records
+    return [record for record in records or () if namespace in ("", record.owner.namespace)]
+
+
+def _list_choices(records: Sequence[ClaimedRecord]) -> dict[str, list[str]]:
+    return {
+        "zone": sorted({str(record.zone) for record in records}),
+        "namespace": sorted({record.owner.namespace for record in records}),
+        "type": sorted({record.type for record in records}),
+        "state": [PROBLEMS, *State],
+    }
 
 
 def _read_inventories(visit: Visit) -> list[Inventory]:
     """Return the unmanaged records of the chosen Zone, or else of all known ones."""
     view = visit.snapshot.view.through(visit.cached)
-    return [view.inventory(place.zone) for place in view.known if visit.chosen_zone in ("", "/".join(place.zone))]
+    return [view.inventory(place.zone) for place in view.known if visit.chosen_zone in ("", str(place.zone))]
 
 
 def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
@@ -117,14 +161,24 @@ def _records_command(visit: Visit, chosen: RecordFilter, **where: str) -> str:
 def deletions(visit: Visit) -> Page:
     """List the records whose deletion has not reached the provider, the next one first."""
     snapshot = visit.snapshot
-    deleted = sorted((one for one in snapshot.records or () if one.deleted), key=lambda one: one.due_at)
-    zones = visit.rows([one for one in snapshot.zones or () if one.held or one.waiting], "zones")
-    commands = [visit.command("confirm", "/".join(one.key), dry_run=True) for one in zones.shown]
-    commands += [visit.command("records", zone=visit.chosen_zone, namespace=snapshot.namespace)]
-    rows, began = visit.rows(deleted), dict[str, datetime]()
-    for claim, record in snapshot.view.pairs:
-        if record.deleted:
-            began[record.owner[0]] = min(since := waiting.since(claim), began.get(record.owner[0], since))
-    teams = sorted({one.owner[0] for one in rows.shown} & began.keys())
+    deleted = [record for record in snapshot.records or () if record.deleted]
+    rows = visit.rows(sorted(deleted, key=lambda record: record.due_at))
+    zones = visit.rows([zone for zone in snapshot.zones or () if zone.held or zone.waiting], "zones")
+    commands = [visit.command("confirm", str(zone.key), dry_run=True) for zone in zones.shown]
+    commands.append(visit.command("records", zone=visit.chosen_zone, namespace=snapshot.namespace))
+
+    began = _find_first_deletions(snapshot.view)
+    teams = sorted({record.owner.namespace for record in rows.shown} & began.keys())
     undos = [visit.command("undo", since=shown_time(began[team]), namespace=team) for team in teams]
     return Page("deletions", "Deletions", commands, {"rows": rows, "zones": zones, "undos": undos})
+
+
+def _find_first_deletions(view: View) -> dict[str, datetime]:
+    """Return when the oldest waiting deletion of each namespace began."""
+    began: dict[str, datetime] = {}
+    for claim, record in view.pairs:
+        if record.deleted:
+            since = waiting.since(claim)
+            namespace = record.owner.namespace
+            began[namespace] = min(since, began.get(namespace, since))
+    return began

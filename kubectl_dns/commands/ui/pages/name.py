@@ -13,7 +13,9 @@ from kubectl_dns.terminal.errors import CommandError
 
 def explain(visit: Visit) -> Page:
     """Show `explain` and `history`. DNS is queried only if the user has asked for it."""
-    name, home, zone = _name(visit), visit.session.home, "/".join(visit.session.zone or ())
+    name = _name(visit)
+    home = visit.session.home
+    zone = str(visit.session.zone or "")
     servers = visit.session.servers if visit.text("dns") else None
     found = diagnose(visit.cached, visit.snapshot.view.through(visit.cached), name, "", servers)
     if zone and not (found.records or found.requests or found.offers):
@@ -22,12 +24,15 @@ def explain(visit: Visit) -> Page:
         visit.command("explain", name, no_dns=servers is None, name_server=servers or (), zone=zone, namespace=home),
         visit.command("history", name, zone=zone, namespace=home),
     ]
-    owners = (one.record for one, _ in found.records if not (one.sources or one.stopped or one.record.unclaimed))
+    moves = []
+    for explanation, _ in found.records:
+        if not (explanation.sources or explanation.stopped or explanation.record.unclaimed):
+            moves.append(visit.command("move", str(explanation.record.owner), to="NAMESPACE"))
     values = {
         "name": name,
         "found": found,
-        "zones": sorted({one.record.zone for one, _ in found.records}),
-        "moves": [visit.command("move", "/".join(one.owner), to="NAMESPACE") for one in owners],
+        "zones": sorted({explanation.record.zone for explanation, _ in found.records}),
+        "moves": moves,
     }
     return Page("name", found.name or name, commands, values | changes(visit, reading.subject_of(name, home), zone))
 
@@ -35,19 +40,23 @@ def explain(visit: Visit) -> Page:
 def changes(visit: Visit, subject: Subject, zone: str) -> dict[str, object]:
     """Return the values for the template of a history, newest first."""
     try:
-        found = timeline.read(visit.cached, subject, zone, visit.session.home)
+        found = timeline.read_timeline(visit.cached, subject, zone, visit.session.home)
     except CommandError as error:
         return {"timeline": None, "error": error}
-    writes, events = visit.rows(found.writes[::-1]), visit.rows((found.events or ())[::-1], "events")
+    writes = visit.rows(found.writes[::-1])
+    events = visit.rows((found.events or ())[::-1], "events")
     return {"timeline": found, "writes": writes, "events": events}
 
 
 def undo(visit: Visit) -> Page:
     """Show the manifests that undo the last change of a name."""
-    name, zone, namespace = _name(visit), visit.chosen_zone, visit.namespace
+    name = _name(visit)
+    zone = visit.chosen_zone
+    namespace = visit.namespace
     try:
-        found = lookup.find(visit.live, namespace, name=name, zone=zone)
-        manifests, report = yaml_output.joined(found.manifests), [*describe_undo(found)]
+        found = lookup.find_undo(visit.live, namespace, name=name, zone=zone)
+        manifests = yaml_output.joined(found.manifests)
+        report = [*describe_undo(found)]
         values: dict[str, object] = {"manifests": manifests, "report": report, "is_complete": found.is_complete}
     except CommandError as error:
         values = {"error": error}

@@ -5,12 +5,13 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import NamedTuple
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan import planning
 from kubectl_dns.commands.set import edit, selection
 from kubectl_dns.commands.ui.visit import Page, Visit
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.claims import spec_document
 from kubectl_dns.readers.files import decoded
-from kubectl_dns.shared.edits import harms, neighbours, placement, results, submission, values, writers
+from kubectl_dns.shared.edits import neighbours, placement, results, side_effects, submission, values, writers
 from kubectl_dns.shared.exports.manifests import written_metadata
 from kubectl_dns.shared.plans import manifests, texts
 from kubectl_dns.shared.plans.manifests import Manifests
@@ -35,7 +36,7 @@ class RecordDraft(NamedTuple):
 def form(visit: Visit, *commands: str, **outcome: object) -> Page:
     """Show both forms, with what the user has entered."""
     commands += (visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home),)
-    zones = sorted("/".join(one.zone) for one in visit.snapshot.view.known)
+    zones = sorted(str(place.zone) for place in visit.snapshot.view.known)
     return Page("preview", "Preview", commands, {"types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL, **outcome})
 
 
@@ -47,15 +48,16 @@ def result(visit: Visit) -> Page:
         if "type" in visit.fields:
             claim, outcome["warnings"], command = _draft_record(visit)
             commands.append(command)
-            new, outcome["manifest"] = manifests.of([claim]), yaml_output.joined([claim])
+            new = manifests.from_documents([claim])
+            outcome["manifest"] = yaml_output.joined([claim])
         else:
             new = _pasted(visit)
         plan = planning.online(visit.live, new, Manifests())
     except CommandError as error:
         return form(visit, error=error)
-    changes = [(one, texts.described(one, plan.domains)) for one in texts.told(plan.changes)]
-    touched = {one.place[0] for one in plan.changes if one.place}
-    paused = [one for one in visit.snapshot.zones or () if one.paused and one.key in touched]
+    changes = [(change, texts.described(change, plan.domains)) for change in texts.select_reportable(plan.changes)]
+    touched = {change.place.zone for change in plan.changes if change.place}
+    paused = [zone for zone in visit.snapshot.zones or () if zone.paused and zone.key in touched]
     return form(visit, *commands, plan=plan, changes=changes, paused=paused, **outcome)
 
 
@@ -65,7 +67,8 @@ def _draft_record(visit: Visit) -> RecordDraft:
         raise CommandError("the record has no value", "Write one value in each line.")
     if visit.text("name").startswith("rset/"):
         return _draft_edit(visit, visit.chosen_zone)
-    name, type_ = values.full_name(visit.text("name")), visit.text("type")
+    name = values.full_name(visit.text("name"))
+    type_ = visit.text("type")
     example = values.EXAMPLES.get(type_, "192.0.2.10")
     with _advice(f"Write a TTL such as 300 or 1h, and one value in each line, such as: {example}"):
         found = values.read(name, type_, given, visit.text("ttl") or DEFAULT_TTL)
@@ -74,24 +77,25 @@ def _draft_record(visit: Visit) -> RecordDraft:
     try:
         neighbours.check_unclaimed(claim, own)
     except results.OvertakenError:
-        return _draft_edit(visit, "/".join(place.zone))
+        return _draft_edit(visit, str(place.zone))
     warnings = [*results.warnings(found.changes), *neighbours.excluding(claim, own)[:1]]
-    return RecordDraft(claim, warnings, _spell_dry_run(visit, "create", visit.chosen_zone))
+    return RecordDraft(claim.document, warnings, _spell_dry_run(visit, "create", visit.chosen_zone))
 
 
 def _draft_edit(visit: Visit, zone: str) -> RecordDraft:
     words = [visit.text("type"), *_values(visit)]
     request = selection.read(visit.text("name"), words, visit.namespace, visit.text("ttl"), zone)
-    stored, record = selection.find(visit.live, request)
-    change = edit.planned(stored, record.name, request)
-    warnings = [f"This replaces all values of RecordSet {'/'.join(record.owner)}, which has: {record.shown}"]
+    stored, record = selection.find_record_set(visit.live, request)
+    change = edit.plan_edit(stored, record.name, request)
+    warnings = [f"This replaces all values of RecordSet {record.owner}, which has: {record.shown}"]
     warnings += results.warnings(change.adjustments)
-    lost = harms.find_lost_texts(stored["spec"], change.result["spec"], are_named=False)
+    new_spec = spec_document(change.result)
+    lost = side_effects.find_lost_texts(spec_document(stored), new_spec, are_named=False)
     warnings += [f"Warning: {text}" for text in lost]
     if warning := writers.warning(stored):
         warnings.append(f"Warning: {warning}")
-    head = {"apiVersion": stored["apiVersion"], "kind": stored["kind"], "metadata": written_metadata(stored)}
-    return RecordDraft(head | {"spec": change.result["spec"]}, warnings, _spell_dry_run(visit, "set", zone))
+    head = {"apiVersion": stored.api_version, "kind": stored.kind, "metadata": written_metadata(stored)}
+    return RecordDraft(head | {"spec": new_spec}, warnings, _spell_dry_run(visit, "set", zone))
 
 
 def _spell_dry_run(visit: Visit, command: str, zone: str) -> str:

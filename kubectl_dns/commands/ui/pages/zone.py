@@ -14,11 +14,15 @@ FORMATS = {"manifests": "yaml", "bind": "zone", "octodns": "octodns.yaml", "json
 
 def overview(visit: Visit) -> Page:
     """Show a Zone to its owner, or its grant to a team."""
-    key, snapshot, named = visit.zone, visit.snapshot, visit.chosen_zone
-    zone = next((one for one in snapshot.zones or () if one.key == key), None)
-    grant = next((one for one in snapshot.grants or () if one.key == key), None)
-    domain = next((one.domain for one in snapshot.view.known if one.zone == key), zone.domain if zone else "")
-    records = snapshot.records_in("/".join(key))
+    key = visit.zone
+    snapshot = visit.snapshot
+    named = visit.chosen_zone
+    zone = snapshot.find_zone(key)
+    grant = snapshot.find_grant(key)
+    domains = {place.zone: place.domain for place in snapshot.view.known}
+    domain = domains.get(key, zone.domain if zone else "")
+    records = snapshot.records_in(str(key))
+    namespaces = sorted({record.owner.namespace for record in records})
     values = {
         "key": named,
         "zone": zone,
@@ -26,14 +30,14 @@ def overview(visit: Visit) -> Page:
         "is_readable": key in snapshot.view.zones,
         "is_missing": snapshot.view.around.has_all_zones and key not in snapshot.view.zones,
         "count": len(records),
-        "tree": tree.of(domain, records) if domain else None,
-        "namespaces": {name: number for number, name in enumerate(sorted({one.owner[0] for one in records}))},
+        "tree": tree.build_tree(domain, records) if domain else None,
+        "namespaces": {name: number for number, name in enumerate(namespaces)},
         "obstacle": zone and actions.obstacle(visit),
         "done": actions.DONE.get(visit.text("done")),
-        "restore": visit.command("restore", namespace=key[0]),
+        "restore": visit.command("restore", namespace=key.namespace),
     }
     commands = [
-        visit.command("zones", namespace=key[0] if zone else visit.session.home),
+        visit.command("zones", namespace=key.namespace if zone else visit.session.home),
         visit.command("records", zone=named, namespace=snapshot.namespace),
     ]
     return Page("zone", domain or named, commands, values)
@@ -41,19 +45,21 @@ def overview(visit: Visit) -> Page:
 
 def history(visit: Visit) -> Page:
     """Show what dnsapi wrote to a Zone."""
-    zone = "/".join(visit.zone)
+    zone = str(visit.zone)
     command = visit.command("history", zone=zone, namespace=visit.session.home)
     return Page("history", f"History of Zone {zone}", [command], {"key": zone, **changes(visit, Subject(), zone)})
 
 
 def export(visit: Visit) -> Page | Response:
     """Say what a backup lacks, and then offer the file."""
-    key, zone, shape = visit.zone, visit.chosen_zone, visit.text("format") or "manifests"
+    key = visit.zone
+    zone = visit.chosen_zone
+    shape = visit.text("format") or "manifests"
     if shape not in FORMATS:
         raise CommandError(f'"{shape}" is not a format', f"Choose one of {', '.join(FORMATS)}.")
     found = backup.read(visit.live, key, shape)
     if visit.text("download"):
-        file = f'attachment; filename="{key[1]}.{FORMATS[shape]}"'
+        file = f'attachment; filename="{key.name}.{FORMATS[shape]}"'
         return Response(found.text, TEXT, headers={"Content-Disposition": file})
     values = {"key": zone, "shape": shape, "formats": FORMATS, "notes": found.notes}
     return Page("export", f"Export Zone {zone}", [visit.command("export", zone, output=shape)], values)

@@ -8,6 +8,8 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.ui import clusters, tree
 from kubectl_dns.objects import claims
+from kubectl_dns.objects.models import RecordSet
+from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.commands.ui.clients import Start
 from tests.kubectl_dns.commands.ui.test_pages import record
 from tests.kubectl_dns.histories import RecordedCluster
@@ -49,7 +51,11 @@ def test_an_open_page_learns_of_a_change_and_of_a_failed_list(start: Start, monk
     [
         ({}, [], "at most 3 records, and the cluster has more Choose a part with --zone or --namespace"),
         ({"only_home": True}, ["www.example.com"], "Other namespaces count as unreadable"),
-        ({"zone": ("dns", "public")}, ["x.example.com", "y.example.com", "z.example.com"], "Only Zone dns/public"),
+        (
+            {"zone": ObjectKey("dns", "public")},
+            ["x.example.com", "y.example.com", "z.example.com"],
+            "Only Zone dns/public",
+        ),
     ],
 )
 def test_too_many_records_need_a_zone_or_a_namespace(
@@ -87,12 +93,14 @@ def test_the_tree_shows_or_counts_every_name(names: str, room: int, drawn: str) 
         below = [*map(draw, node.children), *[f"+{node.omitted}"] * bool(node.omitted)]
         return node.label + (f"({' '.join(below)})" if below else "")
 
-    assert draw(tree.of("example.com", claims.records(map(record, names.split()), {}), room)) == drawn
+    records = claims.describe_records((RecordSet.read(record(name)) for name in names.split()), {})
+
+    assert draw(tree.build_tree("example.com", records, room)) == drawn
 
 
 def test_a_console_for_one_zone_says_nothing_about_the_others(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
-    client = start(RecordedCluster(monkeypatch, PUBLIC, record("a")), zone=("dns", "public"))
+    client = start(RecordedCluster(monkeypatch, PUBLIC, record("a")), zone=ObjectKey("dns", "public"))
 
     assert "No record needs attention in all namespaces, in Zone dns/public." in client.get().text
     assert "www.example.org is not in Zone dns/public" in client.get("name", name="www.example.org").text
-    assert "you can see no Zone dns/typo" in start(client.api.cluster, zone=("dns", "typo")).get().text
+    assert "you can see no Zone dns/typo" in start(client.api.cluster, zone=ObjectKey("dns", "typo")).get().text

@@ -1,0 +1,222 @@
+"""Prints the answer of `kubectl dns records`."""
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import compress
+from typing import TYPE_CHECKING, Any
+
+from kubectl_dns.commands.records.listing import KEPT_UNSEEN, RecordList
+from kubectl_dns.objects import grants, members
+from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
+from kubectl_dns.objects.problems import QUOTA_REMEDY
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import State
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.problems.model import Problem, ProblemList
+
+HEAD = ("NAME", "TYPE", "TTL", "VALUE", "ROUTING", "OWNER", "ZONE", "STATE", "PROBLEM")
+REQUEST_HEAD = ("NAME", "TYPE", "OBJECT", "WHO CAN ACT", "PROBLEM")
+SHOWN = 60
+"""How many characters of the values a table shows; -o wide shows all."""
+STEPS_SHOWN = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """All that the command has found."""
+
+    namespace: str
+    found: RecordList
+    only_problems: bool
+    only_unmanaged: bool
+    unmanaged: Sequence[ClaimedRecord] = ()
+    notes: Sequence[str] = ()
+    """Sentences about the unmanaged records that are not listed."""
+    troubles: "ProblemList | None" = None
+    """None without --problems, and with a filter that fits only RecordSets."""
+
+    @property
+    def shown(self) -> list[ClaimedRecord]:
+        """The records to list."""
+        return [*self.unmanaged] if self.only_unmanaged else [*self.found.items, *self.unmanaged]
+
+    @property
+    def requests(self) -> list["Problem"]:
+        """The problems that have no RecordSet."""
+        if self.troubles is None:
+            return []
+        return [problem for problem in self.troubles.items if problem.record is None]
+
+    @property
+    def is_empty(self) -> bool:
+        """True if there is nothing to list."""
+        return not self.shown and not (self.troubles and self.troubles.items)
+
+
+def print_answer(answer: Answer, shape: str, *, is_search: bool, is_filtered: bool) -> None:
+    """Print the list, then what it may lack, then the counts and next steps."""
+    if answer.found.hint:
+        output.say(answer.found.hint)
+    has_no_problems = answer.only_problems and answer.is_empty
+    if shape == "json":
+        _print_json(answer)
+    elif shape == "name":
+        for record in answer.shown:
+            output.line(str(record.owner))
+    elif not has_no_problems:
+        _print_tables(answer, wide=shape == "wide")
+
+    if not answer.only_unmanaged:
+        _say_gaps(answer.found, is_search=is_search)
+    _say_all(answer.notes)
+    if answer.troubles is not None:
+        _say_all(answer.troubles.unseen)
+
+    if shape == "json":
+        return
+    if has_no_problems:
+        _say_no_problems(answer.troubles, answer.namespace, is_filtered=is_filtered or answer.troubles is None)
+    else:
+        _say_counts(answer)
+
+
+def _say_no_problems(troubles: "ProblemList | None", namespace: str, *, is_filtered: bool) -> None:
+    what = "problems"
+    if is_filtered:
+        what = f"matching {what}"
+    if troubles is not None and troubles.unseen:
+        what = f"known {what}"
+    output.say(f"No {what} in {namespace or 'any namespace'}.")
+
+
+def _say_next_steps(troubles: "ProblemList") -> None:
+    """Say what to do for source objects. Many of them often lack the same thing."""
+    of_sources = [problem for problem in troubles.items if problem.sources or problem.record is None]
+    steps = {problem.next_step: problem for problem in reversed(of_sources) if problem.next_step}
+    if len(steps) > STEPS_SHOWN:
+        output.say(f"To see the next step for a name: {spell_dns('explain', 'NAME')}")
+        return
+    for step, problem in reversed(steps.items()):
+        about = f" for {problem.name}" if problem.name and len(troubles.items) > 1 else ""
+        output.say(f"Next step{about} ({problem.actor}): {step}")
+
+
+def _say_all(sentences: Sequence[str]) -> None:
+    for sentence in sentences:
+        output.say(sentence)
+
+
+def _say_gaps(found: RecordList, *, is_search: bool) -> None:
+    for key, number in sorted(Counter(copy.zone for copy in found.copies).items()):
+        output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {key}.")
+    if found.doubt and (is_search or not found.items or found.expects_waiting):
+        output.say(found.doubt)
+    if found.hidden_kept:
+        output.say(f"Not shown: {grants.describe_kept_records(found.hidden_kept)}")
+    elif found.lacks_kept and is_search:
+        output.say(KEPT_UNSEEN)
+
+
+def _say_counts(answer: Answer) -> None:
+    unmanaged = output.count(len(answer.unmanaged), "unmanaged record set")
+    if answer.only_unmanaged:
+        output.say(f"{unmanaged}, as of the last comparison with the provider.")
+        return
+
+    more = f", and {unmanaged}" if answer.unmanaged else ""
+    if requests := sum(problem.subject.kind != "Zone" for problem in answer.requests):
+        more = f", and {output.count(requests, 'request')} of source objects"
+    listed = output.count(len(answer.found.items), "record set")
+    output.say(f"{listed} of {answer.found.total} in {answer.namespace or 'all namespaces'}{more}.")
+    _say_advice(answer)
+
+
+def _say_advice(answer: Answer) -> None:
+    records = answer.found.items
+    refusals = dict.fromkeys(record.summary.message for record in records if record.problem == Reason.QUOTA_EXCEEDED)
+    if refusals:
+        _say_all([*refusals, QUOTA_REMEDY])
+    explain = spell_dns("explain", "NAME")
+    causes = _count_causes(records) if answer.only_problems else ""
+    if causes:
+        output.say(f"Waiting for: {causes}. To see who can act: {explain}")
+    if number := sum(bool(record.unclaimed) for record in records):
+        output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: {explain}")
+    if answer.troubles is not None:
+        _say_next_steps(answer.troubles)
+
+
+def _count_causes(records: Sequence[ClaimedRecord]) -> str:
+    counts = Counter(record.summary.waits_for for record in records)
+    return ", ".join(f"{cause} ({number})" for cause, number in counts.most_common() if cause)
+
+
+def _print_json(answer: Answer) -> None:
+    fields: dict[str, Any] = {
+        "items": [record.as_json() for record in answer.shown],
+        "namespaces": [answer.namespace or "*"],
+    }
+    if answer.troubles is not None:
+        fields |= answer.troubles.as_json()
+    output.document("RecordList", fields | {"unseen": [*answer.notes, *fields.get("unseen", ())]})
+
+
+def _print_tables(answer: Answer, *, wide: bool) -> None:
+    shown = answer.shown
+    requests = answer.requests
+    if shown or not requests:
+        _print_records(shown, wide=wide, problems=answer.only_problems or any(map(_hides_problem, shown)))
+    if shown and requests:
+        output.line()
+    if requests:
+        output.table(REQUEST_HEAD, map(_make_request_row, requests))
+
+
+def _make_request_row(problem: "Problem") -> tuple[str, ...]:
+    return problem.name, problem.type, str(problem.subject), problem.actor, f"{problem.reason}: {problem.message}"
+
+
+def _hides_problem(record: ClaimedRecord) -> bool:
+    return bool(record.problem) and record.summary.state is State.LIVE
+
+
+def _print_records(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool) -> None:
+    """Print the table, with the columns ROUTING and ZONE only if rows cannot be told apart without them."""
+    zones = {record.name: record.zone for record in shown}
+    needed = {
+        "ROUTING": any(record.set_identifier for record in shown),
+        "ZONE": any(zones[record.name] != record.zone for record in shown),
+        "PROBLEM": problems,
+    }
+    kept = [needed.get(title, True) for title in HEAD]
+    rows = (list(compress(_make_row(record, wide=wide), kept)) for record in shown)
+    output.table(list(compress(HEAD, kept)), rows)
+
+
+def _make_row(record: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
+    value = record.shown
+    if not wide and len(value) > SHOWN:
+        value = f"{value[: SHOWN - 3]}..."
+    return (
+        record.name,
+        record.type,
+        "" if record.ttl is None else str(record.ttl),
+        value,
+        f"[{record.set_identifier}] {members.described(record.routing)}" if record.set_identifier else "",
+        _describe_owner(record),
+        str(record.zone),
+        output.Sign(record.summary.state.value),
+        record.problem,
+    )
+
+
+def _describe_owner(record: ClaimedRecord) -> str:
+    if record.unclaimed == UNMANAGED:
+        return f"({UNMANAGED})"
+    if record.unclaimed:
+        return f"{record.owner} ({record.why_unclaimed})"
+    return str(record.owner)
