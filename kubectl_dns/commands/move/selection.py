@@ -59,8 +59,10 @@ class Move:
 
 
 def make_copy_spec(claim: RecordSet) -> Document:
-    """Return the spec of a RecordSet's copy."""
-    return {**claims.make_movable_spec(claim), "zoneRef": as_reference(claim.zone_key), "adoption": ADOPTION}
+    """Return the spec of a RecordSet's copy. Its `zoneRef` names the Zone's namespace, and keeps unknown fields."""
+    spec = claims.make_movable_spec(claim)
+    reference = as_reference(claim.zone_key) | spec["zoneRef"]
+    return {**spec, "zoneRef": reference, "adoption": ADOPTION}
 
 
 def add_siblings(cluster: Cluster, named: Move) -> list[Move]:

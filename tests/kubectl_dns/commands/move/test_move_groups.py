@@ -115,6 +115,14 @@ def test_a_moved_delegation_follows_the_same_child(monkeypatch: pytest.MonkeyPat
     assert moved["spec"]["ns"] == {"fromZone": {"namespace": "team-a", "name": "child"}}
 
 
+def test_a_move_keeps_an_unknown_field_of_the_zone_reference(monkeypatch: pytest.MonkeyPatch) -> None:
+    before = changed(BLUE, spec__zoneRef__later="later")
+    cluster = cluster_with(monkeypatch, before)
+
+    assert move().status == 0
+    assert cluster.objects["recordsets", "dns", "blue"]["spec"]["zoneRef"] == before["spec"]["zoneRef"]
+
+
 @pytest.mark.parametrize("kept", [{"note": "a: b"}, {"dns.appthrust.io/deletion-policy": "Retain"}])
 def test_labels_and_annotations_move_along_and_none_is_added(
     kept: dict[str, str], monkeypatch: pytest.MonkeyPatch
