@@ -231,7 +231,7 @@ def _write_records(zone: ExportedZone, entries: Sequence[Entry], shape: str) -> 
         return _write_file(zone, entries, shape)
 
     known = [entry for entry in entries if not entry.has_unknown_type]
-    remarks = [Remark(LEFT_OUT, entry, files.UNKNOWN_TYPE) for entry in entries if entry.has_unknown_type]
+    remarks = [Remark(LEFT_OUT, entry, entry.explain_unknown_type()) for entry in entries if entry.has_unknown_type]
     if shape == "json":
         return _write_json(zone, known), remarks
     from kubectl_dns.commands.export import tables  # noqa: PLC0415 — a slow import for these formats only

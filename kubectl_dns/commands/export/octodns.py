@@ -10,7 +10,7 @@ from typing import Any
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import octodns_values, values
-from kubectl_dns.shared.exports.files import INVALID, UNKNOWN_TYPE, Entry, ExportedZone, Written
+from kubectl_dns.shared.exports.files import INVALID, Entry, ExportedZone, Written
 from kubectl_dns.terminal import yaml_output
 from libdnsapi.api._domains import is_subdomain, relative_name
 
@@ -31,7 +31,7 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     for entry in entries:
         name = relative_name(entry.record.name, zone.domain, apex="")
         if entry.has_unknown_type:
-            file.leave_out(entry, UNKNOWN_TYPE)
+            file.leave_out(entry, entry.explain_unknown_type())
             continue
         if entry.obstacle:
             file.as_comment(entry, entry.obstacle)

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.commands.export import bind_rules, values
-from kubectl_dns.shared.exports.files import INVALID, UNKNOWN_TYPE, Entry, ExportedZone, Written
+from kubectl_dns.shared.exports.files import INVALID, Entry, ExportedZone, Written
 from libdnsapi.dns.names import is_subdomain
 
 AUTO = 1
@@ -31,7 +31,7 @@ def write(entries: Sequence[Entry], zone: ExportedZone) -> Written:
     file.lines += _apex(zone, {entry.record.name for entry in entries if _is_address(entry)})
     for entry in entries:
         if entry.has_unknown_type:
-            file.leave_out(entry, UNKNOWN_TYPE)
+            file.leave_out(entry, entry.explain_unknown_type())
             continue
         try:
             lines = [] if entry.alias or entry.obstacle else _lines(entry)

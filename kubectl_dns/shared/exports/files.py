@@ -7,7 +7,7 @@ from typing import Any, Self
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, reading, zone_facts
-from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.exports.manifests import zone_id
 from kubectl_dns.shared.exports.selection import spell_version
@@ -22,7 +22,7 @@ WHOLE_HEAD = "The records of {domain}, with those that no RecordSet owns."
 PARTIAL = "This is a part of the Zone: only the records of namespace {team}."
 INVALID = "it has an invalid name or value"
 """The reason for an invalid RecordSet. One can be stored while the webhook is down."""
-UNKNOWN_TYPE = "this version of kubectl dns does not know its type; manifests have it"
+UNKNOWN_TYPE = "this version of kubectl dns does not know its type"
 PRIVATE = "This zone is private. Do not give its records to a public name server."
 
 
@@ -77,8 +77,12 @@ class Entry:
 
     @property
     def has_unknown_type(self) -> bool:
-        """True for a record type of a later release. Its values cannot be read, so only a manifest can keep them."""
+        """True for a record type of a later release, whose values this one cannot read."""
         return self.record.type not in TYPES
+
+    def explain_unknown_type(self) -> str:
+        """Return why a record set of such a type is left out. An unmanaged one has no manifest either."""
+        return UNKNOWN_TYPE if self.record.unclaimed == UNMANAGED else f"{UNKNOWN_TYPE}; manifests have it"
 
     @property
     def obstacle(self) -> str:

@@ -34,6 +34,9 @@ from tests.kubectl_dns.exported import (
     exported,
     stored,
 )
+from tests.kubectl_dns.recorded import later_release
+from tests.kubectl_dns.recorded.server import OWNER, Server, read_recording
+from tests.kubectl_dns.recorded.transcribing import transcribe_commands
 
 pytestmark = pytest.mark.filterwarnings("ignore:YamlProvider. escaped_semicolons:DeprecationWarning")
 WWW = stored("route53", content("www", "A", ADDRESS))
@@ -271,10 +274,18 @@ def test_other_formats_name_a_type_of_a_later_release_as_left_out(shape: str, op
 
     assert done.err.splitlines() == [
         f"1 record set of {DOMAIN}.",
-        f"  left out  new.{DOMAIN}  HHIT  (dns/new)  {UNKNOWN_TYPE}",
+        f"  left out  new.{DOMAIN}  HHIT  (dns/new)  {UNKNOWN_TYPE}; manifests have it",
     ]
     assert "192.0.2.1" in done.out
     assert [line for line in done.out.splitlines() if "HHIT" in line and "Left out: " not in line] == []
+
+
+@pytest.mark.parametrize("shape", ["bind", "octodns", "json"])
+def test_no_manifest_is_promised_for_an_unmanaged_record_of_an_unknown_type(shape: str, tmp_path: Path) -> None:
+    server = Server(later_release.change_types(read_recording()), OWNER, "dns")
+    transcript = transcribe_commands(server, f"export dns/example.com --unmanaged -o {shape}", tmp_path)
+
+    assert f"{later_release.TYPE}  (unmanaged)  {UNKNOWN_TYPE}\n" in transcript
 
 
 @pytest.mark.parametrize("shape", ["bind", "octodns"])
