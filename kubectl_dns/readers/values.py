@@ -99,7 +99,7 @@ def _merge(same: Sequence[ImportedRecordSet], ttl_of: TtlRule) -> ImportedRecord
         return replace(joined, body=None, left=obstacle)
     bodies = [record.body for record in same if record.body is not None]
     if len(bodies) < len(same):
-        return joined  # the file only repeats a record set that has no values, such as an alias
+        return joined  # one has no values, as an alias has none, and all have equal options: the first counts
 
     row = _row(joined.type)
     values = _list_distinct_values(bodies, row)

@@ -123,6 +123,8 @@ def _make_manifest(stored: Stored, adoption: Document | None) -> Document:
     document = stored.document
     spec = dict(document["spec"])
     if adoption:
+        # The stored one is replaced as a whole. A field such as `whenDifferent: Overwrite` was meant for the first
+        # takeover, and one of a later release may likewise let a restore overwrite a record.
         spec["adoption"] = adoption
     return {
         "apiVersion": document["apiVersion"],
