@@ -79,7 +79,7 @@ class PublishedZone:
             return Prediction(Origin.RECORD, found)
         if relative == APEX:
             return Prediction(Origin.NONE)
-        wildcard, _ = find_wildcard(relative, self._exists)
+        wildcard, _ = find_wildcard(relative, self._encloses)
         if not self._exists(relative) and (found := self._of_types(wildcard, wanted)):
             return Prediction(Origin.WILDCARD, found)
         return self._find_blocker(relative, wanted)
@@ -88,20 +88,27 @@ class PublishedZone:
         """Return no answer, with the nearest wildcard of these types and the record that keeps it from answering."""
         path = (name, *ancestors(name))
         wildcards = [*(f"*.{above}" for above in ancestors(name)), "*"]
+        existing = [name] if self._exists(name) else []
+        existing += filter(self._encloses, ancestors(name))
         for top, wildcard in zip(path, wildcards, strict=True):
             ended = self._of_types(wildcard, wanted)
-            if ended and self._exists(top):
-                nearest = next(filter(self._exists, path))
+            if ended and top in existing:
+                nearest = existing[0]
                 blockers = self._list_records(nearest) or self._list_records(next(self.below(nearest)))
                 return Prediction(Origin.NONE, ended=ended[0], blocker=blockers[0])
         return Prediction(Origin.NONE)
 
     def _exists(self, name: str) -> bool:
-        if self._list_records(name) or self._list_records(f"*.{name}"):
+        """Return True if no wildcard answers for this name itself."""
+        if self._list_records(name):
             return True
         if wildcards_cover_empty_names(self._place.provider.name):
             return False
         return next(self.below(name), None) is not None
+
+    def _encloses(self, name: str) -> bool:
+        """Return True if no wildcard above a name answers for the names below it."""
+        return bool(self._list_records(f"*.{name}")) or self._exists(name)
 
     def _is_published(self, record: ClaimedRecord) -> bool:
         return record.is_published and record.zone == self._place.zone and is_subdomain(record.name, self.domain)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 import pytest
-from hypothesis import assume, given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 from kubectl_dns.client.cluster import Document
@@ -38,6 +38,7 @@ def build_claim(name: str, type_: str, is_published: bool) -> Document:
 
 @pytest.mark.parametrize("provider", [ROUTE53_GROUP, CLOUDFLARE_PROVIDER])
 @given(records=RECORDS, host=HOSTS, type_=st.sampled_from(["A", "TXT"]))
+@example(records=[("*", "A", True), ("*.a", "A", True)], host="a", type_="A")
 def test_a_name_answers_from_the_records_in_which_the_engine_finds_a_target(
     provider: str, records: list[tuple[str, str, bool]], host: str, type_: str
 ) -> None:
@@ -50,8 +51,6 @@ def test_a_name_answers_from_the_records_in_which_the_engine_finds_a_target(
     def has_names_below(name: str) -> bool:
         return not covers_empty_names and any(owner.endswith(f".{name}") for owner, _ in published)
 
-    # A known difference: here `explain` lets a name's own wildcard end the wildcard above, and the engine does not.
-    assume(not (covers_empty_names and list_types(f"*.{host}") and not list_types(host)))
     target = Target(host, frozenset({type_, "CNAME"}))
     source = target.find_source(list_types, has_names_below)
     expected = [(f"{source}.{DOMAIN}", kind) for kind in list_types(source) if kind in target.types]
@@ -62,6 +61,17 @@ def test_a_name_answers_from_the_records_in_which_the_engine_finds_a_target(
 
     assert [(record.name, record.type) for record in prediction.records] == expected
     assert prediction == PublishedZone(place, [pair.record for pair in index.pairs]).predict(f"{host}.{DOMAIN}", type_)
+
+
+@pytest.mark.parametrize(("provider", "blocker"), [(ROUTE53_GROUP, "*.a.b"), (CLOUDFLARE_PROVIDER, "b")])
+def test_a_wildcard_below_a_name_is_its_blocker_only_where_empty_names_exist(provider: str, blocker: str) -> None:
+    place = Place(DOMAIN, ObjectKey("dns", "public"), ProviderRef(name=provider, version="v1alpha1"))
+    index = build_index([build_claim(name, "A", is_published=True) for name in ("*", "b", "*.a.b")])
+
+    prediction = PublishedZone(place, (), index).predict(f"a.b.{DOMAIN}", "A")
+
+    assert prediction.blocker is not None
+    assert prediction.blocker.name == f"{blocker}.{DOMAIN}"
 
 
 @dataclass(frozen=True)
