@@ -86,9 +86,8 @@ def _controllers(
             yield Finding(name, ExplanationResult.UNKNOWN, message)
         elif provider.name in used or not has_any_run:
             yield leader(name, (), now, provider.page("Absent"))
-        elif (
-            classes.is_whole
-        ):  # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants
+        elif classes.is_whole:
+            # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants.
             yield Finding(name, ExplanationResult.INFO, "it has never run, and no ZoneClass needs it")
         else:
             yield Finding(name, ExplanationResult.UNKNOWN, "it has never run, and you may not list all ZoneClasses")
