@@ -260,8 +260,6 @@ class _Room:
         if limits is None:
             names = claim.item.quotas or ()
             return list_limits([quota for quota in self._quotas if quota.name in names], namespace)
-        if state_of(claim.item) is ItemState.DELETING:
-            return limits
         return add_stored_totals(limits, list_totals(self._quotas), claim.item)
 
     def _is_going(self, old: RecordSet) -> bool:

@@ -176,3 +176,15 @@ def test_wait_asks_for_room_in_a_full_zone(monkeypatch: pytest.MonkeyPatch) -> N
     done = called("wait", "www", "-n=team-a")
 
     assert (done.status, "must make room" in done.err, "does not help" in done.err) == (1, True, False)
+
+
+def test_a_record_stays_in_its_total_until_its_deletion_is_done(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The quota no longer selects the record's namespace."""
+    selector = {"matchLabels": {"kubernetes.io/metadata.name": "team-b"}}
+    zone = changed(protection.ZONE, spec__quotas=[{"name": "all", "namespaces": {"selector": selector}, "total": 1}])
+    deleting = ledger({"quotas": ["all"], "deletionRequested": True})
+    new = [claim("a", spec__name="a"), claim("b", spec__name="b", metadata__namespace="team-b")]
+
+    assert "A quota is full, so it waits" in protection.online(tmp_path, monkeypatch, new, zone, deleting).out
