@@ -99,7 +99,7 @@ def _merge(same: Sequence[ImportedRecordSet], ttl_of: TtlRule) -> ImportedRecord
         return replace(joined, body=None, left=obstacle)
     bodies = [record.body for record in same if record.body is not None]
     if len(bodies) < len(same):
-        return joined  # one has no values, as an alias has none, and all have equal options: the first counts
+        return joined  # the same alias, several times
 
     row = _row(joined.type)
     values = _list_distinct_values(bodies, row)
@@ -124,7 +124,8 @@ def _find_obstacle(same: Sequence[ImportedRecordSet]) -> str:
     if any(record.routing != first.routing for record in same):
         return "the file has this set identifier with different routing policies"
     has_alias = any(record.body is None for record in same)
-    if has_alias and any(record.options != first.options for record in same):
+    is_one_alias = all(record.body is None and record.options == first.options for record in same)
+    if has_alias and not is_one_alias:
         return ALIAS_AND_VALUE
     return ""
 

@@ -7,6 +7,7 @@ import pytest
 
 from kubectl_dns.commands.import_ import formats
 from kubectl_dns.readers.found import ReadOptions
+from kubectl_dns.readers.values import ALIAS_AND_VALUE
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import _shown_values
 from tests.kubectl_dns.imported import imported
@@ -128,3 +129,12 @@ def test_strict_fails_where_the_meaning_is_in_doubt(content: str, status: int, s
 def test_an_address_that_became_a_number_is_explained_and_never_guessed(number: str) -> None:
     with pytest.raises(CommandError, match=r"line 2, column value: .* read its dots as thousands separators"):
         formats.read(f"name;type;ttl;value\nwww;A;60;{number}\n".encode(), "file", OPTIONS)
+
+
+def test_a_row_without_a_value_drops_no_value_of_the_other_rows_unnoticed(tmp_path: Path) -> None:
+    rows = [f'www,A,300,{value},"{{""proxied"": true}}"' for value in ("192.0.2.1", "192.0.2.2", "")]
+
+    done = imported(tmp_path, "\n".join(["name,type,ttl,value,options", *rows]), *STRICT)
+
+    assert done.status == 1
+    assert ALIAS_AND_VALUE in done.said
