@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import followers, grants, members, origins, problems, reading
-from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
@@ -113,7 +113,9 @@ def make_movable_spec(claim: RecordSet) -> Document:
     """Return the spec of a RecordSet so that it follows the same child Zone in any namespace."""
     spec = dict(spec_document(claim))
     if child := claim.child_key:
-        spec[claim.spec.type.body] = {"fromZone": as_reference(child)}
+        field = claim.spec.type.body
+        body = spec[field]
+        spec[field] = body | {"fromZone": {"namespace": child.namespace, **body["fromZone"]}}
     return spec
 
 

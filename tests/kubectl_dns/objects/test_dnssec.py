@@ -126,6 +126,14 @@ def test_a_ds_still_follows_after_export_and_import(tmp_path: Path, stored: Docu
     assert child_of(found | {"type": "DS"}, "dns") == ("dns", "lab")
 
 
+def test_a_moved_ds_keeps_the_fields_of_a_later_release() -> None:
+    later = changed(DS, spec__rdata={"fromZone": {"name": "lab", "later": 1}, "later": 2})
+
+    moved = claims.make_movable_spec(RecordSet.read(later))
+
+    assert moved["rdata"] == {"fromZone": {"namespace": "dns", "name": "lab", "later": 1}, "later": 2}
+
+
 def test_a_moved_ds_follows_the_same_child() -> None:
     assert claims.make_movable_spec(RecordSet.read(DS)) == DS["spec"] | {
         "rdata": {"fromZone": {"namespace": "dns", "name": "lab"}}

@@ -25,8 +25,8 @@ WITHOUT_OBJECTS = {"init", "release", "mistakes"}
 LEFT_OUT = {
     "values": ("wait team-a/inside --for resolvable",),  # only the visibility says that DNS cannot be asked
 }
-REBUILT = {("zoneRef",), ("adoption",)}
-"""The parts of a spec that `move` and `export` write anew."""
+REBUILT = {("adoption",)}
+"""The part of a spec that `move` and `export` write anew, because an unknown field could allow an overwrite."""
 
 
 def transcribe(server: Server, case: str, folder: Path) -> str:
