@@ -76,7 +76,7 @@ def _list(title: str, changes: Sequence[PlannedChange], domains: Domains) -> Ite
 
 
 def _code(text: str) -> str:
-    """Return a code span of change line that shows the text (CommonMark, section 6.1)."""
+    """Return a code span of one line that shows the text (CommonMark, section 6.1)."""
     shown = _MANY_BACKTICKS.sub(lambda run: "\\x60" * len(run[0]), printable(text)).strip() or " "
     fence = "`" * (max(map(len, re.findall("`+", shown)), default=0) + 1)
     return f"`{shown}`" if fence == "`" else f"{fence} {shown} {fence}"

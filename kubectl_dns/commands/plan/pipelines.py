@@ -35,7 +35,8 @@ def find_changes(cluster: Cluster | None, new: Manifests, old: Manifests, prune:
         else:
             change = "may be new or changed" if key in given else "is deleted"
         if change:
-            notes[key] = f"{key.kind} {key.object_key} {change}. {NOT_PREDICTED}"
+            name = str(key.object_key) if key.name else key.namespace
+            notes[key] = f"{key.kind} {name} {change}. {NOT_PREDICTED}"
     return notes
 
 

@@ -42,7 +42,7 @@ class _NoCluster:
         del group, namespace
         return None if resource.endswith("dnsproviders") else []
 
-    def named_object(self, group: str, resource: str, key: tuple[str, str]) -> None:
+    def named_object(self, group: str, resource: str, key: ObjectKey) -> None:
         """Return None: any object may exist."""
 
 

@@ -7,7 +7,6 @@ from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
-from libdnsapi.api.meta import ObjectKey
 
 KIND = DNS_ENDPOINTS.kind
 API_VERSION = DNS_ENDPOINTS.api_version
@@ -23,11 +22,6 @@ def listed(cluster: Cluster, namespace: str, selector: str = "") -> list[Documen
         if error.status != NOT_FOUND:
             raise
         raise RequestError(f"this cluster has no DNSEndpoints. {TURN_ON}", NOT_FOUND, error.reason) from error
-
-
-def contributor(key: ObjectKey) -> str:
-    """Return a DNSEndpoint as its RecordSets name it."""
-    return f"{KIND}/{key.namespace}/{key.name}"
 
 
 def contributors(record_set: RecordSet) -> set[str]:

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.plan import markdown
+from kubectl_dns.commands.plan import markdown, pipelines
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, owners, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, Preview
@@ -194,6 +194,15 @@ def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
 def test_refusals_of_every_release_are_recognised() -> None:
     assert refusal("This RecordSet will not be accepted now: it is late") == "it is late"
     assert refusal("The Zone stays until 1 RecordSet is deleted: a/b") is None
+
+
+def test_the_note_of_a_pipeline_without_a_name_has_only_its_namespace(tmp_path: Path) -> None:
+    pipeline = {"apiVersion": manifests.OTHER_KINDS["DNSProvider"], "kind": "DNSProvider", "spec": {}}
+    new = manifests.read([written(tmp_path, pipeline)], "team-a")
+
+    (note,) = pipelines.find_changes(None, new, Manifests()).values()
+
+    assert note.startswith("DNSProvider team-a may be new or changed.")
 
 
 def test_a_zone_is_checked_too(tmp_path: Path) -> None:
