@@ -1,10 +1,9 @@
 """The states of a follower, and how its copies are named. It imports no models, so that commands start quickly."""
 
 import re
-from collections.abc import Mapping
 from enum import StrEnum
 from hashlib import sha256
-from typing import Any, Final
+from typing import Final
 
 from libdnsapi.api.names import GROUP
 
@@ -35,16 +34,3 @@ def copy_name(follower: str, name: str, type_: str, set_identifier: str | None =
     digest = sha256(f"{follower} {name} {type_} {set_identifier or ''}".encode()).hexdigest()[:12]
     words = re.findall("[a-z0-9]+", name.replace("@", "apex").replace("*", "wildcard")[:40])
     return "-".join(("copy", *words, type_.lower(), digest))
-
-
-def original_of(record_set: Mapping[str, Any]) -> str | None:
-    """Return namespace/name of a copy's original, or None for any other RecordSet in JSON.
-
-    Anybody can set the annotation, so the object must also have a copy's name and its Zone's namespace.
-    """
-    metadata, spec = record_set["metadata"], record_set["spec"]
-    if (original := (metadata.get("annotations") or {}).get(ORIGINAL_ANNOTATION)) is None:
-        return None
-    zone = spec["zoneRef"]
-    is_named = metadata["name"] == copy_name(zone["name"], spec["name"], spec["type"], spec.get("setIdentifier"))
-    return str(original) if is_named and zone.get("namespace") in (None, metadata.get("namespace")) else None

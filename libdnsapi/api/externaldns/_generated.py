@@ -1,7 +1,6 @@
 """Recognises the RecordSets of the sources. This module imports no models, so that commands start quickly."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
 
@@ -14,9 +13,3 @@ def has_mark_of_sources(name: str, labels: Mapping[str, str], annotations: Mappi
     manager = labels.get(MANAGED_BY_LABEL)
     is_taken_over = manager is None or "meta.helm.sh/release-name" in annotations
     return manager == MANAGED_BY or (not is_taken_over and annotations.get(GENERATED_ANNOTATION) == name)
-
-
-def is_generated(record_set: Mapping[str, Any]) -> bool:
-    """Return `has_mark_of_sources` for a RecordSet as JSON."""
-    meta = record_set["metadata"]
-    return has_mark_of_sources(meta.get("name", ""), meta.get("labels") or {}, meta.get("annotations") or {})

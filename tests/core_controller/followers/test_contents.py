@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name, original_of
+from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import is_object_name
 from tests.core_controller.followers.pairs import CNAME, PROXIED, alias, entry, pair
@@ -106,4 +106,4 @@ def test_the_annotation_alone_makes_no_copy(namespace: str, name: str, original:
     metadata = {"namespace": namespace, "name": name, "annotations": {ORIGINAL_ANNOTATION: "a/b"}}
     document = {"metadata": metadata, "spec": pair().pair.copy_of(entry().item).to_json()}
     key = RecordSet.model_validate(document).original_key
-    assert original_of(document) == (key and str(key)) == original
+    assert (key and str(key)) == original
