@@ -156,3 +156,17 @@ def test_the_rights_in_one_namespace_are_enough_to_see_the_risky_steps(
     ended = called("plan", "-f", tmp_path / "new", "--old", tmp_path / "old", "--namespace=dns")
 
     assert (ended.status, result[1] in ended.out) == (result[0], True), ended
+
+
+def test_a_type_and_a_state_of_a_later_release_end_no_plan(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    later = changed(IN_PARENT, spec__type="LATER", spec__a=ABSENT, spec__rdata={"values": ["1"]})
+    cluster = MemoryCluster(monkeypatch, PROTECTED, later)
+    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    monkeypatch.setattr(dry_run, "has_webhook", lambda *_: True)
+    new = [changed(PROTECTED, spec__dnssec={"state": "Later"}), changed(later, metadata__name="b", spec__name="b")]
+    for name, objects in {"old": [later], "new": new}.items():
+        (tmp_path / name).write_text(yaml.safe_dump_all(written(objects)))
+
+    ended = called("plan", "-f", tmp_path / "new", "--old", tmp_path / "old", "--namespace=dns")
+
+    assert (ended.status, ended.out.count(" LATER "), "stays at least 5m" in ended.out) == (0, 2, True), ended
