@@ -113,5 +113,5 @@ def _within(address: str, network: ipaddress.IPv4Network | ipaddress.IPv6Network
 
 
 def matches(key: ObjectKey, wanted: ObjectKey) -> bool:
-    """Return True if a key is the wanted record. The namespace "" is any."""
+    """Return True if a key is the wanted one. The namespace "" is any."""
     return key.name == wanted.name and wanted.namespace in ("", key.namespace)

@@ -5,6 +5,7 @@ from datetime import datetime
 from pydantic import Field
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import discovery
 from kubectl_dns.objects.models import Stored
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns import provider
@@ -115,25 +116,6 @@ class WebhookConfiguration(Stored):
     webhooks: tuple[WebhookEntry, ...] = ()
 
 
-class ApiResource(WireModel):
-    """A kind or a subresource, as API discovery lists it."""
-
-    name: str = ""
-    kind: str = ""
-
-
-class _ApiResourceList(WireModel):
-    resources: tuple[ApiResource, ...] = ()
-
-
-class _GroupVersion(WireModel):
-    group_version: str = ""
-
-
-class _ApiGroup(WireModel):
-    versions: tuple[_GroupVersion, ...] = ()
-
-
 class ServerVersion(WireModel):
     """The version of Kubernetes."""
 
@@ -149,10 +131,9 @@ def read_server_version(cluster: Cluster) -> ServerVersion:
 
 def discover_versions(cluster: Cluster, group: str) -> list[str]:
     """Return the apiVersions of a group, whose name must be quoted for a URL. Raises RequestError."""
-    answer = _ApiGroup.model_validate(cluster.request("GET", f"/apis/{group}").document)
-    return [version.group_version for version in answer.versions]
+    return discovery.list_versions(cluster.request("GET", f"/apis/{group}").document)
 
 
-def discover_resources(cluster: Cluster, api_version: str) -> tuple[ApiResource, ...]:
+def discover_resources(cluster: Cluster, api_version: str) -> tuple[discovery.ApiResource, ...]:
     """Return what an apiVersion serves. Raises RequestError."""
-    return _ApiResourceList.model_validate(cluster.request("GET", f"/apis/{api_version}").document).resources
+    return discovery.list_resources(cluster.request("GET", f"/apis/{api_version}").document)

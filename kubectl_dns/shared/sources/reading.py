@@ -4,7 +4,7 @@ from datetime import datetime
 from urllib.parse import quote, urlencode
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.objects import claims, grants
+from kubectl_dns.objects import claims, discovery, grants
 from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.reading import read_stored
 from kubectl_dns.objects.source_kinds import Kind, Source, SourceName
@@ -12,7 +12,7 @@ from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
-from libdnsapi.api.meta import ObjectKey, WireModel
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP, VERSION
 
 MAX_LOOKUPS = 20
@@ -24,41 +24,6 @@ _FIXED_VERSIONS = {
     **{group: f"{group}/{VERSION}" for group in (GROUP, *(row.group for row in BUILT_IN))},
 }
 """The groups that need no discovery."""
-
-
-class _GroupVersion(WireModel):
-    group_version: str
-
-
-class _Group(WireModel):
-    name: str
-    versions: tuple[_GroupVersion, ...] = ()
-
-
-class _GroupList(WireModel):
-    """The answer to `/apis`."""
-
-    groups: tuple[_Group, ...] = ()
-
-    def list_versions(self, name: str) -> list[str]:
-        versions: list[str] = []
-        for group in self.groups:
-            if group.name == name:
-                versions += [version.group_version for version in group.versions]
-        return versions
-
-
-class _Resource(WireModel):
-    name: str
-
-
-class _ResourceList(WireModel):
-    """The answer to `/apis/GROUP/VERSION`."""
-
-    resources: tuple[_Resource, ...] = ()
-
-    def has_resource(self, name: str) -> bool:
-        return any(resource.name == name for resource in self.resources)
 
 
 class SourceReader:
@@ -162,9 +127,11 @@ class SourceReader:
         served = self._get("/apis")
         if isinstance(served, int):
             return f"{group}/{VERSION}" if group == EXTERNALDNS_GROUP else ""
-        for version in _GroupList.model_validate(served).list_versions(group):
+        for version in discovery.index_groups(served).get(group, ()):
             found = self._get(f"/apis/{version}")
-            if not isinstance(found, int) and _ResourceList.model_validate(found).has_resource(resource):
+            if isinstance(found, int):
+                continue
+            if any(listed.name == resource for listed in discovery.list_resources(found)):
                 return version
         return ""
 

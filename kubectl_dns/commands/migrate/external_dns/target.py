@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from kubectl_dns.client.cluster import DNS, Cluster
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION
-from kubectl_dns.objects import reading
+from kubectl_dns.objects import discovery, reading
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
@@ -56,7 +56,7 @@ def _read_flag(arguments: Sequence[str], flag: str) -> Iterator[str]:
 
 def look(cluster: Cluster) -> Target:
     """Read the cluster's dnsapi installation. Raises if a part of it is too old for the new fields of a pipeline."""
-    groups = {group["name"] for group in cluster.request("GET", "/apis").document["groups"]}
+    groups = set(discovery.index_groups(cluster.request("GET", "/apis").document))
     if DNS.partition("/")[0] not in groups:
         page = manual.page("how-to/install.md")
         return Target(unchecked=[f"dnsapi is not installed (see {page}), so this was not checked: {UNSEEN}"])
