@@ -14,6 +14,7 @@ from libdnsapi.api.dns._adoptable import OtherType
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns.policy import policy_refusal
 
 
 def sort_other_types(
@@ -51,9 +52,7 @@ def _check_grant(
     zone: Zone, item: RecordSetItem, others: Sequence[OtherType], read_namespace: Callable[[str], Namespace]
 ) -> str:
     """Return why the item's namespace may not remove these records, or ""."""
-    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — a slow import that few takeovers need
-
-    if any(path.startswith("spec.allowedRecordSets") for path in zone.unfit):
+    if _has_unfit_policy(zone):
         # What is left of such a rule could grant more than its author meant.
         return "The Zone's policy cannot be checked, because this version of kubectl dns does not understand it."
     namespace = item.record_set_namespace
@@ -66,3 +65,10 @@ def _check_grant(
         if policy_refusal(rules, labels, item.name, read_member(RecordType, other.type), namespace):
             return f"The Zone's spec.allowedRecordSets does not grant {namespace} the type {other.type} here."
     return ""
+
+
+def _has_unfit_policy(zone: Zone) -> bool:
+    if any(path.startswith("spec.allowedRecordSets") for path in zone.unfit):
+        return True
+    # `unfit` names no missing field, and a missing selector is read as an empty one, which selects every namespace.
+    return any("selector" not in rule.namespaces.model_fields_set for rule in zone.spec.allowed_record_sets or ())

@@ -127,11 +127,15 @@ def test_a_live_record_is_no_success_until_its_other_family_is_gone(
     assert called(*command, "--confirm", code).status == status
 
 
-def test_a_policy_of_a_later_release_grants_no_removal(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(
+    "namespaces",
+    [{"selector": {"matchExpressions": [{"key": "dns", "operator": "Matches", "values": ["y.*"]}]}}, {"names": ["y"]}],
+    ids=["new operator", "no selector"],
+)
+def test_a_policy_of_a_later_release_grants_no_removal(namespaces: Document, monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = served(monkeypatch, offering(otherTypes=[{"token": "six", "type": "AAAA", "found": "AAAA (::1)"}]))
-    selector = {"matchExpressions": [{"key": "dns", "operator": "Matches", "values": ["y.*"]}]}
     records = [{"name": {"pattern": ".*"}, "types": ["A", "AAAA"]}]
-    cluster.objects[ZONE]["spec"]["allowedRecordSets"] = [{"namespaces": {"selector": selector}, "records": records}]
+    cluster.objects[ZONE]["spec"]["allowedRecordSets"] = [{"namespaces": namespaces, "records": records}]
 
     ended = called("restore", "--timeout=0", "--replace-other-types", "--dry-run")
 
