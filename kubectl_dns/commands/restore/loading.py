@@ -22,7 +22,7 @@ NEW = "true"
 
 
 def parse(content: bytes) -> list[Ledger]:
-    """Return the ledgers in a backup. Raises CommandError if any of them is damaged."""
+    """Return the ledgers in a backup. Raises CommandError if any of them is damaged, or from a later release."""
     try:
         document = orjson.loads(decoded(content))
     except orjson.JSONDecodeError as error:
@@ -50,11 +50,22 @@ def _read_checked(position: int, document: Document) -> LedgerObject:
     try:
         key = strict.model_validate(document, by_name=False).key
     except ValidationError as error:
-        field = unfit_fields(error)[0]
-        raise CommandError(f"items[{position}].{field}: missing or invalid", _advise_backup()) from None
+        raise _explain_misfit(position, error) from None
     if not (key.namespace and key.name):
         raise CommandError(f"items[{position}].metadata: needs a namespace and a name", _advise_backup())
     return ZoneUnit.read(document) if is_unit else ZoneUnitSlice.read(document)
+
+
+def _explain_misfit(position: int, error: ValidationError) -> CommandError:
+    """Tell an unknown word, such as a record type of a later release, from damage."""
+    for problem in error.errors():
+        if problem["type"] in {"enum", "literal_error"} and isinstance(problem["input"], str):
+            field = ".".join(map(str, problem["loc"]))
+            return CommandError(
+                f"items[{position}].{field}: this version of kubectl dns does not know {problem['input']!r}",
+                "The backup seems to be from a later release. Restore it with the kubectl dns of that release.",
+            )
+    return CommandError(f"items[{position}].{unfit_fields(error)[0]}: missing or invalid", _advise_backup())
 
 
 def first_annotations(document: Document) -> dict[str, str]:

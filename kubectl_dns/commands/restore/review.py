@@ -88,7 +88,8 @@ class Review:
         """Return True if --adopt-matching would compare a record. `offered`: also count those that can be confirmed."""
         compared = {change.record.owner for change in self.list_changes(adopts=True) if change.action is Action.COMPARE}
         if not offered:
-            compared -= {row.item.key for row in self.ledger.rows() if _find_offer(row.entry)}
+            entries = {row.item.key: row.entry for row in self.ledger.rows()}
+            compared -= {key for key, entry in entries.items() if _find_offer(entry)}
         return bool(compared)
 
     def list_changes(self, *, adopts: bool) -> Iterator[Change]:

@@ -95,6 +95,55 @@ def test_a_file_replaces_no_ledger_and_a_bad_one_says_why(
     assert (ended.status, words in ended.err, cluster.writes) == (status, True, [])
 
 
+@pytest.mark.parametrize(("field", "word"), [("type", "ZONEMD"), ("skipsDelay", "Expiry")])
+def test_a_backup_of_a_later_release_needs_the_plugin_of_that_release(
+    field: str, word: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    cluster = MemoryCluster(monkeypatch)
+    (tmp_path / "ledger.json").write_text(json.dumps({"items": [unit(**{field: word})]}))
+
+    ended = called("restore", tmp_path / "ledger.json")
+
+    assert f"items[0].spec.recordSets.0.{field}: this version of kubectl dns does not know '{word}'" in ended.err
+    assert "Restore it with the kubectl dns of that release." in ended.err
+    assert (ended.status, "missing or invalid" in ended.err, cluster.writes) == (2, False, [])
+
+
+LATER = {"type": "ZONEMD", "rdata": {"values": ["1 1 1 00"]}, "newField": 7}
+
+
+def test_an_item_of_a_later_release_is_listed_and_written_back_whole(monkeypatch: pytest.MonkeyPatch) -> None:
+    ledger = unit(**OLD, **LATER)
+    cluster = MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
+
+    ended = called("restore", "--yes", "--timeout=0")
+
+    (item,) = cluster.objects["zoneunits", "dns", "public"]["spec"]["recordSets"]
+    assert "write    www.example.com  ZONEMD" in ended.out
+    assert item == ledger["spec"]["recordSets"][0] | {"restored": OLD["restored"] | {"confirmed": True}}
+
+
+def test_confirm_lists_a_deletion_of_a_later_release(monkeypatch: pytest.MonkeyPatch) -> None:
+    held = {"count": 2, "since": NOW, "token": "abc"}
+    zone = changed(PUBLIC, status__heldDeletions=held, spec__protection={})
+    deleted = changed(DELETED, metadata__name="other", spec__type="HIP")
+    MemoryCluster(monkeypatch, zone, deleted, unit(waitingSince=NOW, deletionDueAt=NOW, **LATER))
+
+    lines = called("confirm", "dns/public", "--dry-run").out.splitlines()
+
+    assert [line.split()[1:3] for line in lines[1:]] == [["HIP", "team-a/other"], ["ZONEMD", "team-a/www"]]
+
+
+def test_of_two_entries_with_one_key_the_last_decides_about_the_hint(monkeypatch: pytest.MonkeyPatch) -> None:
+    first = unit("ProviderConflict")
+    spec = {"zoneUnitRef": {"name": "public"}, "recordSets": first["spec"]["recordSets"]}
+    last = changed(unit("ProviderConflict"), kind="ZoneUnitSlice", metadata__name="public-1", spec=spec)
+    first["status"]["recordSets"][0]["adoptable"] = {"token": "t", "found": "A (192.0.2.1)"}
+    MemoryCluster(monkeypatch, PUBLIC, first, last, WWW)
+
+    assert "finish with --adopt-matching" in called("restore", "--dry-run", "--timeout=0").err
+
+
 def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: pytest.MonkeyPatch) -> None:
     held = {"count": 1, "since": NOW, "token": "abc"}
     zone = changed(PUBLIC, status__heldDeletions=held, status__warnings=[{"reason": "RestoreUnfinished"}])
