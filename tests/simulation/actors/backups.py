@@ -1,7 +1,8 @@
 """An operator who makes a backup, loses the cluster later, and restores it. The manifests are those of today."""
 
-from contextlib import suppress
-
+from kubectl_dns.commands.restore import finishing, loading
+from kubectl_dns.commands.restore.review import Review
+from kubectl_dns.objects import ledgers, models
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -11,11 +12,6 @@ from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.restores import RestoreJudge
 from tests.simulation.world.world import Stage, World
-
-with suppress(ImportError):  # 0.3.0 has no such command, and the other steps can still be played on its code
-    from kubectl_dns.commands.restore import finishing, loading
-    from kubectl_dns.commands.restore.review import Review
-    from kubectl_dns.objects import ledgers, models
 
 LEDGER, CLAIMS = (ZONE_UNITS, ZONE_UNIT_SLICES), (ZONES, RECORD_SETS)
 Store = dict[ResourceType, dict[ObjectKey, Document]]
@@ -94,7 +90,7 @@ class Backups:
                     )
                     world.run(api.replace(kind, key, body))
 
-    def review(self, world: World) -> "Review":
+    def review(self, world: World) -> Review:
         """Read what the command would list."""
         read = self._api.read
         objects = (read_ledger_object(read(kind, key)) for kind in LEDGER for key in world.keys(kind))
@@ -152,7 +148,7 @@ class Backups:
         return {kind: {key: self._api.read(kind, key) for key in self._keys(kind)} for kind in kinds}
 
 
-def read_ledger_object(document: Document) -> "ledgers.LedgerObject":
+def read_ledger_object(document: Document) -> ledgers.LedgerObject:
     return (models.ZoneUnit if document["kind"] == "ZoneUnit" else models.ZoneUnitSlice).read(document)
 
 

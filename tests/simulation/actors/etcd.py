@@ -1,5 +1,6 @@
 """An operator who restores etcd from a snapshot while the replicas run, and follows the runbook."""
 
+from kubectl_dns.commands.restore.loading import first_annotations
 from libdnsapi.api.meta import NAMESPACES
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.actors.backups import CLAIMS, LEDGER, Backups
@@ -53,8 +54,6 @@ class Etcd(Backups):
 
     def mark(self) -> None:
         """Do what `kubectl dns restore --in-cluster` does, and give the controller its permissions back."""
-        from kubectl_dns.commands.restore.loading import first_annotations  # noqa: PLC0415 — 0.3.0 has no such command
-
         if not self._today:
             return
         for kind, documents in self._read(*LEDGER).items():
