@@ -16,6 +16,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.states import State, summarise
 from libdnsapi.dns._addresses import ADDRESS_TYPES, ONE_NAMESPACE
+from libdnsapi.dns._child_references import may_name_child
 from libdnsapi.dns.policy import policy_refusal
 
 
@@ -102,7 +103,7 @@ def _check_object(move: Move, before: RecordSet) -> None:
         raise CommandError(f"a new RecordSet cannot have this value: {problem}", "Correct the value, then move it.")
     child = before.child_key
     target = move.new.namespace
-    if child is not None and target not in {child.namespace, before.zone_key.namespace}:
+    if child is not None and not may_name_child(target, child, before.zone_key):
         raise CommandError(
             f"spec.{before.spec.type.body}.fromZone: a RecordSet in {target} may not follow Zone {child}",
             "It must be in the namespace of the child Zone or of the parent Zone.",
