@@ -127,3 +127,4 @@ nav:
       - Many teams: internals/teams.md
       - History and undo: internals/history.md
       - Load and costs: internals/load.md
+      - The plugin: internals/plugin.md
