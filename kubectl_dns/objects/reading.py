@@ -38,6 +38,13 @@ def read_stored(model: type[S], document: Document) -> S:
     return stored
 
 
+def read_listed(cluster: Cluster | None, model: type[S], document: Document) -> S:
+    """Return the model of an entry of a list. It is the shared one if the list came from a SharingCluster."""
+    if isinstance(cluster, SharingCluster):
+        return cluster.share_model(model, document)
+    return read_stored(model, document)
+
+
 def get_object(cluster: Cluster, model: type[S], key: ObjectKey) -> S:
     """Return one object. Raises RequestError, with status 404 if it does not exist."""
     resource = model.resource
@@ -67,8 +74,7 @@ def list_objects(
     """Return the objects of a namespace, or of all if it is "". `Cluster.list` explains `exact`."""
     resource = model.resource
     documents = cluster.list(resource.plural, namespace, resource.api_version, selector, exact=exact)
-    read = cluster.share_model if isinstance(cluster, SharingCluster) else read_stored
-    return [read(model, document) for document in documents]
+    return [read_listed(cluster, model, document) for document in documents]
 
 
 def list_requested(

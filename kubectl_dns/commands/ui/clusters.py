@@ -39,12 +39,13 @@ class LiveCluster(SharingCluster):
         if resource != "recordsets":
             yield from super()._pages(resource, namespace, group, selector, exact=exact)
             return
-        known = {claim.metadata.uid: claim.document for claim in self._known}
+        known = {claim.key: claim.document for claim in self._known}
         for page in super()._pages(resource, namespace, group, selector, exact=True):
             documents = []
             for document in page["items"]:
-                _trim(document["metadata"])
-                old = known.get(document["metadata"].get("uid", ""))
+                metadata = document["metadata"]
+                _trim(metadata)
+                old = known.get(ObjectKey(metadata["namespace"], metadata["name"]))
                 documents.append(old if old == document else document)
             yield page | {"items": documents}
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from kubectl_dns.client.cluster import Document
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
@@ -27,16 +27,17 @@ class Pair(NamedTuple):
 class RecordSetList:
     """The answer to a list of RecordSets. Each is read once, when it is first needed."""
 
-    def __init__(self, documents: Sequence[Document]) -> None:
-        """Read nothing yet."""
+    def __init__(self, documents: Sequence[Document], cluster: Cluster | None = None) -> None:
+        """Read nothing yet. `cluster` has listed the documents, and may have their models already."""
         self.documents = documents
+        self._cluster = cluster
         self._claims: dict[int, RecordSet] = {}
 
     def read(self, position: int) -> RecordSet:
         """Return one RecordSet."""
         if position not in self._claims:
             # The console's threads share a list, and must all get the same object.
-            self._claims.setdefault(position, reading.read_stored(RecordSet, self.documents[position]))
+            self._claims.setdefault(position, reading.read_listed(self._cluster, RecordSet, self.documents[position]))
         return self._claims[position]
 
     def read_all(self) -> list[RecordSet]:

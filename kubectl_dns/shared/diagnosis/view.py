@@ -95,7 +95,7 @@ def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
     is_whole = documents is not None
     if documents is None:
         documents = _list_record_sets(cluster, namespace)
-    listed = RecordSetList(documents or [])
+    listed = RecordSetList(documents or [], cluster)
 
     chosen = typed_names.find_zone(cluster, zone, namespace, listed=listed.read_samples()) if zone else None
     zones, has_all_zones = _read_zones(cluster, namespace, chosen)

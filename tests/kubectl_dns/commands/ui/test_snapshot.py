@@ -33,6 +33,28 @@ def test_pages_share_one_list_until_it_is_old_or_refreshed(start: Start, monkeyp
     assert (lists_after(""), lists_after("?refresh=1", "")) == (3, 4)
 
 
+def test_only_a_changed_record_set_is_read_into_a_model_again(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    def read(document: Document) -> RecordSet:
+        names.append(document["metadata"]["name"])
+        return read_model(document)
+
+    names, read_model = list[str](), RecordSet.read
+    client = start(cluster := RecordedCluster(monkeypatch, PUBLIC, record("a"), record("b"), record("c")))
+    snapshots = client.console.snapshots
+    snapshots.clock = count(step=1000).__next__
+    monkeypatch.setattr(RecordSet, "read", read)
+
+    first = snapshots.get().snapshot.view.around.listed
+    assert sorted(names) == ["a", "b", "c"]
+
+    names.clear()
+    cluster.objects["recordsets", "team-a", "b"]["spec"]["ttl"] = 1
+    second = snapshots.get().snapshot.view.around.listed
+    assert [new is old for new, old in zip(second, first, strict=True)] == [True, False, True]
+    assert all(client.get(page).status == 200 for page in ("", "names", "name?name=a.example.com"))
+    assert names == ["b"]
+
+
 def test_an_open_page_learns_of_a_change_and_of_a_failed_list(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
     client = start(cluster := RecordedCluster(monkeypatch, PUBLIC, record("a")))
     client.console.snapshots.clock = count(step=1000).__next__
