@@ -88,7 +88,7 @@ class ClaimedRecord:
     @property
     def shown(self) -> str:
         """The record's values in one line."""
-        if self.is_unfit and not self.values:
+        if self.is_unfit and not self.values and not self.has_no_ds:
             return NOT_UNDERSTOOD
         values = "no DS" if self.has_no_ds else ", ".join(self.values)
         if self.from_zone is None or self.is_unresolved:

@@ -60,11 +60,21 @@ def _fit_value(annotation: object, value: object, unfit: set[str], path: str) ->
         return value
 
     unfit.add(path)
+    if get_origin(kind) is dict and isinstance(value, dict):
+        return {key: entry for key, entry in value.items() if _fits(kind, {key: entry})}
     if isinstance(kind, type) and issubclass(kind, StrEnum) and isinstance(value, str):
         return read_member(kind, value)
     if get_origin(kind) is Literal and isinstance(value, str):
         return value
     return _make_empty(annotation)
+
+
+def _fits(annotation: object, value: object) -> bool:
+    try:
+        _make_adapter(annotation).validate_python(value, strict=True)
+    except ValidationError:
+        return False
+    return True
 
 
 def _make_empty(annotation: object) -> object:

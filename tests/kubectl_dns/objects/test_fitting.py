@@ -7,10 +7,12 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims
 from kubectl_dns.objects.fitting import UNKNOWN_TIME, fit_model
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api.dns import recordset
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
@@ -64,6 +66,22 @@ def test_a_later_record_type_keeps_its_name_and_equals_none_of_ours() -> None:
 
     assert (str(spec.type), spec.type.body, spec.rdata.values) == ("ZONEMD", "rdata", ("1 1 1 ab",))
     assert spec.type not in list(RecordType)
+
+
+def test_an_unfit_entry_of_a_map_does_not_hide_the_others() -> None:
+    annotations = {DELETION_POLICY_ANNOTATION: "Retain", "note": None, "ticket": 7}
+
+    stored = RecordSet.read(changed(STORED, metadata__annotations=annotations))
+
+    assert (claims.deletion_policy(stored), stored.unfit) == ("Retain", ("metadata.annotations",))
+    assert list(stored.metadata.annotations) == [DELETION_POLICY_ANNOTATION]
+
+
+def test_a_later_word_in_the_status_does_not_make_a_missing_ds_unknown() -> None:
+    body = {"spec__type": "DS", "spec__a": ABSENT, "spec__rdata": {"fromZone": {"name": "child"}}}
+    document = changed(STORED, **body, status__ds=[], status__delegation="Later")
+
+    assert claims.describe_record(RecordSet.read(document), {}).shown == "ZONE team-a/child: no DS"
 
 
 def test_a_condition_without_a_time_still_counts() -> None:
