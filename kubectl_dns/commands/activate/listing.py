@@ -33,7 +33,7 @@ def plan_switch(whole: Ledger, view: View, source_warnings: list[str], *, replac
     key = whole.key
     ledger = _select_switched(whole, view)
     replacing, staying = other_types.sort_other_types(view.cluster, view.zones, [ledger], replaces=replaces)
-    offers = takeovers.list_takeovers([ledger], view.around.listed, replacing)
+    offers = takeovers.list_takeovers([ledger], view.context.listed, replacing)
 
     notes = [f"stays  {line}" for line in staying.get(key, ())]
     offered = {offer.owner for offer in offers}

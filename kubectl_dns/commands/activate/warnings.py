@@ -53,7 +53,7 @@ def _normalise_values(values: Sequence[str]) -> set[str]:
 
 def warn_of_sources(view: View) -> Iterator[tuple[ObjectKey, str]]:
     """Warn of source objects that get no record. The list of problems omits those whose name has any answer."""
-    for request in view.around.requests(view.around.sources(view.namespace, everywhere=True)):
+    for request in view.context.requests(view.context.sources(view.namespace, everywhere=True)):
         outcome = request.outcome
         if outcome is None or not outcome.cause or outcome.fate in {RequestOutcome.NOT_OURS, RequestOutcome.WRITTEN}:
             continue
@@ -64,7 +64,7 @@ def warn_of_sources(view: View) -> Iterator[tuple[ObjectKey, str]]:
 
 def name_unchecked(view: View, zones: Sequence[ObjectKey]) -> Iterator[str]:
     """Say which warnings may be missing."""
-    reader = view.around.reader
+    reader = view.context.reader
     kinds = [kind for kind in KINDS if kind is not CERTIFICATE]
     unread = [kind.name for kind in kinds if reader.listed(kind.group, kind.resource, "") is None]
     if names := ", ".join(unread if view.whole else ["RecordSet", *unread]):

@@ -241,7 +241,7 @@ def _find_missing_setup(troubles: ProblemList) -> Iterator[Finding]:
 
 def _sum_up_records(view: View, troubles: ProblemList) -> Finding:
     """Return the finding for all RecordSets and source objects. It counts the list of `records --problems`."""
-    if not view.around.may_list:
+    if not view.context.may_list:
         return Finding("records", ExplanationResult.UNKNOWN, f"you may not list the RecordSets of {view.namespace}")
     originals = _list_originals(view)
     where = "" if view.whole else f" of {view.namespace}"

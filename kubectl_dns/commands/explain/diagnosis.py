@@ -82,7 +82,7 @@ def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Seque
     else:
         notes += _describe_free_name(subject.name, view, others, offers)
         code = ExitCode.NO if view.whole and offers else ExitCode.UNKNOWN
-    unread = [kind.name for kind in view.around.reader.unread]
+    unread = [kind.name for kind in view.context.reader.unread]
     return Diagnosis(
         subjects.known_part(subject.name), explained, waiting, offers, unread, notes, code, others, unmanaged
     )
@@ -134,7 +134,7 @@ def _choose_exit_code(
 def _judge_requests(subject: Subject, view: View, servers: Sequence[str] | None) -> list["Verdict"]:
     """Return what the list of problems says of the requests."""
     requests = [request for request in subject.requests if request.outcome is not None]
-    if not requests or not view.around.may_list:
+    if not requests or not view.context.may_list:
         return []
 
     from kubectl_dns.shared.diagnosis.sources.verdicts import RequestCheck  # noqa: PLC0415 — slow imports for source objects only
@@ -200,14 +200,14 @@ def _without_record_set(subject: Subject, type_: str, view: View, verdicts: Sequ
         return found
     spelled_out = view.keep_chosen(view.index.find_spelled_out(subject.name))
     found += unserved.find_misnamed(subject.name, type_, spelled_out, view.known)
-    if found or not view.around.may_list:
+    if found or not view.context.may_list:
         return found
-    return [*unserved.from_events(subject.name, view.namespace, view.around.reader)]
+    return [*unserved.from_events(subject.name, view.namespace, view.context.reader)]
 
 
 def _explain_request(request: Request, subject: Subject, view: View, verdicts: Sequence["Verdict"]) -> Unserved:
     verdict = next((verdict for verdict in verdicts if verdict.request is request), None)
-    found = unserved.explain_request(request, view.around, verdict)
+    found = unserved.explain_request(request, view.context, verdict)
     if verdict is not None and verdict.result is Result.OTHER_RECORD:
         return unserved.as_harmless(found, Result.OTHER_RECORD)
     if verdict is not None and verdict.result is Result.UNKNOWN:
@@ -240,7 +240,7 @@ def _list_notes(
 def _describe_free_name(name: str, view: View, others: Sequence["OtherAnswer"], offers: Sequence[str]) -> Iterator[str]:
     """Yield the lines for a name that nothing readable asks for."""
     namespace = view.namespace
-    if not view.around.may_list:
+    if not view.context.may_list:
         yield f"You may not list RecordSets in {namespace}, so the owner of {name} is unknown. {_OTHER_NAMESPACE}"
         yield from offers
         return
@@ -255,7 +255,7 @@ def _describe_free_name(name: str, view: View, others: Sequence["OtherAnswer"], 
     # What the user cannot see. A name server's answer makes up for a list of unmanaged records.
     inventories = (view.inventory(answer.place.zone) for answer in others if answer.heard is None)
     yield from (inventory.doubt for inventory in inventories if inventory.doubt)
-    if unread := ", ".join(kind.name for kind in view.around.reader.unread):
+    if unread := ", ".join(kind.name for kind in view.context.reader.unread):
         yield f"You may not list these kinds in {namespace}: {unread}. If one asks for the name, add no RecordSet."
     if not view.whole:
         yield _OTHER_NAMESPACE

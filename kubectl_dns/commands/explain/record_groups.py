@@ -88,13 +88,13 @@ def _explain_owner(
 ) -> Explanation:
     """Explain a RecordSet that owns a name and type, as far as the API server knows."""
     claim, record = pair
-    reader = view.around.reader
+    reader = view.context.reader
     requests = [request for request in subject.requests if served.serves(record, request)]
     own_verdicts = [verdict for verdict in verdicts if served.serves(record, verdict.request)]
     of_sources = list(served.list_findings(claim, requests, reader, own_verdicts))
     authors = served.list_authors(claim, requests, reader)
 
-    known = [] if record.summary.state is State.LIVE else view.around.places(record.owner.namespace)
+    known = [] if record.summary.state is State.LIVE else view.context.places(record.owner.namespace)
     at_name = [other for _, other in view.at_name(record.zone, record.name)]
     refusal = refusals.advise(pair, view, known, at_name, authors)
 

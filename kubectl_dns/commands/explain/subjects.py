@@ -75,7 +75,7 @@ def find_named_source(text: str, view: View) -> Source | None:
         return None
 
     # Istio and the Gateway API both have Gateways.
-    reader = view.around.reader
+    reader = view.context.reader
     key = claims.parse_key(after, view.namespace)
     for kind in kinds[:-1]:
         if reader.named_object(kind.group, kind.resource, key):
@@ -93,7 +93,7 @@ def find_by_gateway(gateway: Source, type_: str, view: View) -> Subject:
 
 def find_by_source(source: Source, type_: str, view: View) -> Subject:
     """Return an object's RecordSets, and for its other names those that exist instead."""
-    all_requests = view.around.requests([source])
+    all_requests = view.context.requests([source])
     requests = [request for request in all_requests if not type_ or request.fits(type_)]
     own = _keep_type(view.keep_chosen(view.index.find_made_for(source.key)), type_)
     foreign = _find_foreign(source, Subject("", own, requests).unserved, view)
@@ -163,8 +163,8 @@ def _list_requests(name: str, found: Sequence[Pair], view: View) -> list[Request
     """Return the requests of the objects that may ask for a name. Only for a new name are all namespaces searched."""
     home = next((record.owner.namespace for claim, record in found if marks.contributors(claim)), view.namespace)
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
-    sources = view.around.sources(home, everywhere=view.whole and is_new)
-    return view.around.requests(sources, name)
+    sources = view.context.sources(home, everywhere=view.whole and is_new)
+    return view.context.requests(sources, name)
 
 
 def resolve_name(text: str, view: View) -> tuple[str, ClaimedRecord | None]:

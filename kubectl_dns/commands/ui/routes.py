@@ -59,7 +59,7 @@ def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, 
     cached = None
     try:
         cached = _current(snapshots)
-        known = cached.snapshot.view.around.listed
+        known = cached.snapshot.view.context.listed
         with (
             closing(CachingCluster(session, cached.snapshot.lists, known)) as caching,
             closing(LiveCluster(session, known)) as live,

@@ -71,7 +71,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
     home = session.home
     only = session.zone
     named_zone = str(only) if only else None
-    known = before.view.around.listed if before else ()
+    known = before.view.context.listed if before else ()
     with closing(CachingCluster(session, {}, known)) as cluster:
         if only and _unless_forbidden(lambda: not cluster.find("zones", only)):
             raise _no_zone(only)
@@ -108,9 +108,9 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
 def _read_zones(cluster: CachingCluster, session: Session, view: View) -> list[ListedZone]:
     """Return the Zone of --zone, or else those of all namespaces if the user may see them and has not chosen one."""
     if session.zone is not None:
-        namespace = "" if view.around.has_all_zones else session.zone.namespace
+        namespace = "" if view.context.has_all_zones else session.zone.namespace
         return [zone for zone in read_zones(cluster, namespace) if zone.key == session.zone]
-    shows_all = view.around.has_all_zones and not session.only_home
+    shows_all = view.context.has_all_zones and not session.only_home
     return read_zones(cluster, "" if shows_all else session.home)
 
 

@@ -101,9 +101,9 @@ class _Hosts:
         for kind in KINDS:
             if kind is not CERTIFICATE:
                 sources += poll.reader.sources(kind, namespace)
-        if not sources or not poll.view(namespace).around.may_list:
+        if not sources or not poll.view(namespace).context.may_list:
             return
-        for request in poll.view(namespace).around.requests(sources):
+        for request in poll.view(namespace).context.requests(sources):
             self._requests.setdefault(request.name, []).append(request)
 
     def add_requests(self, name: str, rows: Sequence[Row]) -> list[Row]:

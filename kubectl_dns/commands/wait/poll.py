@@ -46,10 +46,10 @@ class Poll:
         from kubectl_dns.shared.diagnosis.view import read_view  # noqa: PLC0415 — slow imports that a live RecordSet does not need
 
         for view in self._views.values():
-            if view.namespace == namespace or (view.whole and view.around.has_all_zones):
+            if view.namespace == namespace or (view.whole and view.context.has_all_zones):
                 return view
         view = read_view(self.cluster, namespace, None)
-        self._views[namespace] = replace(view, around=replace(view.around, reader=self.reader))
+        self._views[namespace] = replace(view, context=replace(view.context, reader=self.reader))
         return self._views[namespace]
 
     def zone(self, key: ObjectKey) -> Zone | None:

@@ -84,7 +84,7 @@ class RequestJudge:
         pairs = [self._pairs[stored.key] for stored in outcome.stored]
         if outcome.is_tls_wildcard and any(map(self._check.excuse, pairs)):
             return []
-        is_assumed = self._view.around.forecaster.is_assumed
+        is_assumed = self._view.context.forecaster.is_assumed
         is_followed = versions.is_followed(request.source, outcome, is_assumed=is_assumed)
         if not is_followed and not self._is_explained_by_settings(request, outcome):
             is_unknown = is_assumed and not outcome.entries
@@ -113,7 +113,7 @@ class RequestJudge:
         if outcome.wanted or self._is_explained_by_settings(request, outcome):
             return False
         changed = versions.find_last_change(request.source)
-        return changed is not None and self._view.around.reader.now() - changed < SOURCES_NEED
+        return changed is not None and self._view.context.reader.now() - changed < SOURCES_NEED
 
     def _judge_cause(self, verdict: Verdict, outcome: Outcome, row: Row) -> Row:
         """Return the row of a name that DNS does not give, or may not."""
@@ -123,7 +123,7 @@ class RequestJudge:
         if verdict.result is Result.UNKNOWN:
             is_lasting = verdict.reason in {UNROUTED, NOT_SELECTED}
             # Somebody who can read the pipelines knows that the RecordSet is due, whatever else answers meanwhile.
-            is_due = verdict.reason == NOT_WRITTEN and not self._view.around.forecaster.is_assumed
+            is_due = verdict.reason == NOT_WRITTEN and not self._view.context.forecaster.is_assumed
             # A DNSEndpoint is good for nothing else, so another answer for its name could not excuse it.
             row = replace(row, is_unknown=not is_due and not outcome.entries)
         else:

@@ -41,11 +41,11 @@ def judge_objects(poll: Poll, needs: Needs, record_sets: RecordSetJudge) -> list
 
 
 def _judge_present(poll: Poll, view: View, judge: RequestJudge, needs: Needs) -> Iterator[Row]:
-    if not view.around.may_list:
+    if not view.context.may_list:
         raise CommandError(f"you may not list RecordSets in {view.namespace}")
     found, unread = _read_objects(poll, needs)
     requests: dict[SourceName, list[Request]] = {}
-    for request in view.around.requests(list(found.values())):
+    for request in view.context.requests(list(found.values())):
         requests.setdefault(request.source.key, []).append(request)
 
     for key, need in needs.items():
@@ -97,7 +97,7 @@ def _explain_lack_of_rows(poll: Poll, view: View, source: Source, *, has_request
         return _make_row(key, State.REFUSED, "it is being deleted")
     if source.kind is DNS_ENDPOINT:
         return _make_row(key, State.REFUSED, "spec.endpoints: it has no entries")
-    unread = view.around.forecaster.objects.unread_inputs.get(SourceKey(key.kind, key.namespace, key.name))
+    unread = view.context.forecaster.objects.unread_inputs.get(SourceKey(key.kind, key.namespace, key.name))
     if unread and not has_requests:
         message = f"it has no RecordSet, and you may not read the {' or '.join(sorted(unread))} that may give it a name"
         return _make_row(key, State.PENDING, message, is_unknown=True)

@@ -10,8 +10,8 @@ from kubectl_dns.objects import availability, inventory, reading, unclaimed, wai
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.shared.diagnosis.context import ExplainContext
 from kubectl_dns.shared.diagnosis.record_index import Pair, RecordIndex, RecordSetList
-from kubectl_dns.shared.diagnosis.surroundings import Surroundings
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.meta import ObjectKey
@@ -25,7 +25,7 @@ class View:
     """What the user may read. `pairs` and `known` have only the Zone of `--zone`."""
 
     namespace: str
-    around: Surroundings
+    context: ExplainContext
     zones: Mapping[ObjectKey, Zone]
     known: Sequence[Place]
     whole: bool
@@ -43,7 +43,7 @@ class View:
     @property
     def index(self) -> RecordIndex:
         """The records of all Zones."""
-        return self.around.index
+        return self.context.index
 
     @property
     def pairs(self) -> Sequence[Pair]:
@@ -84,8 +84,8 @@ class View:
 
     def through(self, cluster: Cluster) -> "View":
         """Return the view for a later question, which reads source objects and Events anew."""
-        around = replace(self.around, reader=SourceReader(cluster))
-        return replace(self, around=around, cluster=cluster, silent_zones=set())
+        context = replace(self.context, reader=SourceReader(cluster))
+        return replace(self, context=context, cluster=cluster, silent_zones=set())
 
 
 def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
@@ -108,7 +108,7 @@ def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
     index = RecordIndex(listed, left_behind, domains, zones)
     return View(
         namespace=namespace,
-        around=Surroundings(reader, list(zones.values()), index, has_all_zones, may_list=documents is not None),
+        context=ExplainContext(reader, list(zones.values()), index, has_all_zones, may_list=documents is not None),
         zones=zones,
         known=[place for place in places if chosen in (None, place.zone)],
         whole=is_whole,

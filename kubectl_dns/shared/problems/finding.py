@@ -69,7 +69,7 @@ def _check_records(pairs: Sequence[Pair], view: View, servers: Sequence[str] | N
 
 def _check_requests(view: View, namespace: str, servers: Sequence[str] | None) -> ProblemList:
     """Return the requests of source objects that get no record, or keep an outdated one."""
-    sources = view.around.sources(namespace or view.namespace, everywhere=not namespace)
+    sources = view.context.sources(namespace or view.namespace, everywhere=not namespace)
     sources = [source for source in sources if source.kind is not CERTIFICATE]
     if not sources:
         return ProblemList()
@@ -77,7 +77,7 @@ def _check_requests(view: View, namespace: str, servers: Sequence[str] | None) -
     from kubectl_dns.shared.diagnosis.sources.verdicts import RequestCheck  # noqa: PLC0415 — slow imports for source objects only
 
     check = RequestCheck(view, servers)
-    verdicts = [check.judge(request) for request in view.around.requests(sources)]
+    verdicts = [check.judge(request) for request in view.context.requests(sources)]
     items = []
     doubts = []
     for verdict in verdicts:
@@ -165,7 +165,7 @@ def _check_zone(zone: Zone) -> Iterator[Problem]:
 def _find_unread_kinds(view: View, namespace: str) -> Iterator[str]:
     unread = []
     for kind in KINDS:
-        if kind is not CERTIFICATE and view.around.reader.listed(kind.group, kind.resource, namespace) is None:
+        if kind is not CERTIFICATE and view.context.reader.listed(kind.group, kind.resource, namespace) is None:
             unread.append(kind.name)
     if unread:
         yield f"Not checked, because you may not list them in {namespace or 'all namespaces'}: {', '.join(unread)}."

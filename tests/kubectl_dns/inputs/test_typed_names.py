@@ -41,7 +41,9 @@ def test_a_domain_is_not_looked_for_outside_a_given_namespace(monkeypatch: pytes
 
 
 def test_record_sets_tell_the_domain_of_a_zone_that_cannot_be_read(monkeypatch: pytest.MonkeyPatch) -> None:
-    found = typed_names.find_zone(MemoryCluster(monkeypatch), "example.com", "team-a", listed=[RecordSet.read(claim("www"))])
+    found = typed_names.find_zone(
+        MemoryCluster(monkeypatch), "example.com", "team-a", listed=[RecordSet.read(claim("www"))]
+    )
 
     assert found == ("dns", "public")
 

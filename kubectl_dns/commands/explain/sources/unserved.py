@@ -9,12 +9,12 @@ from kubectl_dns.objects import availability, grants
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis import refusals
+from kubectl_dns.shared.diagnosis.context import ExplainContext
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import acme, events, setup, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fails, fine
-from kubectl_dns.shared.diagnosis.surroundings import Surroundings
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, NOBODY
@@ -60,7 +60,7 @@ class Unserved:
         return next((step for step in self.steps if step.stops), None)
 
 
-def explain_request(request: Request, context: Surroundings, verdict: "Verdict | None" = None) -> Unserved:
+def explain_request(request: Request, context: ExplainContext, verdict: "Verdict | None" = None) -> Unserved:
     """Return the steps from an object to the first thing that it lacks."""
     source = request.source
     own = statuses.diagnose_object(request, context.reader)
@@ -138,7 +138,7 @@ def _without_name(source: Source) -> Finding:
     return fails("", f"{source.key} has no host name", action)
 
 
-def _explain_token(request: Request, own: Finding, context: Surroundings) -> Iterator[Finding]:
+def _explain_token(request: Request, own: Finding, context: ExplainContext) -> Iterator[Finding]:
     is_needed = acme.needs_name(request, context.reader)
     if is_needed is False:
         yield own
@@ -162,7 +162,7 @@ def _if_ours(finding: Finding, *, is_issued: bool) -> Finding:
 
 
 def _explain_pipeline(
-    request: Request, context: Surroundings, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
+    request: Request, context: ExplainContext, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
 ) -> Finding:
     """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
     if not context.may_list:
@@ -184,7 +184,7 @@ def _explain_pipeline(
     return _explain_unwritten(request, context, verdict)
 
 
-def _explain_unwritten(request: Request, context: Surroundings, verdict: "Verdict | None") -> Finding:
+def _explain_unwritten(request: Request, context: ExplainContext, verdict: "Verdict | None") -> Finding:
     """Return the step for a request against which nothing is known for certain."""
     forecaster = context.forecaster
     message = "no pipeline has made a RecordSet for it"
@@ -208,12 +208,12 @@ def _find_pipeline_cause(request: Request) -> "SourceFinding | None":
     return outcome.cause if outcome is not None and outcome.cause != outcome.fault else None
 
 
-def _find_place(request: Request, context: Surroundings) -> Place | None:
+def _find_place(request: Request, context: ExplainContext) -> Place | None:
     known = context.places(request.source.key.namespace)
     return next(iter(availability.places_of(request.name, known)), None)
 
 
-def _check_zone(request: Request, context: Surroundings) -> Iterator[Finding]:
+def _check_zone(request: Request, context: ExplainContext) -> Iterator[Finding]:
     """Yield whether a Zone would accept the name, as far as the namespace's grants tell."""
     namespace = request.source.key.namespace
     known = context.places(namespace)

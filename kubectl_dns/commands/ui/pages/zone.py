@@ -28,7 +28,7 @@ def overview(visit: Visit) -> Page:
         "zone": zone,
         "grant": grant,
         "is_readable": key in snapshot.view.zones,
-        "is_missing": snapshot.view.around.has_all_zones and key not in snapshot.view.zones,
+        "is_missing": snapshot.view.context.has_all_zones and key not in snapshot.view.zones,
         "count": len(records),
         "tree": tree.build_tree(domain, records) if domain else None,
         "namespaces": {name: number for number, name in enumerate(namespaces)},

@@ -61,10 +61,10 @@ def find_tls_requests(pair: Pair, view: View) -> list[Request]:
     authors = marks.contributors(claim)
     if not authors or not record.name.startswith("*."):
         return []
-    ingresses = view.around.reader.sources(INGRESS, record.owner.namespace)
+    ingresses = view.context.reader.sources(INGRESS, record.owner.namespace)
     own = [ingress for ingress in ingresses if ingress.key in authors]
     tls_only = []
-    for request in view.around.requests(own, record.name):
+    for request in view.context.requests(own, record.name):
         if request.name == record.name and request.outcome and request.outcome.is_tls_wildcard:
             tls_only.append(request)
     return tls_only if len(tls_only) == len(authors) else []

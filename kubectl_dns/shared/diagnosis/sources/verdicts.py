@@ -65,7 +65,7 @@ class RequestCheck:
         """Read nothing yet. Empty `servers` are each Zone's own."""
         self._view = view
         self._servers = servers
-        self._reader = view.around.reader
+        self._reader = view.context.reader
 
     def judge(self, request: Request) -> Verdict:
         """Return whether DNS gives a request. What its RecordSets lack is a problem of theirs."""
@@ -123,7 +123,7 @@ class RequestCheck:
 
     def _judge_stale(self, request: Request, outcome: Outcome) -> Verdict:
         reported = events.find_cause(request, self._reader, is_judged=True)
-        if reported is None and self._view.around.forecaster.is_assumed and not outcome.entries:
+        if reported is None and self._view.context.forecaster.is_assumed and not outcome.entries:
             message = f"{request.name} has other values than {request.source.key}; its pipeline may replace targets"
             return _unknown(request, message)
         if reported is None:
@@ -136,7 +136,7 @@ class RequestCheck:
 
     def _judge_current(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge RecordSets that show no fault. If the user may not read the Gateway, only an Event can tell of one."""
-        is_unread = outcome.source in self._view.around.forecaster.objects.unread_inputs
+        is_unread = outcome.source in self._view.context.forecaster.objects.unread_inputs
         if is_unread and events.has_warning(request, self._reader):
             # The Event may be older than its remedy, so it proves nothing.
             if reported := events.find_cause(request, self._reader):
@@ -171,7 +171,7 @@ class RequestCheck:
 
     def _judge_unwritten(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge a request that should have its RecordSet by now, as far as the user can see."""
-        forecaster = self._view.around.forecaster
+        forecaster = self._view.context.forecaster
         answers = self._find_answers(outcome)
         rival = self._find_rival(request)
         # Without the object's address, any answer fits, unless the sources made it without this object.
@@ -195,7 +195,7 @@ class RequestCheck:
 
     def _is_left_out(self, outcome: Outcome, answers: Sequence[OtherAnswer]) -> bool:
         """Return True if the sources are known to publish objects like this one. `answers` do not fit the request."""
-        forecaster = self._view.around.forecaster
+        forecaster = self._view.context.forecaster
         if outcome.entries and forecaster.serves(outcome.source.namespace):
             return True
         is_displaced = any(answer.answers for answer in answers)
@@ -225,7 +225,7 @@ class RequestCheck:
 
     def _explain_unwritten(self, request: Request) -> Finding:
         step = Step("pipeline", ExplanationResult.FAIL, "the sources have made no RecordSet for it", NOT_WRITTEN)
-        if self._view.around.forecaster.is_assumed:
+        if self._view.context.forecaster.is_assumed:
             return Finding(step, setup.advise_unread_pipelines(request.source.kind, self._find_place(request)))
         if reported := events.find_unforeseen_cause(request, self._reader):
             # The Event may be older than its remedy, so the reason stays one that may pass.

@@ -44,12 +44,12 @@ def test_only_a_changed_record_set_is_read_into_a_model_again(start: Start, monk
     snapshots.clock = count(step=1000).__next__
     monkeypatch.setattr(RecordSet, "read", read)
 
-    first = snapshots.get().snapshot.view.around.listed
+    first = snapshots.get().snapshot.view.context.listed
     assert sorted(names) == ["a", "b", "c"]
 
     names.clear()
     cluster.objects["recordsets", "team-a", "b"]["spec"]["ttl"] = 1
-    second = snapshots.get().snapshot.view.around.listed
+    second = snapshots.get().snapshot.view.context.listed
     assert [new is old for new, old in zip(second, first, strict=True)] == [True, False, True]
     assert all(client.get(page).status == 200 for page in ("", "names", "name?name=a.example.com"))
     assert names == ["b"]

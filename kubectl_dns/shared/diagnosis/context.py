@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class Surroundings:
+class ExplainContext:
     """The Zones and RecordSets that were read, and a reader for all else."""
 
     reader: SourceReader
