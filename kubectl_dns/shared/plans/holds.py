@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from kubectl_dns.objects import claims, zone_facts
-from kubectl_dns.objects.ledgers import Ledger, Row
+from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans import forms
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
@@ -14,7 +14,7 @@ from kubectl_dns.terminal.output import count
 from libdnsapi.api._deletion_delay import asks_for_deletion, is_acme_challenge
 from libdnsapi.api._transitions import guard
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns.zoneunit import REJECTED_KEY
+from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger._zone_size import is_too_small, would_hold
 
@@ -118,12 +118,7 @@ def _predict_hold(zone: Zone, changes: Sequence[PlannedChange], lost: Sequence[R
 
 def _leaves_too_few(ledger: Ledger, lost: Sequence[RecordSet], now: datetime) -> bool:
     places = {(old.spec.name, old.spec.type, old.spec.set_identifier) for old in lost}
-    published = [row.item for row in ledger.rows() if _is_published(row)]
+    published = [row.item for row in ledger.rows() if has_mark(row.entry)]
     # A lost record can still have the mark that this plan takes away.
     going = [guard(item) for item in published if (item.name, item.type, item.set_identifier) in places]
     return would_hold(ledger.unit, [*published, *going], going, now)
-
-
-def _is_published(row: Row) -> bool:
-    state = row.entry.provider.state if row.entry.provider else None
-    return any(key != REJECTED_KEY for key in state or ())
