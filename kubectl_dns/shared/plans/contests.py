@@ -68,8 +68,8 @@ class Claim:
 
     @property
     def set_identifier(self) -> str:
-        """The set identifier; empty for a simple record set."""
-        return self.model.spec.set_identifier or ""
+        """The set identifier; empty for a simple record set. An invalid manifest may have a number."""
+        return members.identifier(self.spec)
 
     @property
     def is_preview(self) -> bool:
@@ -80,7 +80,7 @@ class Claim:
     def is_standby(self) -> bool:
         """True for a member that gets clients only if the others fail."""
         spec = self.model.spec
-        return is_standby(spec.provider.name, members.read_routing(spec.set_identifier, spec.options))
+        return is_standby(spec.provider.name, members.read_routing(self.set_identifier, spec.options))
 
     @property
     def record_set(self) -> KeyedSpec:

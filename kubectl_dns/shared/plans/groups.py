@@ -1,22 +1,29 @@
 """Checks how the members of a group affect each other after the plan."""
 
 from collections.abc import Iterator, Sequence
-from typing import TypeAlias
+from typing import NamedTuple, TypeAlias
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, members
+from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, is_made
-from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 
 WAITS = "The provider refuses such a group, so the change waits with ProviderConflict."
 _EXCLUSIVE = ("failover", "latencyRegion", "geolocation")
 """The policies with one member for each value."""
 _SHOWN = 10
-Group: TypeAlias = dict[ObjectKey, RecordSetSpec]
-"""The specs of the members."""
+
+
+class _Member(NamedTuple):
+    set_identifier: str
+    ttl: int | None
+    routing: Document
+
+
+Group: TypeAlias = dict[ObjectKey, _Member]
 
 
 def add_group_notes(draft: PlanDraft) -> None:
@@ -44,13 +51,13 @@ def _read_group(place: Place, changes: Sequence[PlannedChange], namespace: str, 
     if not context.is_online:
         for change in changes:
             if change.stored and change.old_record_set and change.key.namespace == namespace:
-                group[change.key.object_key] = change.old_record_set.spec
+                group[change.key.object_key] = _read_member(change.old_record_set)
         return group
 
     for claim in context.record_sets(place.zone, place.name, namespace):
         is_member = claim.spec.type == place.type and bool(claim.spec.set_identifier)
         if is_member and claims.has_name(claim) and not claim.metadata.deleting:
-            group[claim.key] = claim.spec
+            group[claim.key] = _read_member(claim)
     return group
 
 
@@ -63,18 +70,24 @@ def _apply_changes(before: Group, changes: Sequence[PlannedChange]) -> Group:
         if change.action is PlannedAction.DELETE:
             after.pop(change.key.object_key, None)
         elif change.new_record_set:
-            after[change.key.object_key] = change.new_record_set.spec
+            after[change.key.object_key] = _read_member(change.new_record_set)
     return after
 
 
+def _read_member(claim: RecordSet) -> _Member:
+    # An old manifest may have a number as its set identifier, which the model drops.
+    set_identifier = members.identifier(claims.spec_document(claim))
+    return _Member(set_identifier, claim.spec.ttl, members.read_routing(set_identifier, claim.spec.options))
+
+
 def _list_routings(group: Group) -> list[Document]:
-    return [members.read_routing(spec.set_identifier, spec.options) for spec in group.values()]
+    return [member.routing for member in group.values()]
 
 
 def _list_misfits(group: Group) -> Iterator[str]:
     routings = _list_routings(group)
     policies = sorted(name for name in members.POLICIES if any(name in routing for routing in routings))
-    ttls = sorted({str(spec.ttl) for spec in group.values() if spec.ttl})
+    ttls = sorted({str(member.ttl) for member in group.values() if member.ttl})
     has_twins = len(set(map(members.described, routings))) < len(routings)
     if len(policies) > 1:
         yield f"The members have different routing policies: {', '.join(policies)}. {WAITS}"
@@ -109,9 +122,7 @@ def _warn_of_only_standbys(group: Group) -> Iterator[str]:
 
 def _compute_percentages(group: Group) -> dict[str, float]:
     """Return the share of each weighted member. If all weights are 0, the shares are equal."""
-    given = {}
-    for spec, routing in zip(group.values(), _list_routings(group), strict=True):
-        given[spec.set_identifier or ""] = routing.get("weight")
+    given = {member.set_identifier: member.routing.get("weight") for member in group.values()}
     weights = {name: weight for name, weight in given.items() if isinstance(weight, int) and weight >= 0}
     total = sum(weights.values())
     return {name: round(100 * (weight / total if total else 1 / len(weights)), 1) for name, weight in weights.items()}

@@ -33,6 +33,7 @@ TWIN = changed(ZONE, metadata__name="inside")
         ([changed(BLUE, **AS_CNAME), changed(GREEN, **AS_CNAME)], [], 0, "CNAME [green]  300 a.example.net, options"),
         ([BLUE, member("green", weight=90)], [BLUE, GREEN], 0, "A [green]  options.weight 10 -> 90  (team-a/green)"),
         ([GREEN], [BLUE, GREEN], 0, "blue 90% -> 0%, green 10% -> 100%."),
+        ([GREEN], [changed(BLUE, spec__setIdentifier=1), GREEN], 0, "1 90% -> 0%, green 10% -> 100%."),
         ([member("green", weight=0)], [], 0, "All weights are 0, so all members get traffic"),
         (
             [member("b", failover="Secondary")],
