@@ -15,7 +15,6 @@ from dnsapi import manifests
 from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
-from kubectl_dns.client.cluster import conditions
 from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
@@ -74,7 +73,7 @@ def verdicts(kube: Kube) -> Verdicts:
 
 
 def verdict(stored: Document) -> str:
-    found = conditions(stored)
+    found = {entry["type"]: entry for entry in stored.get("status", {}).get("conditions", ())}
     if "deletionTimestamp" in stored["metadata"]:
         return "waits" if "stays until" in found.get("Programmed", {}).get("message", "") else "unknown"
     accepted = found.get("Accepted", {})
