@@ -34,9 +34,9 @@ def explain_passive(zone: Zone | None, name: str = "") -> str:
     status = zone.status.active_passive
     if status is None or status.role != Role.PASSIVE:
         return ""
-    from libdnsapi.dns.patterns import matches_fully  # noqa: PLC0415 — a slow import that other Zones do not need
+    from libdnsapi.dns._active_passive import is_own_name  # noqa: PLC0415 — a slow import that other Zones do not need
 
-    if name and matches_fully(zone.spec.active_passive.own_names or "", name):
+    if name and is_own_name(zone.spec.active_passive.own_names, name):
         return ""
     who = f"; cluster {status.active} publishes it" if status.active else ""
     return f"This cluster is passive for {zone_facts.title(zone)}{who}."

@@ -137,7 +137,9 @@ def _mark_adoption(
     wish = read_wish(change.new_record_set)
     has = describe_record(existing)
     if wish.needs_marker:  # the list of unmanaged records has no markers
-        change = change.noted("Cannot tell whether a marker of ExternalDNS names the owner. Without one, it fails.")
+        change = change.with_notes(
+            "Cannot tell whether a marker of ExternalDNS names the owner. Without one, it fails."
+        )
     if lacks_values:
         result = "overwritten" if wish.overwrites else "not adopted, and keeps the name"
         return replace(change, adoption=Adoption.UNCHECKED).warned(f"{has} If its values differ, it is {result}.")
@@ -146,10 +148,10 @@ def _mark_adoption(
 
     change = replace(change, adoption=Adoption.EQUAL)
     if wish.record_ids:
-        return change.noted("Cannot tell whether spec.adoption has the right ids.")
+        return change.with_notes("Cannot tell whether spec.adoption has the right ids.")
     if existing.text:
         doubt = f"The values are equal, but their form at the provider cannot be compared: {existing.text[:_SHOWN]}"
-        return change.noted(doubt)
+        return change.with_notes(doubt)
     return change
 
 
@@ -173,7 +175,7 @@ def judge_unseen(change: PlannedChange, terms: ZoneTerms | None) -> PlannedChang
     if terms is not None and find_obstacle(terms.collect_facts(change)):
         return _without_warning(change).refused(f"It adopts nothing. {terms.advise_permission()}")
     doubt = "Cannot tell what the provider has. Another record is overwritten." if wish.overwrites else CANNOT_TELL
-    return replace(change, adoption=Adoption.UNCHECKED).noted(doubt)
+    return replace(change, adoption=Adoption.UNCHECKED).with_notes(doubt)
 
 
 def _without_warning(change: PlannedChange) -> PlannedChange:

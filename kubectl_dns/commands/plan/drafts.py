@@ -54,4 +54,4 @@ class Draft:
         is_deleted = self.manifest is None
         if is_deleted and judged.notes and not judged.is_passive:
             notes.append(_COMES_BACK.format(change.key.kind))
-        return change.noted(*notes)
+        return change.with_notes(*notes)

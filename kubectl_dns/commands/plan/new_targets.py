@@ -63,7 +63,7 @@ def _add_missing_target_note(change: PlannedChange, target: Target, name: str, *
     subject = f"Its target {name}" if name == target.name else f"Its target leads to {name}, which"
     if is_certain:
         return change.warned(f"{subject} has no record, so clients get no answer. Publish that name too.")
-    return change.noted(f"{subject} has no record that you can see. To ask DNS: {spell_dns('explain', name)}")
+    return change.with_notes(f"{subject} has no record that you can see. To ask DNS: {spell_dns('explain', name)}")
 
 
 def _choose_places(change: PlannedChange, name: str, answers: FutureAnswers) -> list[Place]:

@@ -20,7 +20,7 @@ def keep_old_answers(drafts: Sequence[Draft], lines: Sequence[PlannedChange]) ->
         if line.is_refused and old_answers:
             staying.update(old.owner for old in old_answers)
             shown = "; ".join(f"{old.title} {old.shown}" for old in old_answers)
-            noted.append(line.noted(f"The old answer stays: {shown}."))
+            noted.append(line.with_notes(f"The old answer stays: {shown}."))
         else:
             noted.append(line)
 

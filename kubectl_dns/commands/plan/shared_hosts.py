@@ -56,7 +56,7 @@ def _judge_host(
 
     rivals = [key for key, owner in owners.items() if _is_in_the_way(owner, place)]
     if len(rivals) == 1 and rivals[0] in stored and not origins.is_generated(stored[rivals[0]]):
-        return change.noted(f"To give the name to this object, delete RecordSet {rivals[0]}.")
+        return change.with_notes(f"To give the name to this object, delete RecordSet {rivals[0]}.")
     if rivals or context.sees_all:
         return change
 
@@ -98,7 +98,7 @@ def _is_in_the_way(owner: RecordSet, place: Place) -> bool:
 
 
 def _doubt(change: PlannedChange) -> PlannedChange:
-    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(CANNOT_TELL)
+    return replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(CANNOT_TELL)
 
 
 def _accept(change: PlannedChange, owner: str) -> PlannedChange:

@@ -118,7 +118,7 @@ class Comparison:
                 yield from self._draft_record_set(change, outcome, wanted, is_entry=is_entry)
         elif is_written and outcome.source in self._doubts:
             change = replace(change, action=PlannedAction.CHANGE, verdict=PlanVerdict.UNKNOWN)
-            yield Draft(change.noted(self._doubts[outcome.source]))
+            yield Draft(change.with_notes(self._doubts[outcome.source]))
         elif is_written or gets_same_target:
             yield Draft(replace(change, action=PlannedAction.NONE))
         elif draft := self._draft_unwritten(change, outcome, is_entry=is_entry):
@@ -135,12 +135,12 @@ class Comparison:
         advice = self._advise_pipeline(outcome)
         is_our_entry = is_entry and outcome.cause is not None and outcome.cause.reason != OTHER_CONTROLLER
         if outcome.fate is not RequestOutcome.NOT_OURS or is_our_entry:
-            return Draft(change.refused(cause).noted(*advice))
+            return Draft(change.refused(cause).with_notes(*advice))
         if not advice or outcome.stored or outcome.is_tls_wildcard:
             return None
         # Where no pipeline serves the Zone at all, another controller may publish the object.
-        change = change.refused(cause) if outcome.passed_by else change.noted(cause)
-        return Draft(change.noted(*advice), is_overlooked=True)
+        change = change.refused(cause) if outcome.passed_by else change.with_notes(cause)
+        return Draft(change.with_notes(*advice), is_overlooked=True)
 
     def _judge_unknown(self, change: PlannedChange, outcome: Outcome, cause: str) -> PlannedChange:
         """Judge a request whose fate depends on something that the user cannot read."""
@@ -150,7 +150,7 @@ class Comparison:
             return change.refused(cause)
         rests_on_pipeline = outcome.source not in self._forecaster.objects.unread_inputs
         verdict = PlanVerdict.UNKNOWN if self._is_online else PlanVerdict.ACCEPTED
-        return replace(change, verdict=verdict).noted(f"{_IF_ASSUMED}{cause}" if rests_on_pipeline else cause)
+        return replace(change, verdict=verdict).with_notes(f"{_IF_ASSUMED}{cause}" if rests_on_pipeline else cause)
 
     def _advise_pipeline(self, outcome: Outcome) -> list[str]:
         """Return the next step for a name in our Zones that no pipeline takes, as the list of problems gives it."""
@@ -208,17 +208,17 @@ class Comparison:
         if self._forecaster.is_assumed and not is_entry:
             wait = _spell_for_source("wait", source)
             note = f"Cannot tell whether a pipeline selects this kind. After you apply it, run: {wait}"
-            return replace(change, may_lack_pipeline=True).noted(note)
+            return replace(change, may_lack_pipeline=True).with_notes(note)
         # A pipeline may list DNSEndpoints while the chart leaves them out. Only their RecordSets show that it does not.
         if is_entry and not self._forecaster.is_assumed:
             needs = name_chart_values(DNS_ENDPOINT)
-            return change.noted(f"Cannot tell whether the sources read DNSEndpoints. They need {needs}.")
+            return change.with_notes(f"Cannot tell whether the sources read DNSEndpoints. They need {needs}.")
         return change
 
     def _add_pipeline_notes(self, change: PlannedChange, wanted: DesiredRecordSet, new: RecordSet) -> PlannedChange:
         """Say why the published record will not be just what the object asks for."""
         if others := sorted(set(contributors_of(new)) - self._sources.keys()):
-            change = change.noted(f"The record also has the values of {', '.join(others)}.")
+            change = change.with_notes(f"The record also has the values of {', '.join(others)}.")
         pipeline = wanted.pipeline
         if pipeline.preview:
             return change.warned(f"{pipeline.kind} {pipeline.key.name} is a preview: it publishes nothing.")
@@ -256,12 +256,12 @@ class Comparison:
             yield Draft(change, ManifestKey("RecordSet", *old.key) if self._is_online else None)
         elif contributors_of(new) != contributors_of(today):
             stays = f"The record stays, with the values of {', '.join(contributors_of(new))}."
-            yield self._draft_write(change.noted(stays), old, new)
+            yield self._draft_write(change.with_notes(stays), old, new)
         elif policy and self._was_asked_for(old):
             kept = replace(change, action=PlannedAction.NONE, after=change.before)
             yield Draft(kept.warned(f"The record stays, because the pipeline's policy is {policy}."))
         elif source in self._doubts and self._was_asked_for(old):
-            yield Draft(replace(change, verdict=PlanVerdict.UNKNOWN).noted(self._doubts[source]))
+            yield Draft(replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(self._doubts[source]))
 
     def _was_asked_for(self, old: RecordSet) -> bool:
         is_refused = any(old in outcome.stored for outcome in self._after.outcomes)
@@ -283,7 +283,7 @@ def _draft_ignored(change: PlannedChange, outcome: Outcome, wanted: DesiredRecor
     if outcome.is_asked and wanted is outcome.wanted[0]:
         explain = _spell_for_source("explain", outcome.source)
         note = f"It is applied already, but the sources have made no RecordSet. To see why: {explain}"
-        yield Draft(change.noted(note), is_overlooked=True)
+        yield Draft(change.with_notes(note), is_overlooked=True)
 
 
 def _apply_edit(stored: Document, predicted_today: Document, predicted_after: Document) -> Document:

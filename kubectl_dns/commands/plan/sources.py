@@ -264,4 +264,4 @@ def _describe_unread(key: ManifestKey, error: RequestError) -> PlannedChange:
     change = PlannedChange(PlannedAction.CREATE, key)
     if error.status == NOT_FOUND:
         return change.refused(error.message)
-    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(error.message, stored.TURN_ON)
+    return replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(error.message, stored.TURN_ON)

@@ -75,7 +75,7 @@ def _compare_with_wildcard(change: PlannedChange, new: ClaimedRecord, answers: F
     shown = ", ".join(sorted(old_values))
     fact = f"Today the wildcard {wildcard.name} ({wildcard.origin}) answers for this name with {shown}."
     if new.type in ADDRESS_TYPES and new_values != old_values:
-        return change.noted(f"{fact} This record takes its clients.")
+        return change.with_notes(f"{fact} This record takes its clients.")
     if future.origin is Origin.NONE and wildcard.unclaimed == UNMANAGED:
         return change.warned(f"{fact} This record ends that, so the name needs its own address.")
     return change

@@ -31,11 +31,11 @@ def add_role_notes(draft: PlanDraft) -> None:
 def _note_zone(change: PlannedChange, context: PlanContext) -> PlannedChange:
     group = _read_group(change.new_zone)
     if change.after and group != _read_group(change.old_zone):
-        return change.noted(JOINS) if group else change.warned(REMOVED)
+        return change.with_notes(JOINS) if group else change.warned(REMOVED)
 
     passive = active_passive.explain_passive(_find_zone(change.key.object_key, change.key.namespace, context))
     if passive and change.after:
-        return change.noted(passive)  # an edit of ownNames does publish records
+        return change.with_notes(passive)  # an edit of ownNames does publish records
     return _mark_passive(change, passive)
 
 

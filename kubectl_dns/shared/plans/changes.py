@@ -206,9 +206,9 @@ class PlannedChange:
 
     def warned(self, *notes: str) -> "PlannedChange":
         """Return the change with these warnings added, and with `needs_care` set if there are any."""
-        return replace(self, needs_care=True).noted(*notes) if notes else self
+        return replace(self, needs_care=True).with_notes(*notes) if notes else self
 
-    def noted(self, *notes: str) -> "PlannedChange":
+    def with_notes(self, *notes: str) -> "PlannedChange":
         """Return a copy with more notes."""
         return replace(self, notes=tuple(dict.fromkeys((*self.notes, *notes))))
 

@@ -32,7 +32,7 @@ def _check_child(change: PlannedChange, claim: RecordSet, key: ObjectKey, draft:
     stored = draft.context.stored_zone(key)
     if child is not None and child.action is PlannedAction.DELETE:
         if not draft.context.is_online:  # otherwise the webhook has said it
-            draft.put(child.noted(WITHDRAWN.format(claim.spec.type, claim.key)))
+            draft.put(child.with_notes(WITHDRAWN.format(claim.spec.type, claim.key)))
         return
 
     _, shown = record(change, draft.domains)
@@ -45,7 +45,7 @@ def _check_child(change: PlannedChange, claim: RecordSet, key: ObjectKey, draft:
     elif stored is Absent.MISSING and child is None:
         missing = f"Zone {key} does not exist. The RecordSet waits until it has {shown.followed}."
         if change.action is not PlannedAction.NONE:
-            draft.put(change.noted(missing))
+            draft.put(change.with_notes(missing))
         elif change.stored_record_set and waits_for_child(change.stored_record_set):
             draft.put(_refuse(change, claim, missing))
 

@@ -73,7 +73,7 @@ def add_delegation_notes(draft: PlanDraft) -> None:
             notes = list(_warn_of_lone_ds(change, change.place, zone, draft))
             if change.key in members:
                 notes += _warn_if_hidden(members[change.key], zone, draft)
-            draft.put(change.noted(*notes))
+            draft.put(change.with_notes(*notes))
 
 
 def _make_member(change: PlannedChange, place: Place) -> _Member | None:

@@ -127,15 +127,15 @@ class _Chains:
         if change.action is PlannedAction.CREATE and place.zone in self._domains:
             name = self._spell_name(place)
             if place.type == "NS":
-                change = change.noted(*self._warn_of_insecure_names(place.zone, name, namespace))
+                change = change.with_notes(*self._warn_of_insecure_names(place.zone, name, namespace))
             elif parent := self._left.get(name):
-                change = change.noted(*self._warn_of_insecure_names(parent, self._domains[place.zone], namespace))
+                change = change.with_notes(*self._warn_of_insecure_names(parent, self._domains[place.zone], namespace))
         return self._note_ns(change, place) if place.type == "NS" and claim else change
 
     def _note_zone(self, change: PlannedChange) -> PlannedChange:
         zone = change.new_zone
         if zone is None:
-            return change.noted(DELETED) if zone_facts.is_signed(change.stored_zone) else change
+            return change.with_notes(DELETED) if zone_facts.is_signed(change.stored_zone) else change
 
         state = _read_state(zone)
         if state == UNSIGNED:
@@ -145,10 +145,10 @@ class _Chains:
         if not is_field_edited(change, "dnssec"):
             return change
         if zone.spec.dnssec is None:
-            return change.noted(REMOVED)
+            return change.with_notes(REMOVED)
         if state and (obstacle := self._find_obstacle(zone, change.stored_zone)):
             return change.warned(NO_STATE.format(obstacle))
-        return change.noted(EFFECTS[state]) if state in EFFECTS else change  # a later release may have more states
+        return change.with_notes(EFFECTS[state]) if state in EFFECTS else change  # a later release may have more states
 
     def _find_obstacle(self, zone: Zone, stored: Zone | None) -> str:
         """Return why a Zone cannot be signed: "private", "shared" or ""."""
@@ -171,8 +171,8 @@ class _Chains:
             return change
         is_protected = self._context.protected_zone(place.zone) is not None
         if is_protected and holds.is_delayed(change, self._context) and policy != IMMEDIATE:
-            return change.noted(DS_GOES, DELAYED)
-        return change.noted(DS_GOES)
+            return change.with_notes(DS_GOES, DELAYED)
+        return change.with_notes(DS_GOES)
 
     def _note_ds(self, change: PlannedChange, place: Place, claim: RecordSet) -> PlannedChange:
         if claim.child_key is not None:
@@ -208,7 +208,7 @@ class _Chains:
 
         is_deleted = bool(records.before) and not records.after
         if is_deleted or child.key in records.after:
-            return change.noted(NS_WAITS)
+            return change.with_notes(NS_WAITS)
         return change.warned(NS_WAITS, DS_STAYS)
 
     def _warn_of_insecure_names(self, parent: ObjectKey, domain: str, namespace: str) -> Iterator[str]:

@@ -135,7 +135,7 @@ def _try_deletion(cluster: Cluster, key: ManifestKey) -> PlannedChange | None:
     change = PlannedChange(PlannedAction.DELETE, key, live.document["spec"], stored=live)
     path = f"{_make_path(key)}?dryRun=All"
     try:
-        return change.noted(*_send(key, lambda: cluster.request("DELETE", path)))
+        return change.with_notes(*_send(key, lambda: cluster.request("DELETE", path)))
     except RequestError as error:
         return None if error.status == NOT_FOUND else _describe_failure(change, error, [])
 

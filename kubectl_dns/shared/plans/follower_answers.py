@@ -28,7 +28,7 @@ def warn_of_signing(change: PlannedChange, leader: Zone, follower: Zone, classes
         return change.warned(UNSIGNED_FOLLOWER.format(leader=leader.key, follower=follower.key))
     is_unwatched = leader.status.name_servers and leader.spec.dnssec is None and leader.status.dnssec is None
     is_new = change.key.object_key == follower.key and follower.status.following is None
-    return change.noted(UNWATCHED) if is_unwatched and is_new else change
+    return change.with_notes(UNWATCHED) if is_unwatched and is_new else change
 
 
 def _is_signed(zone: Zone) -> bool:

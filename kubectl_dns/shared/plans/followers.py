@@ -60,7 +60,7 @@ def check_relations(draft: PlanDraft) -> None:
             draft.put(_check_relation(change, zones, before, references))
         elif change.after is None:
             frozen = [zone.key for zone in zones.values() if zone.leader_key == key]
-            draft.put(change.noted(*map(FREEZES.format, frozen)))
+            draft.put(change.with_notes(*map(FREEZES.format, frozen)))
 
 
 def _check_relation(change: PlannedChange, zones: Zones, before: Zones, references: References) -> PlannedChange:
@@ -161,15 +161,19 @@ def _warn_of_differences(
 def _note_limits(change: PlannedChange, zone: Zone, leader: Zone | None, context: PlanContext) -> PlannedChange:
     """Say what the check of a new follower has not seen."""
     if zone.spec.follows and not zone.spec.follows.aliases and any(gap["instead"] for gap in change.not_copied):
-        change = change.noted(SKIPS_ALIASES)
+        change = change.with_notes(SKIPS_ALIASES)
     if not context.is_online:
-        return change.noted(ONLY_FILES if leader else NO_LEADER.format(zone.leader_key), UNMANAGED)
+        return change.with_notes(ONLY_FILES if leader else NO_LEADER.format(zone.leader_key), UNMANAGED)
 
     missing = list(missing_leader(zone, ()))
     if leader is None:
-        return change.noted(ONLY_READABLE) if context.zone(zone.leader_key or zone.key) else change.noted(*missing)
+        return (
+            change.with_notes(ONLY_READABLE)
+            if context.zone(zone.leader_key or zone.key)
+            else change.with_notes(*missing)
+        )
     change = replace(change, notes=tuple(note for note in change.notes if note not in missing))  # the plan brings it
-    return change.noted(UNMANAGED) if context.sees_all else change.warned(ONLY_READABLE, UNMANAGED)
+    return change.with_notes(UNMANAGED) if context.sees_all else change.warned(ONLY_READABLE, UNMANAGED)
 
 
 def _index_zones_before(draft: PlanDraft) -> Zones:

@@ -42,7 +42,7 @@ def add_group_notes(draft: PlanDraft) -> None:
         if misfits := list(_list_misfits(after)):
             draft.put(first.warned(*misfits))
         else:
-            draft.put(first.noted(*_describe_shares(before, after)).warned(*_warn_of_only_standbys(after)))
+            draft.put(first.with_notes(*_describe_shares(before, after)).warned(*_warn_of_only_standbys(after)))
 
 
 def _read_group(place: Place, changes: Sequence[PlannedChange], namespace: str, context: PlanContext) -> Group:

@@ -37,7 +37,9 @@ def outcome(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedCha
 def _judge_deletion(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedChange:
     if claim in contest.leaving:
         awaited = contest.awaited(claim)
-        return change.noted(f"The record stays until RecordSet {awaited.key} can replace it.") if awaited else change
+        return (
+            change.with_notes(f"The record stays until RecordSet {awaited.key} can replace it.") if awaited else change
+        )
     if claim in contest.gone:
         return replace(change, is_replaced=claim in contest.replaced)
     return replace(change, is_unpublished=True, notes=tuple(note for note in change.notes if RECORD_STAYS not in note))
@@ -66,9 +68,9 @@ def _add_move_note(contest: Contest, claim: Claim, change: PlannedChange) -> Pla
         return change
     old = next((old for old in olds if not old.can_wait or old in contest.replaced), None)
     if old is None:
-        return change.noted(f"The name moves here from {olds[0].key} without a gap.")
+        return change.with_notes(f"The name moves here from {olds[0].key} without a gap.")
     end = ": use kubectl dns move" if old.type == claim.type else "."
-    return change.noted(f"The name moves here from {old.key}. DNS has no answer in between{end}")
+    return change.with_notes(f"The name moves here from {old.key}. DNS has no answer in between{end}")
 
 
 def _warn_of_refused_member(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedChange:

@@ -31,7 +31,7 @@ def refuse_conflicts(draft: PlanDraft) -> None:
     context = draft.context
     changes = draft.list_changes()
     for change in filter(_is_retained, changes):
-        draft.put(change.noted(RETAINED))
+        draft.put(change.with_notes(RETAINED))
 
     positions = _index_positions(changes)
     deleted = _index_deleted_records(changes, context)
@@ -48,7 +48,7 @@ def refuse_conflicts(draft: PlanDraft) -> None:
             if not change.is_refused:
                 claim = entered[change.key]
                 decided = outcome(contest, claim, draft.by_key[change.key])
-                draft.put(decided.noted(*_list_doubts(contest, claim, context)))
+                draft.put(decided.with_notes(*_list_doubts(contest, claim, context)))
 
 
 def _is_applied(change: PlannedChange) -> bool:

@@ -138,7 +138,7 @@ class _ProtectedZone:
         """
         change = self.draft.by_key[key]
         others = tuple(text for text in change.notes if RECORD_STAYS not in text)
-        self.draft.put(replace(change, notes=others).noted(note))
+        self.draft.put(replace(change, notes=others).with_notes(note))
 
 
 def _describe_record(old: RecordSet) -> str:

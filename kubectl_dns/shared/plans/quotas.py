@@ -127,7 +127,7 @@ class _Room:
             if key in self._changes:
                 yield self._describe_lateness(self._changes[key], asking[key], refusal)
         if self._edit:
-            yield self._edit.noted(*self._describe_edit(exceeded, len(waiting.keys() - late.keys())))
+            yield self._edit.with_notes(*self._describe_edit(exceeded, len(waiting.keys() - late.keys())))
 
     def _mark_disposable_deletions(self, counted: Iterable[RecordSet]) -> Iterator[PlannedChange]:
         for old in counted:

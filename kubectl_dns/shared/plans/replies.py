@@ -35,7 +35,7 @@ def add_preview(change: PlannedChange, warnings: Sequence[str], *, webhook: bool
     The webhook predicts it only for new specs.
     """
     if change.place is None:
-        return change.noted(*warnings)
+        return change.with_notes(*warnings)
 
     missing_zone = f"Zone {change.place.zone} does not exist"
     objections = []
@@ -51,7 +51,7 @@ def add_preview(change: PlannedChange, warnings: Sequence[str], *, webhook: bool
     first_refusal = preview.refusals[0] if preview and preview.refusals else ""
     if change.action is not PlannedAction.NONE and missing_zone not in first_refusal:
         preview = _make_preview(objections) if webhook else None
-    return replace(change, preview=preview).noted(*remarks)
+    return replace(change, preview=preview).with_notes(*remarks)
 
 
 def _make_preview(objections: Sequence[str]) -> Preview:

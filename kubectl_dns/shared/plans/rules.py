@@ -73,7 +73,7 @@ def _check_zone(change: PlannedChange, references: References, context: PlanCont
     zone = ZoneSpec.model_validate(change.after)
     namespace = change.key.namespace
     if not context.is_online and change.action is not PlannedAction.NONE:
-        change = change.noted(*zone_advice(zone), *warn_of_zone_quotas(zone))
+        change = change.with_notes(*zone_advice(zone), *warn_of_zone_quotas(zone))
 
     key = zone.zone_class_ref.key(namespace)
     referent = references.find_class(key, change)
@@ -153,9 +153,9 @@ def _check_policy(change: PlannedChange, place: Place, references: References, c
         return change.refused(referent.problem)
     content = RecordSetSpec.model_validate(change.after)
     if change.action is not PlannedAction.NONE:
-        change = change.noted(*content_advice(content), *payload_advice(change.after or {}))
+        change = change.with_notes(*content_advice(content), *payload_advice(change.after or {}))
         if referent.note:
-            change = change.noted(referent.note)
+            change = change.with_notes(referent.note)
     if referent.found is None:
         return _mark_unseen(change, context)
     return _check_in_zone(change, content, referent.found.spec, context)
@@ -193,7 +193,7 @@ def _check_in_zone(
     namespace = change.key.namespace
     key = content.zone_ref.key(namespace)
     if change.action is not PlannedAction.NONE:
-        change = change.noted(*name_advice(content, zone.domain_name))
+        change = change.with_notes(*name_advice(content, zone.domain_name))
     if content.provider.name != zone.provider.name:
         return change.refused(f"spec.provider.name: Zone {key} uses {zone.provider.name}.")
     if wrong := check_name_in_zone(content.name, zone):
@@ -208,7 +208,7 @@ def _check_in_zone(
     if refusal := policy_refusal(at_best, labels.known, content.name, content.type, namespace):
         meant = meant_name(content, zone.domain_name)
         if meant and not policy_refusal(at_best, labels.known, meant, content.type, namespace):
-            return change.refused(f"{refusal}.").noted(*name_advice(content, zone.domain_name))
+            return change.refused(f"{refusal}.").with_notes(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
 
     # It is accepted only if the known labels are enough.
@@ -245,4 +245,4 @@ def _mark_unseen(change: PlannedChange, context: PlanContext) -> PlannedChange:
     """Mark a change whose Zone cannot be read. Without a cluster that is expected, so it stays as it is."""
     if not context.is_online or change.action is PlannedAction.NONE:
         return change
-    return replace(change, verdict=PlanVerdict.UNKNOWN).noted(UNSEEN)
+    return replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(UNSEEN)

@@ -49,7 +49,7 @@ def add_dangling_notes(draft: PlanDraft) -> None:
             for deleted in _list_lost_answers(target, claim.zone_key, gone, staying, draft):
                 notes.setdefault(deleted, []).append(DANGLES.format(claim.key, target.name))
     for change in changes:
-        draft.put(change.noted(*_shorten(notes.get(change.key, []))))
+        draft.put(change.with_notes(*_shorten(notes.get(change.key, []))))
 
 
 def dangling(changes: Sequence[PlannedChange]) -> Iterator[str]:
