@@ -143,6 +143,13 @@ def meet_equal_record(scene: Scene) -> None:
     scene.edit(scene.add(scene.host(), old), target=new)
 
 
+def meet_equal_cname(scene: Scene) -> None:
+    """A hand-made CNAME leads to the load balancer already. At Route 53, the object asks for an alias."""
+    target = scene.chance.choice(scene.features.balancer_hosts)
+    scene.add_existing(scene.host(), target)
+    scene.add(scene.host(), target)
+
+
 def meet_other_record(scene: Scene) -> None:
     """A hand-made record has another address."""
     theirs, ours = scene.pick_targets()
@@ -193,6 +200,7 @@ STORIES: tuple[Callable[[Scene], None], ...] = (
     meet_other_record,
     ask_for_refused_name,
     opt_out,
+    meet_equal_cname,
 )
 
 

@@ -120,8 +120,7 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
 
     gives_same_answer = not lacks_values and mismatch.has_same_answers and existing.is_usable
     if change.of_source and gives_same_answer:
-        stays = "It gives the same answer, but will not follow this object."
-        return replace(change, is_answered=True).warned(f"{has} {stays}", terms.advise_takeover(change))
+        return mark_answered(change, has, terms.advise_takeover(change))
 
     advice = _advise(obstacle, facts, change, existing, terms)
     if change.lacks_address:
@@ -153,6 +152,12 @@ def _mark_adoption(
         doubt = f"The values are equal, but their form at the provider cannot be compared: {existing.text[:_SHOWN]}"
         return change.with_notes(doubt)
     return change
+
+
+def mark_answered(change: PlannedChange, has: str, advice: str) -> PlannedChange:
+    """Judge an object that gets no record of its own, because an unmanaged one gives the answer that it asks for."""
+    stays = "It gives the same answer, but will not follow this object."
+    return replace(change, is_answered=True).warned(f"{has} {stays}", advice)
 
 
 def doubt_address(change: PlannedChange, has: str, advice: str) -> PlannedChange:

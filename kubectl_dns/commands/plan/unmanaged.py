@@ -214,7 +214,11 @@ class _Zone:
             return change.refused(f"{has} A type has either members or one simple record set.")
         if change.of_source and types.issubset(ADDRESS_TYPES):
             advice = self._terms.advise_takeover(change, replaces_other_types=True)
-            return adoptions.doubt_address(change, has, advice) if change.lacks_address else change.refused(has, advice)
+            if change.lacks_address:
+                return adoptions.doubt_address(change, has, advice)
+            if _is_cname_for_alias(other, change.new_record_set):
+                return adoptions.mark_answered(change, has, advice)
+            return change.refused(has, advice)
         rule = "A CNAME must be alone at its name" if "CNAME" in types else "The two types cannot share a name there"
         return change.refused(f"{has} {rule}: delete that record, or use another name.")
 
@@ -257,6 +261,16 @@ class _Zone:
     def _published(self) -> PublishedZone:
         assert self._zone is not None and self._inventory is not None  # noqa: S101, PT018 — it has unmanaged records
         return PublishedZone(availability.places([self._zone], ())[0], self._inventory.records)
+
+
+def _is_cname_for_alias(existing: Unmanaged, claim: RecordSet | None) -> bool:
+    """Return True if a CNAME leads all clients to the target for which a RecordSet asks as an alias."""
+    if claim is None or existing.record.type != "CNAME":
+        return False
+    wanted = claims.describe_record(claim, {})
+    if wanted.set_identifier or existing.record.set_identifier:
+        return False
+    return wanted.alias and wanted.target == existing.record.target
 
 
 def _identify(claim: RecordSet) -> _Identity:

@@ -1,5 +1,8 @@
 """Asks name servers whether a published record resolves, for `wait --for resolvable`."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
@@ -24,6 +27,8 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
         raise CommandError(message, "Name one with --name-server, or wait --for programmed.")
 
     servers = poll.servers or zone_facts.name_servers(zone)
+    if record.alias and not record.is_published:
+        record = _expect_cname(record, servers, is_private=is_private)
     step = dns_queries.step(record, [dns_queries.ask(server, record, recursive=is_private) for server in servers])
     if step.result not in {ExplanationResult.OK, ExplanationResult.INFO}:
         problem = f"; it has the problem {record.problem}" if record.problem else ""
@@ -39,6 +44,15 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
         # This is not final: the target may come with the same apply, and reach the name servers later.
         return State.PENDING, f"{target.reason}: {target.message}"
     return State.LIVE, remark
+
+
+def _expect_cname(alias: ClaimedRecord, servers: Sequence[str], *, is_private: bool) -> ClaimedRecord:
+    """Return the CNAME to an alias's target, if somebody else's record answers in that form. Else return the alias."""
+    heard = dns_queries.look_up(servers, alias.name, alias.type, recursive=is_private)
+    if heard is None or heard.type != "CNAME":
+        return alias
+    # Only an alias has no TTL. Its value is not compared.
+    return replace(alias, type="CNAME", ttl=0, values=(alias.target,))
 
 
 def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:

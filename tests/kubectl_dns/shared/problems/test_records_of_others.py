@@ -10,6 +10,7 @@ import yaml
 from kubectl_dns.client.cluster import Document
 from libdnsapi.engine.adapter import RecordSet
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.shared.problems.installation import (
     ADDRESS,
     NEIGHBOUR,
@@ -20,6 +21,7 @@ from tests.kubectl_dns.shared.problems.installation import (
     list_problems,
 )
 from tests.kubectl_dns.whole_zone.running import record_set, stranger
+from tests.sources_controller.services import ELB
 
 pytestmark = pytest.mark.slow
 HOST, BALANCER, OLD_ADDRESS = "app.example.com", "lb.example.net", "203.0.113.9"
@@ -142,3 +144,22 @@ def test_a_plan_tells_when_a_name_leaves_a_wildcard(
     assert note in planned.out
     cluster.put(manifest)
     assert cluster.answer(HOST) == answer
+
+
+@pytest.mark.parametrize(("target", "status"), [(ELB, 0), ("old.example.net", 1)], ids=["the same target", "another"])
+def test_a_hand_made_cname_answers_for_an_alias_with_its_target(
+    target: str, status: int, install: Install, tmp_path: Path
+) -> None:
+    cluster = start(install, stranger("app", "CNAME", f"{target}."))
+    file = tmp_path / "app.yaml"
+    file.write_text(yaml.safe_dump(ingress(HOST, target=ELB)))
+
+    planned = called("plan", f"--filename={file}", f"--namespace={TEAM}")
+    cluster.put(ingress(HOST, target=ELB))
+    with serving({(HOST, "CNAME"): [f"{target}."]}) as server:
+        options = ("--for=resolvable", f"--name-server={server}", "--timeout=0s")
+        waited = called("wait", "ingress/app", f"--namespace={TEAM}", *options)
+
+    assert (planned.status, "It gives the same answer" in planned.out) == (status, status == 0)
+    assert "--replace-other-types" in planned.out
+    assert (waited.status == 0, list_problems()["problems"] == []) == (status == 0, status == 0)
