@@ -8,7 +8,7 @@ from typing import Any
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.objects.contents import NO_CONTENT, content_of
+from kubectl_dns.objects.contents import content_of, replace_content
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits.writers import LAST_APPLIED, server_side_managers
 from kubectl_dns.shared.exports.manifests import written_metadata
@@ -56,8 +56,7 @@ def _normalise_options(content: Document) -> Document:
 
 def edited(claim: RecordSet, content: Document) -> Document:
     """Return an existing RecordSet with other content. Its labels, annotations and adoption stay."""
-    stored = claims.spec_document(claim)
-    spec = {name: stored[name] for name in NO_CONTENT if name in stored} | content
+    spec = replace_content(claim, content)
     return {"apiVersion": API_VERSION, "kind": "RecordSet", "metadata": written_metadata(claim), "spec": spec}
 
 

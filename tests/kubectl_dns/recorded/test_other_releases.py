@@ -126,6 +126,16 @@ def test_printed_manifests_keep_unknown_fields(case: str, recording: Recording, 
             assert later_release.find_lost_fields(stored, manifest) <= REBUILT, metadata
 
 
+@pytest.mark.parametrize("user", HOMES)
+def test_an_undo_keeps_a_field_that_no_history_has(user: str, recording: Recording, folder: Path) -> None:
+    server = Server(recording, user, HOMES[user])
+    server.objects["recordsets", "team-a", "www"]["spec"][later_release.FIELD] = "later"
+
+    (manifest,) = read_manifests(transcribe(server, "undo team-a/www", folder))
+
+    assert manifest["spec"][later_release.FIELD] == "later"
+
+
 @pytest.mark.parametrize(
     "case",
     [
