@@ -160,4 +160,5 @@ def _is_agreed(going: Deletions, released: int, token: str, *, yes: bool, is_nam
     if not sys.stdin.isatty():
         raise CommandError(f"without a terminal, use --yes{'' if is_named else ' --held TOKEN'}")
     later = f" now, and {released} more after their delay" if released else ""
-    return click.confirm(f"Delete these {output.count(going.count, 'record set')} at the provider{later}?", err=True)
+    what = "this record set" if going.count == 1 else f"these {going.count} record sets"
+    return click.confirm(f"Delete {what} at the provider{later}?", err=True)
