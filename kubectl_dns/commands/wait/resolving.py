@@ -1,9 +1,12 @@
 """Asks name servers whether a published record resolves, for `wait --for resolvable`."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+
 from kubectl_dns.commands.wait.poll import Poll
-from kubectl_dns.objects import grants, zone_facts
+from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.terminal.errors import CommandError
@@ -20,10 +23,12 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
     if is_private and not poll.servers:
         return _trust_status(record, _NOT_QUERIED)
     if zone_facts.hides_name_servers(zone) and not poll.servers:
-        message = f"the provider of Zone {'/'.join(record.zone)} reports no name servers"
+        message = f"the provider of Zone {record.zone} reports no name servers"
         raise CommandError(message, "Name one with --name-server, or wait --for programmed.")
 
     servers = poll.servers or zone_facts.name_servers(zone)
+    if record.alias and not record.is_published:
+        record = _expect_cname(record, servers, is_private=is_private)
     step = dns_queries.step(record, [dns_queries.ask(server, record, recursive=is_private) for server in servers])
     if step.result not in {ExplanationResult.OK, ExplanationResult.INFO}:
         problem = f"; it has the problem {record.problem}" if record.problem else ""
@@ -32,11 +37,22 @@ def resolve(poll: Poll, record: ClaimedRecord) -> tuple[State, str]:
     remark = "" if step.result is ExplanationResult.OK else step.message
     if record.type != "CNAME":
         return State.LIVE, remark
-    target = dns_queries.follow_cname(record, poll.places(record.owner[0]), poll.servers, is_private=is_private)
-    if target is not None and target.stops:
+    target = dns_queries.follow_cname(record, poll.places(record.owner.namespace), poll.servers, is_private=is_private)
+    if target is None:
+        return _trust_status(record, remark)
+    if target.stops:
         # This is not final: the target may come with the same apply, and reach the name servers later.
         return State.PENDING, f"{target.reason}: {target.message}"
-    return (State.LIVE, remark) if target is not None else _trust_status(record, remark)
+    return State.LIVE, remark
+
+
+def _expect_cname(alias: ClaimedRecord, servers: Sequence[str], *, is_private: bool) -> ClaimedRecord:
+    """Return the CNAME to an alias's target, if somebody else's record answers in that form. Else return the alias."""
+    heard = dns_queries.look_up(servers, alias.name, alias.type, recursive=is_private)
+    if heard is None or heard.type != "CNAME":
+        return alias
+    # Only an alias has no TTL. Its value is not compared.
+    return replace(alias, type="CNAME", ttl=0, values=(alias.target,))
 
 
 def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:
@@ -46,12 +62,11 @@ def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:
     return State.LIVE, remark
 
 
-def _find_zone(poll: Poll, record: ClaimedRecord) -> Document | None:
+def _find_zone(poll: Poll, record: ClaimedRecord) -> Zone | None:
     """Return the Zone, or what a team knows of it. Raises RequestError if nothing says where to ask."""
     if zone := poll.zone(record.zone):
         return zone
-    for place in poll.places(record.owner[0]):
+    for place in poll.places(record.owner.namespace):
         if place.zone == record.zone and place.grant and (place.name_servers or place.private):
             return grants.as_zone(place.grant)
-    namespace, name = record.zone
-    return None if poll.servers else poll.cluster.get("zones", name, namespace)
+    return None if poll.servers else reading.get_object(poll.cluster, Zone, record.zone)

@@ -23,11 +23,10 @@ CHANGES = {
 }
 WITHOUT_OBJECTS = {"init", "release", "mistakes"}
 LEFT_OUT = {
-    "types": ("check --no-dns --rollback-to",),
     "values": ("wait team-a/inside --for resolvable",),  # only the visibility says that DNS cannot be asked
 }
-REBUILT = {("zoneRef",), ("adoption",)}
-"""The parts of a spec that `move` and `export` write anew."""
+REBUILT = {("adoption",)}
+"""The part of a spec that `move` and `export` write anew, because an unknown field could allow an overwrite."""
 
 
 def transcribe(server: Server, case: str, folder: Path) -> str:
@@ -127,7 +126,25 @@ def test_printed_manifests_keep_unknown_fields(case: str, recording: Recording, 
             assert later_release.find_lost_fields(stored, manifest) <= REBUILT, metadata
 
 
-@pytest.mark.parametrize("case", ["export dns/example.com", "keep dns/held.example --dry-run"])
+@pytest.mark.parametrize("user", HOMES)
+def test_an_undo_keeps_a_field_that_no_history_has(user: str, recording: Recording, folder: Path) -> None:
+    server = Server(recording, user, HOMES[user])
+    server.objects["recordsets", "team-a", "www"]["spec"][later_release.FIELD] = "later"
+
+    (manifest,) = read_manifests(transcribe(server, "undo team-a/www", folder))
+
+    assert manifest["spec"][later_release.FIELD] == "later"
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "export dns/example.com",
+        "keep dns/held.example --dry-run",
+        "keep dns/example.com --dry-run",
+        "undo gone.apps.example.com -n team-a",
+    ],
+)
 def test_printed_manifests_keep_a_record_of_an_unknown_type(case: str, recording: Recording, folder: Path) -> None:
     server = Server(later_release.change_types(recording), OWNER, "dns")
 

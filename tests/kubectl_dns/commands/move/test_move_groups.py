@@ -2,7 +2,7 @@
 
 import pytest
 
-from kubectl_dns.objects.claims import Document
+from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import Ended, called
@@ -113,6 +113,14 @@ def test_a_moved_delegation_follows_the_same_child(monkeypatch: pytest.MonkeyPat
     assert move(name="delegation").status == 0
     moved = cluster.objects["recordsets", "dns", "delegation"]
     assert moved["spec"]["ns"] == {"fromZone": {"namespace": "team-a", "name": "child"}}
+
+
+def test_a_move_keeps_an_unknown_field_of_the_zone_reference(monkeypatch: pytest.MonkeyPatch) -> None:
+    before = changed(BLUE, spec__zoneRef__later="later")
+    cluster = cluster_with(monkeypatch, before)
+
+    assert move().status == 0
+    assert cluster.objects["recordsets", "dns", "blue"]["spec"]["zoneRef"] == before["spec"]["zoneRef"]
 
 
 @pytest.mark.parametrize("kept", [{"note": "a: b"}, {"dns.appthrust.io/deletion-policy": "Retain"}])

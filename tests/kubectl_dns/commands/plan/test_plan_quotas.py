@@ -5,9 +5,11 @@ from pathlib import Path
 
 import pytest
 
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
-from kubectl_dns.objects.claims import Document, read_quota_refusal
-from kubectl_dns.shared.plans.surroundings import Absent, Surroundings
+from kubectl_dns.objects.claims import read_quota_refusal
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.plans.context import Absent, PlanContext
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -42,7 +44,7 @@ def edit_zone(s: Simulation, **limits: object) -> Document:
 
 def list_refused(s: Simulation) -> set[str]:
     api = s.world.api
-    return {key.name for key in api.keys(RECORD_SETS) if read_quota_refusal(api.read(RECORD_SETS, key))}
+    return {key.name for key in api.keys(RECORD_SETS) if read_quota_refusal(RecordSet.read(api.read(RECORD_SETS, key)))}
 
 
 @pytest.mark.slow
@@ -161,7 +163,7 @@ def test_a_new_record_is_warned_of_a_full_zone(cause: str, tmp_path: Path, monke
     if cause == "ZoneFull":
         stored = changed(with_wait(protection.ZONE, cause), status__conditions=LIVE)
     else:
-        monkeypatch.setattr(Surroundings, "stored", lambda *_: Absent.UNKNOWN)
+        monkeypatch.setattr(PlanContext, "stored_zone", lambda *_: Absent.UNKNOWN)
 
     done = protection.online(tmp_path, monkeypatch, [protection.WWW], stored)
 
@@ -174,3 +176,15 @@ def test_wait_asks_for_room_in_a_full_zone(monkeypatch: pytest.MonkeyPatch) -> N
     done = called("wait", "www", "-n=team-a")
 
     assert (done.status, "must make room" in done.err, "does not help" in done.err) == (1, True, False)
+
+
+def test_a_record_stays_in_its_total_until_its_deletion_is_done(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The quota no longer selects the record's namespace."""
+    selector = {"matchLabels": {"kubernetes.io/metadata.name": "team-b"}}
+    zone = changed(protection.ZONE, spec__quotas=[{"name": "all", "namespaces": {"selector": selector}, "total": 1}])
+    deleting = ledger({"quotas": ["all"], "deletionRequested": True})
+    new = [claim("a", spec__name="a"), claim("b", spec__name="b", metadata__namespace="team-b")]
+
+    assert "A quota is full, so it waits" in protection.online(tmp_path, monkeypatch, new, zone, deleting).out
