@@ -113,7 +113,9 @@ class Judge:
             for row in self.run("wait", "-f", folder, f"--for={goal}", "--timeout=1s")["objects"]:
                 if wish := self._own.get(row["owner"]["name"]):
                     is_excused = goal == "programmed" and "problem" in row
-                    is_right = (row["state"] == "Live") == self.is_given(wish)
+                    # `wait` waits for an object's address, because another record's answer may lead elsewhere.
+                    has_address = wish.writer is not Writer.INGRESS_WITHOUT_ADDRESS
+                    is_right = (row["state"] == "Live") == (has_address and self.is_given(wish))
                     self.expect(is_right or is_excused, f"wait --for {goal}", wish, row)
 
     def check_console(self, problems: list[Document]) -> None:
