@@ -3,7 +3,7 @@
 import pytest
 
 from kubectl_dns.commands.check import findings
-from kubectl_dns.commands.zones import listing as zones
+from kubectl_dns.commands.zones.listing import read_zones
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.quota import FULL_ZONE
@@ -68,7 +68,7 @@ def test_only_the_zone_names_the_largest_users_and_trials_change_no_status(provi
         found = findings.zones(Terminal(s.world))
         assert found.result != "ok"
         assert "is full" in found.message
-        assert "team-a (2)" in zones.read(Terminal(s.world), "")[0].notices[0]
+        assert "team-a (2)" in read_zones(Terminal(s.world), "")[0].notices[0]
 
         s.time.wait(100)
         assert (objects.zone, objects.claims["team-b", "new-a"].document) == (zone, claim)
