@@ -8,6 +8,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
+from libdnsapi.api._domains import fqdn
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
@@ -74,7 +75,7 @@ def full_name(claim: RecordSet, domains: Mapping[ObjectKey, str]) -> str:
     domain = domains.get(claim.zone_key)
     if domain is None:
         return f"{name}.[{claim.zone_key}]"
-    return domain if name == "@" else f"{name}.{domain}"
+    return fqdn(name, domain)
 
 
 def spec_document(claim: RecordSet) -> Document:

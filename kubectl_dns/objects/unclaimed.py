@@ -10,6 +10,7 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api._domains import fqdn
 from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
@@ -165,7 +166,7 @@ def _describe_left_over(ledger: ledgers.Ledger, row: ledgers.Row, *, is_held: bo
 
     domain = ledger.unit.spec.zone.domain_name
     document["status"] = {
-        "fqdn": domain if item.name == "@" else f"{item.name}.{domain}",
+        "fqdn": fqdn(item.name, domain),
         "conditions": conditions,
         "warnings": [warning.to_json() for warning in row.entry.warnings or ()],
         "waitsFor": waits_for.to_json() if waits_for else None,

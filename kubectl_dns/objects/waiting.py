@@ -11,6 +11,7 @@ from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import RecordSet, ZoneGrant
 from kubectl_dns.objects.times import spell_seconds, spell_time
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
+from libdnsapi.api._domains import fqdn
 from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api._waits import WaitCause, delayed_for
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
@@ -126,7 +127,7 @@ def _make_claim(metadata: Document, spec: Document, status: Document) -> RecordS
 
 def _make_status(name: str, domain: str, programmed: Document | None, waits_for: WaitsFor | None) -> Document:
     return {
-        "fqdn": domain if name == "@" else f"{name}.{domain}",
+        "fqdn": fqdn(name, domain),
         "conditions": [ledgers.ACCEPTED, programmed] if programmed else [ledgers.ACCEPTED],
         "waitsFor": waits_for.to_json() if waits_for else None,
     }

@@ -19,6 +19,11 @@ def is_below(name: str, domain: str) -> bool:
     return name.endswith(f".{domain}")
 
 
+def fqdn(record_name: str, domain: str) -> str:
+    """Return the full owner name without a final dot. `@` is the domain itself, and `*` stays `*`."""
+    return domain if record_name == APEX else f"{record_name}.{domain}"
+
+
 def relative_name(name: str, domain: str, *, apex: str = APEX) -> str:
     """Return a full name without its domain, or `apex` for the domain itself. A name outside the domain stays whole."""
     return apex if name == domain else name.removesuffix(f".{domain}")

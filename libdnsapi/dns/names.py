@@ -10,6 +10,7 @@ import dns.exception
 import dns.name
 
 from libdnsapi.api._domains import APEX as APEX  # noqa: PLC0414 — its public name is here
+from libdnsapi.api._domains import fqdn as fqdn  # noqa: PLC0414 — its public name is here
 from libdnsapi.api._domains import is_subdomain as is_subdomain  # noqa: PLC0414 — its public name is here
 from libdnsapi.api._domains import relative_name as relative_name  # noqa: PLC0414 — providers import no private module
 from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH, RecordType
@@ -86,11 +87,6 @@ def record_name_problem(name: str, type_: RecordType) -> str | None:
             f"{_FINAL_DOT}, and is relative to the Zone: leave out the Zone's domain, or write @ for the domain itself"
         )
     return found
-
-
-def fqdn(record_name: str, domain: str) -> str:
-    """Return the full owner name without a final dot. `@` is the domain itself, and `*` stays `*`."""
-    return domain if record_name == APEX else f"{record_name}.{domain}"
 
 
 def fqdn_problem(record_name: str, domain: str) -> str | None:
