@@ -15,7 +15,7 @@ def content_of(claim: RecordSet) -> Document:
 
 
 def replace_content(claim: RecordSet, content: Document) -> Document:
-    """Return a RecordSet's spec with other content. A field of a later release stays: no history may have it."""
+    """Return a RecordSet's spec with other content. An unknown field stays, because the history can lack it."""
     stored = spec_document(claim)
     spec = {name: stored[name] for name in NO_CONTENT if name in stored} | content
     for name, value in stored.items():

@@ -49,8 +49,9 @@ def _fit_value(annotation: object, value: object, unfit: set[str], path: str) ->
     try:
         return _make_adapter(annotation).validate_python(value)
     except ValidationError:
-        pass
+        pass  # the rest of this function finds out which part does not fit
 
+    # An object or a list is read part by part. A plain value of the right type has only broken a limit.
     kind = _unwrap(annotation)
     if isinstance(kind, type) and issubclass(kind, BaseModel) and isinstance(value, dict):
         return fit_model(kind, value, unfit, f"{path}.")
@@ -59,6 +60,7 @@ def _fit_value(annotation: object, value: object, unfit: set[str], path: str) ->
     if type(value) is kind:
         return value
 
+    # This release does not understand the value. Keep what can still be shown.
     unfit.add(path)
     if get_origin(kind) is dict and isinstance(value, dict):
         return {key: entry for key, entry in value.items() if _fits(kind, {key: entry})}

@@ -51,7 +51,7 @@ def _expect_cname(alias: ClaimedRecord, servers: Sequence[str], *, is_private: b
     heard = dns_queries.look_up(servers, alias.name, alias.type, recursive=is_private)
     if heard is None or heard.type != "CNAME":
         return alias
-    # Only an alias has no TTL. Its value is not compared.
+    # Without a TTL it would still count as an alias, for which any answer is right.
     return replace(alias, type="CNAME", ttl=0, values=(alias.target,))
 
 
