@@ -2,6 +2,8 @@
 
 `python -m benchmarks.change` prints JSON lines: a row for each size, and the fitted exponents of growth. A small zone
 (20 record sets) has no slice and pays for none. Sizes below 100 are left out of the fit.
+
+Writes include Events. The CPU of our services and of the control plane is given without what they use at rest.
 """
 
 import argparse
@@ -9,7 +11,7 @@ import asyncio
 import re
 import time
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from benchmarks.growth import PER_CHANGE_LIMIT, exponent
 from benchmarks.machine import facts
@@ -39,11 +41,14 @@ from libdnsapi.runtime.client import KubernetesClient
 SIZES = (20, 100, 1000, 10000)
 SMALLEST_FITTED = 100
 CHANGES = 10
-"""Changes of a run, spread evenly over the zone."""
-INSYNC_SECONDS = 1.0
-"""Sooner than at a real account: else what the controllers use while they wait would count as the cost of a change."""
-QUIET_SECONDS = 0.7
-"""Nothing called and nothing written for so long after it was verified: a change is over."""
+"""Changes of a run. They are spread over the middle half of the zone, whose slices are full."""
+INSYNC_SECONDS = 3.0
+"""Long enough for the statuses to say that the change is pending, as they do at a real account."""
+QUIET_SECONDS = 2.0
+"""So long after a change was verified, its statuses and Events are written."""
+REST_SECONDS = 15.0
+SERVICES = ("core", "route53", "webhook")
+CONTROL_PLANE = ("kube-apiserver", "etcd")
 VERIFIED = "ListResourceRecordSets"
 """The call that comes last of a change."""
 LIMIT = 1800.0
@@ -61,6 +66,7 @@ PER_CHANGE = (
     "change_p50_ms",
     "core_cpu_ms",
     "route53_cpu_ms",
+    "control_plane_cpu_ms",
 )
 
 
@@ -97,16 +103,33 @@ class Bench:
         progress(f"a zone of {size} is there")
         await self._quiet()
         slices = [found["spec"]["zoneUnitRef"]["name"] for found in self.kube.list(API, "ZoneUnitSlice", NAMESPACE)]
-        rows = []
-        for run in range(runs):
-            before = self._counters()
-            samples = [await self._change(name, (2 * i + 1) * size // (2 * CHANGES), run) for i in range(CHANGES)]
-            rows.append(self._row(size, slices.count(name), before, samples))
-        return summary(rows)
+        at_rest = await self._measure_rest()
+        rows = [await self._measure_changes(name, size, run, at_rest) for run in range(runs)]
+        return {"bench": "change", "case": "zone", "n": size, "slices": slices.count(name)} | summary(rows)
 
-    def _row(self, size: int, slices: int, before: Counter[str], samples: Sequence[float]) -> JsonObject:
-        spent = self._counters() - before
+    async def _measure_rest(self) -> dict[str, float]:
+        """Return the share of a core that each process uses while nothing changes."""
+        before = self._read_cpu()
+        await asyncio.sleep(REST_SECONDS)
+        after = self._read_cpu()
+        return {name: (after[name] - before[name]) / REST_SECONDS for name in after}
+
+    async def _measure_changes(self, zone: str, size: int, run: int, at_rest: Mapping[str, float]) -> JsonObject:
+        """Make the changes of one run, and return the figures for one of them."""
+        indexes = [size // 4 + number * size // (2 * CHANGES) for number in range(CHANGES)]
+        # The API server's metrics cost it more CPU than a change, so they are read only before and afterwards.
+        counted = self._counters()
+        before, started = self._read_cpu(), time.monotonic()
+        samples = [await self._change(zone, index, run) for index in indexes]
+        after, seconds = self._read_cpu(), time.monotonic() - started
+        spent = self._counters() - counted
+
+        cpu_ms = {}
+        for name in after:
+            used = after[name] - before[name] - at_rest[name] * seconds
+            cpu_ms[name] = 1000 * used / CHANGES
         figures: JsonObject = {
+            "samples": len(samples),
             "kubernetes_read_kib": round(spent["read"] / 1024 / CHANGES, 1),
             "kubernetes_written_kib": round(spent["written"] / 1024 / CHANGES, 1),
             "kubernetes_written_kib_by_kind": {
@@ -116,18 +139,20 @@ class Bench:
             },
             "object_writes": round(spent["writes"] / CHANGES, 2),
             "route53_calls": round(spent["calls"] / CHANGES, 2),
-            "core_cpu_ms": round(spent["core"] / CHANGES, 1),
-            "route53_cpu_ms": round(spent["route53"] / CHANGES, 1),
+            **{f"{name}_cpu_ms": round(cpu_ms[name], 1) for name in SERVICES},
+            "control_plane_cpu_ms": round(sum(cpu_ms[name] for name in CONTROL_PLANE), 1),
+            "all_cpu_ms": round(sum(cpu_ms.values()), 1),
         }
-        row: JsonObject = {"bench": "change", "case": "zone", "n": size, "slices": slices, "samples": len(samples)}
-        return row | figures | percentiles(samples)
+        return figures | percentiles(samples)
+
+    def _read_cpu(self) -> dict[str, float]:
+        used = usages(self.found)
+        return {name: used[name].cpu_seconds for name in (*SERVICES, *CONTROL_PLANE)}
 
     def _counters(self) -> Counter[str]:
         found = traffic(self.kube)
-        found["writes"] = sum(n for what, n in object_writes(self.kube).items() if "events" not in what)
+        found["writes"] = object_writes(self.kube).total()
         found["calls"] = sum(self.found.emulator.calls().values())
-        for component, used in usages(self.found).items():
-            found[component] = round(used.cpu_seconds * 1000)
         return found
 
     def _is_programmed(self, name: str) -> bool:
@@ -144,7 +169,7 @@ class Bench:
         await until(lambda: bool(self.found.emulator.log(last)), 60, 0.01)
         seconds = time.monotonic() - started
         await until(lambda: self._verified() > verified, 60, 0.1)
-        await self._quiet()
+        await asyncio.sleep(QUIET_SECONDS)
         return seconds
 
     def _verified(self) -> int:

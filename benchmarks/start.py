@@ -27,7 +27,6 @@ from e2e.toolchain.ports import free_ports
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 
-PER_ZONE = 500
 LIMIT = 600.0
 STANDBYS = tuple(replace(each, own_name=f"{each.name}-standby") for each in SERVICES)
 _edits = count()
@@ -77,7 +76,7 @@ async def _edit(cluster: Cluster) -> float:
     """Edit a record in a zone from the middle of the queue. Return the seconds until Route 53 has it."""
     emulator, number = cluster.found.emulator, next(_edits)
     zones = sorted(f"z{each}x" for each in range(1, cluster.zones))
-    key = ObjectKey(NAMESPACE, f"{zones[(len(zones) // 2 + number) % len(zones)]}-r{number}")
+    key = ObjectKey(NAMESPACE, f"{zones[(len(zones) // 2 + number) % len(zones)]}-r{number % cluster.per_zone}")
     last, began = max((batch.sequence for batch in emulator.log()), default=0), time.monotonic()
     await cluster.client.merge_patch(RECORD_SETS, key, {"spec": {"ttl": 500}})
     await until(lambda: bool(emulator.log(last)), LIMIT, 0.1)
@@ -102,7 +101,7 @@ async def measure(cluster: Cluster, options: argparse.Namespace) -> None:
     runners = {"today": today} | {commit: runner_of(today, commit) for commit in options.beside}
     for records in options.records:
         cluster.found.emulator.profile(QUICK)
-        await cluster.grow(template, records // PER_ZONE)
+        await cluster.grow(template, records // cluster.per_zone)
         cluster.found.emulator.profile(AWS)
         for version, runner in runners.items():
             rows = []
@@ -122,7 +121,7 @@ async def run(options: argparse.Namespace) -> None:
         client = await client_of(found)
         try:
             async with etcd_of(found.layout.control_plane) as etcd:
-                await measure(Cluster(found, client, etcd, PER_ZONE), options)
+                await measure(Cluster(found, client, etcd, options.per_zone), options)
         finally:
             _stop(found.runner, STANDBYS)
             await client.close()
@@ -132,6 +131,7 @@ def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--records", type=int, nargs="+", default=[25_000, 100_000], help="sizes, the smallest first")
+    parser.add_argument("--per-zone", type=int, default=500, help="the records of each zone")
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--beside", nargs="*", default=[], metavar="COMMIT")
     parser.add_argument("--crash", action="store_true", help="kill the leaders, so that their Leases must expire")
