@@ -2,6 +2,7 @@
 
 Two clusters have the same routes. Each run gives the active cluster's Gateway a new address, and then activates the
 other cluster. Both times end when Route 53 has the last change. The emulator has the profile `aws`.
+Three runs take about a quarter of an hour, most of which is waiting.
 """
 
 import argparse
@@ -80,13 +81,16 @@ def run(pair: Pair, count: int, runs: int) -> None:
     emulator.profile(AWS)
     rows = list[JsonObject]()
     for number in range(1, runs + 1):
+        progress(f"run {number} of {runs}: waiting for the last comparison")
         time.sleep(COMPARISON_SECONDS)
         settle(active, PROGRAMMED, count)
         settle(passive, PASSIVE, count)
         address = addresses[active] = f"192.0.2.{number}"
+        progress(f"failing over within {active.name}")
         failover = measure(partial(routes.set_address, active.kube, GATEWAY, address), emulator, hosts, address)
         settle(active, PROGRAMMED, count)
 
+        progress(f"activating {passive.name}")
         started = time.monotonic()
         command = passive.preview_activation()
         listing = round(time.monotonic() - started, 2)
