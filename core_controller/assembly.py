@@ -39,6 +39,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
+from libdnsapi.ledger.ledgers import SLICES_A_PAGE
 from libdnsapi.runtime._barrier import Barrier, confirm_listed
 from libdnsapi.runtime._isolation import IsolatingReconciler
 from libdnsapi.runtime.conversion import HttpConversionClient
@@ -54,11 +55,11 @@ DELETION_COLLECTOR = "recordset-deletions"
 GRANT_CONTROLLER = "zonegrant"
 FOLLOWER_CONTROLLER = "follower"
 LEDGERS_A_PAGE = 10
-"""How many ledger objects are listed in one page. A page takes a megabyte or more, which is freed only slowly."""
+"""How many ZoneUnits are listed in one page. A page can take a megabyte or more, which is freed only slowly."""
 PARSED_LEDGERS = 8
 """How many parsed ZoneUnits are cached. Each has up to a hundred items, and a pass reads each once."""
 PARSED_SLICES = 1
-"""How many parsed slices are cached. Each takes half a MiB, and passes read slices from their bytes."""
+"""How many parsed slices are cached. Each takes up to half a MiB, and passes read slices from their bytes."""
 
 
 def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
@@ -166,7 +167,7 @@ def zoneunit_caches(manager: Manager, record_sets: Store[RecordSet]) -> CoreCach
             ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_A_PAGE
         ).store,
         slices=manager.informer(
-            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_SLICES, page=LEDGERS_A_PAGE
+            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=PARSED_SLICES, page=SLICES_A_PAGE
         ).store,
         unwritable=UnwritableClaims(manager.clock),
         late_finalizers=LateFinalizers(manager.clock),

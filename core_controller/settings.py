@@ -24,10 +24,10 @@ class CoreSettings(RuntimeSettings, SourcesSettings):
     """Number of Zones that are reconciled at the same time."""
     status_workers: int = Field(5, ge=1, le=64)
     """Number of RecordSet statuses that are written at the same time. Raise it if the API server has a high latency."""
-    inline_record_sets: int = Field(100, ge=0, le=1000)
-    """Number of record sets that the ZoneUnit stores before slices are used."""
-    record_sets_per_slice: int = Field(100, ge=1, le=1000)
-    """Maximum number of record sets in one ZoneUnitSlice."""
+    inline_record_sets: int | None = Field(None, ge=0, le=1000)
+    """Number of record sets in a ZoneUnit before slices are used. Unset: 20 for built-in providers, 100 for others."""
+    record_sets_per_slice: int | None = Field(None, ge=1, le=1000)
+    """Maximum number of record sets in one ZoneUnitSlice. Unset: 25 for built-in providers, 100 for others."""
     ledger_object_bytes: int = Field(256 * 1024, ge=64 * 1024, le=1024 * 1024)
     """Largest size of one ledger object, in bytes."""
     conversion_addresses: dict[str, str] = Field(default_factory=dict)

@@ -114,6 +114,7 @@ class CoreGatherer:
             zone_conversion=await self._payloads.of_zone(contract, zone) if zone else None,
             unit=unit,
             usages=self._caches.usages.of(key),
+            waiting_by_namespace=self._caches.usages.count_waiting(key),
             groups=tuple(groups),
             serving_partners=serving_partners,
             quotas=self._gather_quotas(key, groups),

@@ -212,12 +212,12 @@ class ObjectUsage:
 
 @dataclass(frozen=True, slots=True)
 class LedgerLimits:
-    """How much one ledger object holds."""
+    """How much one ledger object holds, according to core's settings."""
 
-    inline: int = 100
-    """The maximum number of items in the ZoneUnit itself."""
-    per_slice: int = 100
-    """The maximum number of items in one slice."""
+    inline: int | None = None
+    """The maximum number of items in the ZoneUnit itself. None: it depends on the Zone's provider."""
+    per_slice: int | None = None
+    """The maximum number of items in one slice. None: it depends on the Zone's provider."""
     object_bytes: int = 256 * 1024
     """The maximum size of one ledger object, in bytes."""
 
@@ -292,6 +292,8 @@ class UnitSnapshot:
     unit: ZoneUnit | None = None
     usages: tuple[ObjectUsage, ...] = ()
     """Every ledger object of the unit, the ZoneUnit first."""
+    waiting_by_namespace: Mapping[str, int] = field(default_factory=dict)
+    """How many records wait for their delayed deletion, in all these objects."""
     groups: tuple[NameGroup, ...] = ()
     """The owner names that this pass decides about."""
     holders: tuple[ObjectKey, ...] = ()
@@ -404,7 +406,7 @@ class UnitSnapshot:
 
     def waiting_in(self, namespace: str) -> int:
         """Return how many records of a namespace wait for their delayed deletion."""
-        return sum(usage.delays.namespaces.get(namespace, 0) for usage in self.usages)
+        return self.waiting_by_namespace.get(namespace, 0)
 
     def is_followers_copy(self, item: RecordSetItem) -> bool:
         """Return True if the Zone follows another, and the item is the copy of a record there."""

@@ -8,8 +8,8 @@ from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 
-INLINE = 100
-RECORDS = INLINE + 20
+INLINE = 20
+RECORDS = INLINE + 30
 WITHIN = 240.0
 
 

@@ -46,6 +46,7 @@ from libdnsapi.engine.watches import (
 )
 from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
+from libdnsapi.ledger.ledgers import SLICES_A_PAGE
 from libdnsapi.runtime.conversion import HttpConversionClient
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.launch import launch
@@ -65,7 +66,7 @@ PARSED_LEDGERS = 2
 _PARSED_SLICES = 8
 """In a bulk, one page of a read answers items of several slices. Those that do not fit are parsed three times."""
 LEDGERS_PER_PAGE = 10
-"""Ledger objects in one page of a list. Each has a hundred items and is a hundred times larger than other objects."""
+"""ZoneUnits in one page of a list. With a hundred items, one is a hundred times larger than other objects."""
 IDENTITY_WORKERS = 4
 
 
@@ -251,7 +252,7 @@ def unit_caches(manager: Manager, shared: SharedCaches) -> UnitCaches:
             ZONE_UNITS, ZoneUnit, indexers=UNIT_INDEXES, parsed=PARSED_LEDGERS, page=LEDGERS_PER_PAGE
         ),
         slices=manager.informer(
-            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=_PARSED_SLICES, page=LEDGERS_PER_PAGE
+            ZONE_UNIT_SLICES, ZoneUnitSlice, indexers=SLICE_INDEXES, parsed=_PARSED_SLICES, page=SLICES_A_PAGE
         ),
         namespaces=manager.informer(NAMESPACES, Namespace),
         zones=claims_informer(manager, ZONES),

@@ -19,8 +19,8 @@ from libdnsapi.runtime.errors import ConflictError, InvalidError, NotFoundError,
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
 
-SLICES_A_PAGE = 20
-"""The number of slices in a page. Each has at most a quarter of a megabyte."""
+SLICES_A_PAGE = 40
+"""The number of slices in a page of a list. Small slices make that about a megabyte, and those of 100 items three."""
 _ITEM_FIELD = re.compile(r"spec\.recordSets\[([0-9]{1,6})\]\.?(.*)")
 """The API server's name for an item or one of its fields."""
 

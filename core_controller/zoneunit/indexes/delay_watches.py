@@ -1,11 +1,9 @@
 """Queues the names of delayed deletions when a change outside their own status entries affects them."""
 
-from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 
 from core_controller.zoneunit.indexes.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.indexes.neighbours import Mark
-from core_controller.zoneunit.snapshot import ObjectUsage
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api._waits import WaitCause
@@ -74,7 +72,9 @@ class DelayWatches:
             self._note_full(unit)
 
     def _note_full(self, unit: ObjectKey) -> None:
-        full = _full_namespaces(self._caches.usages.of(unit))
+        """Queue all names of a unit when a namespace falls below the limit of waiting deletions."""
+        waiting = self._caches.usages.count_waiting(unit)
+        full = frozenset(namespace for namespace, count in waiting.items() if count >= MAX_WAITING)
         if self._full.pop(unit, frozenset()) - full:
             self._mark_all(unit)
         if full:
@@ -110,11 +110,3 @@ def _observed(ledger: ZoneUnit | ZoneUnitSlice | None) -> int:
     """Return a ledger object's generation if the provider controller has observed it, or 0."""
     generation = ledger.metadata.generation if ledger is not None else 0
     return generation if ledger is not None and ledger.status.observed_generation == generation else 0
-
-
-def _full_namespaces(usages: Iterable[ObjectUsage]) -> frozenset[str]:
-    """Return the namespaces that have reached the limit of waiting deletions."""
-    counts = Counter[str]()
-    for usage in usages:
-        counts.update(usage.delays.namespaces)
-    return frozenset(namespace for namespace, count in counts.items() if count >= MAX_WAITING)

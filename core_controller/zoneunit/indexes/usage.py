@@ -22,11 +22,22 @@ class Rooms:
     def __init__(self) -> None:
         """Start with no known ledger objects."""
         self._units: dict[ObjectKey, dict[LedgerRef, ObjectUsage]] = {}
+        self._unsorted: set[ObjectKey] = set()
+        """The units that have got another object. A large one has thousands, too many to sort in each pass."""
+        self._waiting: dict[ObjectKey, Counter[str]] = {}
 
     def of(self, unit: ObjectKey) -> tuple[ObjectUsage, ...]:
         """Return the usage of a unit's ledger objects: the ZoneUnit first, then the slices by name."""
         usages = self._units.get(unit, {})
-        return tuple(usages[ref] for ref in sorted(usages, key=lambda ref: (ref.is_slice, ref.key)))
+        if unit in self._unsorted:
+            self._unsorted.remove(unit)
+            in_order = sorted(usages, key=lambda ref: (ref.is_slice, ref.key))
+            usages = self._units[unit] = {ref: usages[ref] for ref in in_order}
+        return tuple(usages.values())
+
+    def count_waiting(self, unit: ObjectKey) -> Mapping[str, int]:
+        """Return how many records of each namespace wait for their delayed deletion."""
+        return dict(self._waiting.get(unit, {}))
 
     def has(self, unit: ObjectKey, ref: LedgerRef) -> bool:
         """Return whether a ledger object belongs to a unit."""
@@ -58,12 +69,26 @@ class Rooms:
 
     def _set(self, unit: ObjectKey, ref: LedgerRef, usage: ObjectUsage | None) -> None:
         usages = self._units.setdefault(unit, {})
-        if usage is not None:
-            usages[ref] = usage
-        else:
+        old = usages.get(ref)
+        self._update_waiting(unit, old, usage)
+        if usage is None:
             usages.pop(ref, None)
+        else:
+            usages[ref] = usage
+            if old is None:
+                self._unsorted.add(unit)
         if not usages:
             del self._units[unit]
+            self._unsorted.discard(unit)
+
+    def _update_waiting(self, unit: ObjectKey, old: ObjectUsage | None, new: ObjectUsage | None) -> None:
+        waiting = self._waiting.pop(unit, None) or Counter[str]()
+        if new is not None:
+            waiting.update(new.delays.namespaces)
+        if old is not None and old.delays.namespaces:
+            waiting -= Counter(old.delays.namespaces)  # this also drops the namespaces that reach zero
+        if waiting:
+            self._waiting[unit] = waiting
 
 
 def _room(ref: LedgerRef, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> ObjectUsage | None:

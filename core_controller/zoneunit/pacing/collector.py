@@ -1,8 +1,8 @@
 """Collects new RecordSets while a namespace creates many, so that they enter the ledger in few writes.
 
-A write of a ledger object costs the API server as much as ten RecordSets, however little it changes. Edits, deletions
-and the RecordSets of other namespaces do not wait for them. A second collector does the same for a long series of
-deletions, or of RecordSets that have got or lost their finalizer.
+A write of a ledger object costs the API server as much as several RecordSets, however little it changes. Edits,
+deletions and the RecordSets of other namespaces do not wait for them. A second collector does the same for a long
+series of deletions, or of RecordSets that have got or lost their finalizer.
 """
 
 from collections import deque

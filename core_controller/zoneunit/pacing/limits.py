@@ -29,7 +29,10 @@ COLLECTING_WINDOW = timedelta(seconds=10)
 TURN = timedelta(seconds=0.5)
 """How long new RecordSets are collected before they are passed on."""
 ONE_OBJECT = 100
-"""After so many names in a row, a turn waits for as many again, which fill a ledger object."""
+"""After so many names in a row, a turn waits for as many again, which fill one large slice or four small ones.
+
+Smaller turns would save nothing: each costs a batch at the provider, and three writes of the ZoneUnit.
+"""
 A_NAME = timedelta(seconds=0.125)
 """How long it waits for each name that it has. A slower stream is not held up."""
 LONG_TURN = timedelta(seconds=5)

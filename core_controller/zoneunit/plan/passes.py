@@ -14,7 +14,7 @@ from core_controller.zoneunit.plan.final_items import final_items
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, Decided, finalizer_refused
 from core_controller.zoneunit.plan.ownership.restores import is_restoring, marking_edits, trusts_ledger
-from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.plan.placement import ItemPlacement, choose_defaults
 from core_controller.zoneunit.plan.removed_kinds import releases, without_removed
 from core_controller.zoneunit.plan.status.projection import composed_zone, item_result
 from core_controller.zoneunit.plan.status.writes import status_writes
@@ -77,7 +77,8 @@ def plan(snapshot: UnitSnapshot) -> UnitPlan:
 
 
 def _decide_names(snapshot: UnitSnapshot, zone: ZoneVerdicts, room: QuotaRoom) -> tuple[ItemPlacement, Decided]:
-    placement = ItemPlacement(snapshot.key, snapshot.limits, {usage.ref: usage for usage in snapshot.usages})
+    usages = {usage.ref: usage for usage in snapshot.usages}
+    placement = ItemPlacement(snapshot.key, snapshot.limits, usages, choose_defaults(snapshot.zone_class))
     decided: Decided = []
     for group in snapshot.groups:
         for decision in decide_name(snapshot, zone, group, placement, room):

@@ -1,13 +1,17 @@
 """Decides which ledger object holds an item: the ZoneUnit first, then the fullest slice with room.
 
 An item stays in its object. Only if an edit would make the object too large, a copy is put elsewhere; the old one goes
-once the provider has reported on the copy.
+once the provider has reported on the copy. So the limits on the number of items apply only to new items: an object that
+was filled under higher limits keeps what it has.
 """
 
 from dataclasses import dataclass, field, replace
+from typing import NamedTuple
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.snapshot import LedgerLimits, ObjectUsage
+from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, slice_name
@@ -15,6 +19,30 @@ from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, slice_n
 STATUS_BYTES = 700
 """Bytes of the provider's status entry of one item, with two conditions: measured and rounded up."""
 SLICE_OVERHEAD_BYTES = 600
+
+
+class ItemLimits(NamedTuple):
+    """How many items a ZoneUnit takes, and how many a slice."""
+
+    inline: int
+    per_slice: int
+
+
+FOR_BUILT_IN = ItemLimits(inline=20, per_slice=25)
+"""An edit rewrites the ZoneUnit and its slice several times, and the API server's work grows with their size."""
+FOR_OTHERS = ItemLimits(inline=100, per_slice=100)
+"""The specification has no slices, so another project's controller may see only the items of the ZoneUnit."""
+
+
+def choose_defaults(zone_class: ZoneClass | None) -> ItemLimits:
+    """Return the limits for the Zones of a class, where core's settings name none."""
+    if zone_class is None:
+        return FOR_OTHERS
+    provider = zone_class.spec.provider.name
+    is_built_in = any(row.group == provider for row in BUILT_IN)
+    # Another project's controller may serve a built-in Provider under its own name.
+    has_our_controller = zone_class.spec.controller_name.startswith(f"{provider}/")
+    return FOR_BUILT_IN if is_built_in and has_our_controller else FOR_OTHERS
 
 
 def item_bytes(item: RecordSetItem) -> int:
@@ -36,7 +64,12 @@ class ItemPlacement:
     unit: ObjectKey
     limits: LedgerLimits
     usages: dict[LedgerRef, ObjectUsage]
+    defaults: ItemLimits = FOR_OTHERS
     edits: dict[LedgerRef, _Edits] = field(default_factory=dict)
+    _open_slices: set[LedgerRef] | None = None
+    """The slices that may have room, once an item needs one. Most of a large zone's thousands of slices are full."""
+    _next_index: int = 0
+    """The slice names with a lower index are taken."""
 
     def place(self, item: RecordSetItem) -> LedgerRef | None:
         """Place a new item; return None if it is too large for any object."""
@@ -98,6 +131,8 @@ class ItemPlacement:
         usage = self.usages.get(placed.ref)
         if usage is not None:
             self.usages[placed.ref] = replace(usage, items=usage.items - 1, size=usage.size - item_bytes(placed.item))
+            if placed.ref.is_slice and self._open_slices is not None:
+                self._open_slices.add(placed.ref)
 
     def actions(self) -> tuple[EditLedger, ...]:
         """Return one edit for each object, the ZoneUnit first. Empty slices lose core's finalizer."""
@@ -123,25 +158,35 @@ class ItemPlacement:
 
     def _with_capacity(self, size: int) -> LedgerRef:
         inline = LedgerRef(self.unit)
-        if self._has_capacity(inline, size, self.limits.inline):
+        if self._has_capacity(inline, size):
             return inline
-        slices = [ref for ref in self.usages if ref.is_slice and self._has_capacity(ref, size, self.limits.per_slice)]
+
+        if self._open_slices is None:
+            self._open_slices = {ref for ref in self.usages if ref.is_slice and self._takes_items(ref)}
+        slices = [ref for ref in self._open_slices if self._has_capacity(ref, size)]
         if slices:
             return max(slices, key=lambda ref: (self.usages[ref].items, ref.key.name))
-        return self._new_slice()
+        created = self._new_slice()
+        self._open_slices.add(created)
+        return created
 
-    def _has_capacity(self, ref: LedgerRef, size: int, most: int) -> bool:
+    def _has_capacity(self, ref: LedgerRef, size: int) -> bool:
+        return self._takes_items(ref) and self.usages[ref].size + size <= self.limits.object_bytes
+
+    def _takes_items(self, ref: LedgerRef) -> bool:
         usage = self.usages.get(ref)
-        return (
-            usage is not None
-            and not usage.deleting
-            and usage.items < most
-            and usage.size + size <= self.limits.object_bytes
-        )
+        return usage is not None and not usage.deleting and usage.items < self._find_item_limit(ref)
+
+    def _find_item_limit(self, ref: LedgerRef) -> int:
+        if ref.is_slice:
+            return self.defaults.per_slice if self.limits.per_slice is None else self.limits.per_slice
+        return self.defaults.inline if self.limits.inline is None else self.limits.inline
 
     def _new_slice(self) -> LedgerRef:
-        taken = {ref.key.name for ref in self.usages}
-        index = next(i for i in range(len(taken) + 1) if slice_name(self.unit.name, i) not in taken)
-        ref = LedgerRef(ObjectKey(self.unit.namespace, slice_name(self.unit.name, index)), is_slice=True)
-        self.usages[ref] = ObjectUsage(ref, 0, 0, SLICE_OVERHEAD_BYTES)
-        return ref
+        while True:
+            name = slice_name(self.unit.name, self._next_index)
+            self._next_index += 1
+            ref = LedgerRef(ObjectKey(self.unit.namespace, name), is_slice=True)
+            if ref not in self.usages:
+                self.usages[ref] = ObjectUsage(ref, 0, 0, SLICE_OVERHEAD_BYTES)
+                return ref

@@ -87,9 +87,9 @@ settings:
   # at 50 ms each, five write 10,000 statuses in two minutes. Keep it low if the API server is busy, because changes go
   # first.
   statusWorkers: null
-  # Records in a ZoneUnit. Further records go into slices. Default: 100.
+  # Records in a ZoneUnit. Further records go into slices. Unset: 20 for built-in providers, and 100 for others.
   inlineRecordSets: null
-  # Records in a ZoneUnitSlice. Default: 100.
+  # Records in a ZoneUnitSlice. Unset: 25 for built-in providers, and 100 for others.
   recordSetsPerSlice: null
   # Maximum size of a ZoneUnit or ZoneUnitSlice in bytes. Default: 262144.
   ledgerObjectBytes: null
