@@ -91,7 +91,13 @@ class Assembly:
         self._host_queue = WorkQueue[HostKey](HOSTS, manager.clock, metrics=manager.metrics)
         self._pipeline_queue = manager.queue(PIPELINES)
         self._caches()
-        self._bulks = Bulks(self._host_queue, lambda hosts: by_zone(self._record_sets, hosts), manager.clock)
+        self._bulks = Bulks(
+            objects=self._source_queue,
+            hosts=self._host_queue,
+            count_parked=self._count_parked,
+            in_order=lambda hosts: by_zone(self._record_sets, hosts),
+            clock=manager.clock,
+        )
         self._publications = PublicationMappers(
             evaluations=self.evaluations,
             record_sets=self._record_sets,
@@ -105,7 +111,7 @@ class Assembly:
             manager,
             self._tasks,
             settings.target_from_poll,
-            self._source_queue.add,
+            self._bulks.add_object,
             lambda name: ObjectKey("", name) in self._namespaces,
             settings.references,
         )
@@ -114,7 +120,7 @@ class Assembly:
             make=lambda kind: ClusterWatch(kind, manager, self._tasks),
             claimants=Claimants(self._references, settings.rules(cluster_domain()), settings.objects()),
             namespaces=self._namespaces,
-            add=self._source_queue.add,
+            add=self._bulks.add_object,
             all_hosts=self._publications.all_hosts_soon,
             has_compatible_pipeline=self._has_compatible_pipeline,
         )
@@ -266,8 +272,11 @@ class Assembly:
         self._pipeline_queue.add(TABLE)
         manager.controller(PIPELINES, pipelines, self._pipeline_queue)
         manager.controller(SOURCES, sources, self._source_queue)
-        isolated = IsolatingReconciler(hosts, self._host_queue, manager.clock, self._bulks.is_single)
-        manager.controller(HOSTS, isolated, self._host_queue, workers=WORKERS)
+        self._isolated = IsolatingReconciler(hosts, self._host_queue, manager.clock, self._bulks.is_single)
+        manager.controller(HOSTS, self._isolated, self._host_queue, workers=WORKERS)
+
+    def _count_parked(self) -> int:
+        return self._isolated.count_waiting()
 
     def complete(self) -> bool:
         """Return True once all sources are evaluated and the table of pipelines is built. Deletions wait for that."""

@@ -47,14 +47,14 @@ class SourceReconciler:
         evaluations: Evaluations,
         remarks: Remarks,
         published: Published,
-        enqueue: Callable[[HostKey, timedelta], None],
+        enqueue: Callable[[SourceKey, HostKey, timedelta], None],
         appeared: Callable[[SourceKey, datetime], None],
         clock: Clock,
         grace: timedelta,
         naming: str = "",
         keeps_addresses: bool = False,
     ) -> None:
-        """Set up the evaluation of source objects. `enqueue` queues a host name after a delay.
+        """Set up the evaluation of source objects. `enqueue` queues an object's host name after a delay.
 
         `appeared` gets each object that is seen for the first time, and its creation time. `naming` is the hash of the
         settings that decide about names. With `keeps_addresses`, protected Zones keep the last address of a load
@@ -98,7 +98,7 @@ class SourceReconciler:
                 lost.forget(key)
         delay = WITHDRAWAL_DELAY if evaluation is None else timedelta()
         for host in sorted(hosts, key=str):
-            self._enqueue(host, delay)
+            self._enqueue(key, host, delay)
         return Result(requeue_after=left)
 
     def _note_identity(self, key: SourceKey) -> bool:

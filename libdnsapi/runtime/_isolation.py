@@ -53,6 +53,10 @@ class SlowNamespaces(Generic[K]):
             self._waiting[key.namespace].move_to_end(key, last=False)
         return False
 
+    def count_waiting(self) -> int:
+        """Return how many keys wait for their turn."""
+        return sum(len(keys) for keys in self._waiting.values())
+
     @contextmanager
     def time_work(self, key: K, step_aside: Callable[[], Awaitable[None]]) -> Iterator[bool]:
         """Run `step_aside` beside the block once it is slow. Yield True if it is expected to be."""
@@ -109,6 +113,10 @@ class IsolatingReconciler(Generic[K]):
             return Deferred()
         with self._namespaces.time_work(key, self._free_worker):
             return await self._inner.reconcile(key)
+
+    def count_waiting(self) -> int:
+        """Return how many keys wait outside the queue."""
+        return self._namespaces.count_waiting()
 
     async def _free_worker(self) -> None:
         async with self._room, worker_released():

@@ -81,13 +81,13 @@ class PublicationMappers:
         for affected in self._with_rivals(host):
             self._hosts.add_after(affected, delay)
 
-    def source_changed(self, host: HostKey, delay: timedelta) -> None:
+    def source_changed(self, source: SourceKey, host: HostKey, delay: timedelta) -> None:
         """Queue a name of an object that has changed."""
         if delay:
             self.add_with_rivals(host, delay)
             return
         for affected in self._with_rivals(host):
-            self._bulks.add(affected)
+            self._bulks.add(affected, source)
 
     def _with_rivals(self, host: HostKey) -> list[HostKey]:
         others = (key.namespace for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname))

@@ -79,9 +79,9 @@ class Publication:
                     note = f"an admission policy changes {', '.join(fields)} of {action.desired.shown}; its values stay"
                     plan.findings += _for_all(action.desired, "RecordSetMutated", note)
 
-    def add_finalizers(self, plan: HostPlan) -> None:
-        """Let the first RecordSets of a name begin with core's finalizer, if many names wait."""
-        if not self._bulks.has_backlog():
+    def add_finalizers(self, host: HostKey, plan: HostPlan) -> None:
+        """Let the first RecordSets of a name begin with core's finalizer, in a bulk or if much work waits."""
+        if not self._bulks.is_in_bulk(host) and not self._bulks.has_backlog():
             return
         for place, action in enumerate(plan.actions):
             if isinstance(action, Create) and expects_admission(self._policies, self._record_sets, action.desired):
@@ -93,6 +93,7 @@ class Publication:
         After a refused creation or update, nothing is deleted, so the old records stay. Nor is anything deleted while
         the API server cannot call the webhook: the object may be about to return under another name.
         """
+        self._bulks.note_turn(host)
         refusals: Refusals = []
         blocked: Blocked | None = None
         for action in plan.actions:

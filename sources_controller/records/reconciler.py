@@ -105,7 +105,7 @@ class HostReconciler:
         plan, ends = self._plan(snapshot)
         self._publication.drop_futile_updates(plan)
         if not snapshot.existing:
-            self._publication.add_finalizers(plan)
+            self._publication.add_finalizers(key, plan)
         self._frozen.pop(key, None)
         if plan.frozen:
             self._frozen[key] = plan.frozen

@@ -79,7 +79,7 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
         evaluations=evaluations,
         remarks=Remarks(events, PipelineTable, LabelSelector()),
         published=lambda _: {},
-        enqueue=lambda _host, _delay: None,
+        enqueue=lambda _source, _host, _delay: None,
         appeared=lambda _source, _created: None,
         clock=clock,
         grace=timedelta(minutes=5),
