@@ -14,6 +14,18 @@ from libdnsapi.runtime.rest import RawObject, number
 Lean = Callable[[RawObject], RawObject]
 """Trims an object as soon as it arrives."""
 
+LARGEST_PAGES = {
+    # One object can have a megabyte: a schema, a release of Helm, a dashboard.
+    ("apiextensions.k8s.io", "customresourcedefinitions"): 10,
+    ("", "secrets"): 10,
+    ("", "configmaps"): 10,
+    # With their managedFields, these often have tens of kilobytes.
+    ("", "nodes"): 100,
+    ("", "pods"): 100,
+    ("discovery.k8s.io", "endpointslices"): 100,
+}
+"""The most objects in a page, for others' kinds with large objects. A page is in memory twice before it is trimmed."""
+
 log = structlog.get_logger(__name__)
 
 
@@ -39,6 +51,8 @@ async def complete_list(client: Kubernetes, resource: ResourceType, lean: Lean, 
 
     The first page is all of a small kind. For a large one, its version shows that the stream is not stale.
     """
+    if not scope["metadata_only"]:
+        limit = min(limit, LARGEST_PAGES.get((resource.group, resource.plural), limit))
     page = await client.list_page(resource, limit=limit, **scope)
     if page.continue_token and isinstance(client, StreamingLists):
         try:

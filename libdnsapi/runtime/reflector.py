@@ -132,7 +132,7 @@ class Selection:
     label_selector: str = ""
     metadata_only: bool = False
     page: int = PAGE
-    """Objects per page. A page is parsed as a whole, which for a moment needs ten times its size."""
+    """The most objects in a page. A page is parsed as a whole, which for a moment needs ten times its size."""
     alias: str = ""
     """Replaces `name`, for a second cache of the same kind."""
 

@@ -33,6 +33,9 @@ User = TypeVar("User", Zone, ZoneUnit)
 Counted = TypeVar("Counted", ZoneClass, RecordSet)
 D = TypeVar("D")
 
+_UNITS_A_PAGE = 10
+"""Until it is trimmed, a ZoneUnit with a hundred items is a hundred times larger than other objects."""
+
 
 class KnownClass(NamedTuple):
     """The part of a ZoneClass that rules for other kinds need."""
@@ -91,7 +94,7 @@ def caches(manager: Manager) -> Caches:
     providers = manager.informer(PROVIDERS, Provider, optional=True)
     indexers = {BY_DOMAIN: by_domain, BY_LEADER: by_leader}
     zones = manager.informer(ZONES, Zone, trim=trims.trim_zone, indexers=indexers, optional=True)
-    units = manager.informer(ZONE_UNITS, ZoneUnit, trim=trims.trim_unit, optional=True)
+    units = manager.informer(ZONE_UNITS, ZoneUnit, trim=trims.trim_unit, optional=True, page=_UNITS_A_PAGE)
     classes = manager.roster(ZONE_CLASSES, ZoneClass, _class, trim=trims.trim_class, optional=True)
     record_sets = manager.roster(RECORD_SETS, RecordSet, known_record_set, trim=trims.trim_record_set, optional=True)
     namespaces = manager.informer(NAMESPACES, Namespace, trim=trims.trim_namespace)

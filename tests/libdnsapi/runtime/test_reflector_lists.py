@@ -2,6 +2,9 @@
 
 import asyncio
 
+import pytest
+
+from libdnsapi._sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS
 from libdnsapi.api.meta import KubernetesObject, ResourceType
 from libdnsapi.runtime.indexer import TOMBSTONES
 from libdnsapi.runtime.informer import Informer
@@ -21,6 +24,29 @@ async def test_large_objects_come_in_smaller_pages() -> None:
     assert len(informer) == 25
     assert sum(request.verb == "list" for request in server.requests) == 3
     running.cancel()
+
+
+@pytest.mark.parametrize(
+    ("kind", "options", "pages"),
+    [
+        (WIDGETS, {}, 1),
+        (CUSTOM_RESOURCE_DEFINITIONS, {}, 12),
+        (ResourceType("", "v1", "Secret", "secrets"), {}, 12),
+        (ResourceType("", "v1", "Pod", "pods"), {}, 2),
+        (ResourceType("", "v1", "Pod", "pods"), {"page": 40}, 3),
+        (ResourceType("", "v1", "Pod", "pods"), {"metadata_only": True}, 1),
+    ],
+)
+async def test_kinds_with_large_objects_come_in_small_pages(kind: ResourceType, options: dict, pages: int) -> None:
+    server = FakeKubernetes(FakeClock())
+    for number in range(120):
+        server.seed(kind, {"metadata": {"name": f"n{number}", "namespace": "ns" if kind.namespaced else ""}})
+    informer = Informer(server, kind, KubernetesObject, clock=FakeClock(), pace=PACE, **options)
+
+    await informer.catch_up()
+
+    assert len(informer) == 120
+    assert sum(request.verb == "list" for request in server.requests) == pages
 
 
 async def test_an_optional_kind_that_is_not_installed_counts_as_synced() -> None:

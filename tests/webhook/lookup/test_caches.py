@@ -4,6 +4,7 @@ import asyncio
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -49,6 +50,16 @@ async def test_caches_are_complete_only_when_every_kind_was_listed() -> None:
         assert not waiting.done()
         event.set()
     await asyncio.wait_for(waiting, 90)
+
+
+async def test_ledgers_come_in_small_pages() -> None:
+    server = FakeKubernetes()
+    for number in range(25):
+        server.seed(ZONE_UNITS, {"metadata": {"name": f"z{number}", "namespace": "dns"}})
+
+    await _read(server)
+
+    assert sum(request.verb == "list" and request.resource == ZONE_UNITS for request in server.requests) == 3
 
 
 async def test_users_of_a_provider_are_counted_by_version() -> None:
