@@ -22,18 +22,21 @@ MOST_BYTES = 128 * 1024
 def with_old_contents(batch: Sequence[ChangeGroup], state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ChangeGroup]:
     """Yield each change with the old content to store before it is sent. Skip changes for which the status is full."""
     size = sum(saved.size for saved in state.replaced_records)
+    saved_by_name = _group_by_name(state.replaced_records)
     for group in batch:
         new = list(_replaced(group, snapshot.dialect))
         if not new or size < MOST_BYTES:
             size += sum(saved.size for saved in new)
-            yield replace(group, replaced=(*_tried(group, state, snapshot), *new))
+            tried = _tried(group, saved_by_name.get(group.name, ()), snapshot)
+            yield replace(group, replaced=(*tried, *new))
 
 
 def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
     """Return the state with the record sets that a batch replaces, for a rollback. An item has one at most."""
     records = {old.key: old for old in state.replaced_records}
+    saved_by_name = _group_by_name(state.replaced_records)
     for group in batch:
-        for old in state.replaced_records:
+        for old in saved_by_name.get(group.name, ()):
             if _deletes(group, old):
                 records.pop(old.key, None)
         # Of both address families, IPv4 comes back.
@@ -41,9 +44,19 @@ def store_replaced(state: UnitState, batch: Iterable[ChangeGroup]) -> UnitState:
     return state.model_copy(update={"replaced_records": tuple(records.values())})
 
 
+def _group_by_name(records: Iterable[ReplacedRecord]) -> dict[str, list[ReplacedRecord]]:
+    by_name: dict[str, list[ReplacedRecord]] = {}
+    for old in records:
+        by_name.setdefault(old.name, []).append(old)
+    return by_name
+
+
 def _deletes(group: ChangeGroup, old: ReplacedRecord) -> bool:
-    """Return True if a change deletes a saved record set. Its empty place then says nothing about an earlier call."""
-    changes = set_changes(group) if group.name == old.name else ()
+    """Return True if a change deletes a saved record set of its name.
+
+    Its empty place then says nothing about an earlier call.
+    """
+    changes = set_changes(group)
     return any(change.key.type == old.type and change.new is None and change.leaver for change in changes)
 
 
@@ -106,10 +119,10 @@ def _can_come_back(old: RecordSet, new: RecordSet | None) -> bool:
     return (old.extra is None or new is None) and not old.key.set_identifier and not is_empty(old)
 
 
-def _tried(group: ChangeGroup, state: UnitState, snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
+def _tried(group: ChangeGroup, saved: Iterable[ReplacedRecord], snapshot: ZoneSnapshot) -> Iterator[ReplacedRecord]:
     """Yield the stored old contents at the group's name, updated with this attempt to restore or replace them."""
-    for old in state.replaced_records:
-        if old.name != group.name or _deletes(group, old):
+    for old in saved:
+        if _deletes(group, old):
             continue
         if group.puts_back:
             yield old.model_copy(update={"put_backs": old.put_backs + 1, "put_back_at": snapshot.now})
