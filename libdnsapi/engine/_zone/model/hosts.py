@@ -1,9 +1,10 @@
 """Finds the hosts that a record without an address may take away from a wildcard. Pure."""
 
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 
 from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_covering_wildcard, host_of
+from libdnsapi.engine._zone.model.name_tree import NameTree
 from libdnsapi.engine.adapter import RecordSet
 
 Records = Mapping[str, tuple[RecordSet, ...]]
@@ -43,16 +44,20 @@ class UncoveredHosts:
     def __init__(self, records: Records) -> None:
         """Index the names of a whole zone."""
         self.below = Parents(records)
+        self._tree = NameTree(self.below)
         self.hosts = {host for host in self.below if find_covering_wildcard(host, records)}
 
     def note_changes(self, names: Iterable[str], records: Records) -> None:
         """Take the names that have just got their first record, or lost their last."""
-        affected, affects_all = set[str](), False
+        affected: set[str] = set()
         for name in names:
-            affects_all |= name.startswith("*.") or name in self.below
-            affected.update(ancestors(name))
-            self.below.note_name(name, has_records=name in records)
-        affected.update(self.below if affects_all else ())
+            for parent in self.below.note_name(name, has_records=name in records):
+                if parent in self.below:
+                    self._tree.add(parent)
+                else:
+                    self._tree.discard(parent)
+            affected.update((name, *ancestors(name)))
+            affected.update(self._tree.find_below(name.removeprefix("*.")))
         self.hosts -= affected
         self.hosts.update(host for host in affected if host in self.below and find_covering_wildcard(host, records))
 
@@ -64,8 +69,8 @@ class HostIndex:
         """Index the record sets of a whole zone."""
         self.names: dict[str, set[str]] = {}
         """These names by their host."""
-        self._hosts_below: dict[str, set[str]] = {}
-        """These hosts by each name above them."""
+        self._tree = NameTree()
+        """These hosts."""
         self.uncovered: UncoveredHosts | None = None
         """Kept only for a leader or follower, and with `spec.activePassive`."""
         for name, record_sets in (records or {}).items():
@@ -73,52 +78,55 @@ class HostIndex:
 
     def note_read(self, old: Records, found: Records) -> set[str]:
         """Take the new record sets of some names. Return the names whose warning about a wildcard may change."""
-        affected: set[str] = set()
-        for name, record_sets in found.items():
-            if (types := _types(record_sets)) == _types(old.get(name, ())):
-                continue
-            host = host_of(name)
-            was_indexed = host in self.names
-            self._put(name, types)
-            if was_indexed or host in self.names:
-                affected.update(self.names.get(host, ()))
-                affected.update(_find_wildcards_above(host, old))
+        changed = [name for name in found if _types(found[name]) != _types(old.get(name, ()))]
+        hosts = {host_of(name) for name in changed}
+        indexed_before = {host for host in hosts if host in self.names}
+        for name in changed:
+            self._put(name, _types(found[name]))
 
-            # A name, and a wildcard directly below it, decide which wildcard would answer for the hosts below it.
-            top = name.removeprefix("*.")
-            if top in self._hosts_below:
-                for host_below in self._hosts_below[top]:
-                    affected.update(self.names[host_below])
-                affected.update(_find_wildcards_above(name, old))
+        def always_shields(name: str) -> bool:
+            """Return True if a name shields the hosts below it both before and after this read."""
+            return _shields(name, old) and any(found.get(own, old.get(own)) for own in (name, f"*.{name}"))
+
+        affected_hosts = {host for host in hosts if host in indexed_before or host in self.names}
+        for name in changed:
+            # To the hosts below a name it matters only whether it exists. Of a wildcard, the types matter too.
+            if name.startswith("*.") or bool(found[name]) != bool(old.get(name)):
+                affected_hosts.update(self._tree.find_below(name.removeprefix("*."), stops_at=always_shields))
+
+        affected: set[str] = set()
+        for host in affected_hosts:
+            affected.update(self.names.get(host, ()))
+            affected.update(_find_wildcards_above(host, old, always_shields))
         return affected
+
+    def find_in_reach(self, wildcard: str, records: Records) -> Iterator[str]:
+        """Yield the hosts below a wildcard that no name in between shields from it."""
+        return self._tree.find_below(wildcard.removeprefix("*."), stops_at=lambda name: _shields(name, records))
 
     def _put(self, name: str, types: Collection[str]) -> None:
         host = host_of(name)
         if types and (host != name or ADDRESS_TYPES.isdisjoint(types)):
-            if host not in self.names:
-                self._add_host(host)
-            self.names[host].add(name)
+            self.names.setdefault(host, set()).add(name)
+            self._tree.add(host)
         elif host in self.names:
             self.names[host].discard(name)
             if not self.names[host]:
-                self._remove_host(host)
-
-    def _add_host(self, host: str) -> None:
-        self.names[host] = set()
-        for above in ancestors(host):
-            self._hosts_below.setdefault(above, set()).add(host)
-
-    def _remove_host(self, host: str) -> None:
-        del self.names[host]
-        for above in ancestors(host):
-            self._hosts_below[above].discard(host)
-            if not self._hosts_below[above]:
-                del self._hosts_below[above]
+                del self.names[host]
+                self._tree.discard(host)
 
 
-def _find_wildcards_above(name: str, records: Records) -> list[str]:
-    wildcards = (f"*.{above}" for above in ancestors(name))
-    return [wildcard for wildcard in wildcards if wildcard in records]
+def _shields(name: str, records: Records) -> bool:
+    """Return True if no wildcard further up reaches the hosts below a name: it has records, or its own wildcard."""
+    return bool(records.get(name) or records.get(f"*.{name}"))
+
+
+def _find_wildcards_above(host: str, records: Records, stops_at: Callable[[str], bool]) -> Iterator[str]:
+    for above in ancestors(host):
+        if f"*.{above}" in records:
+            yield f"*.{above}"
+        if stops_at(above):
+            return
 
 
 def _types(record_sets: Iterable[RecordSet]) -> set[str]:

@@ -49,9 +49,11 @@ def _describe_ended_wildcard(item: Item, snapshot: ZoneSnapshot, observation: Ob
 
 
 def _describe_lost_hosts(item: Item, snapshot: ZoneSnapshot, observation: Observation) -> str:
-    records, causes = observation.records or {}, dict[str, str]()
-    for host, names in observation.hosts.names.items():
-        if host.endswith(item.name.removeprefix("*")) and _find_wildcard(host, snapshot, observation) == item.name:
+    records = observation.records or {}
+    causes: dict[str, str] = {}
+    for host in observation.hosts.find_in_reach(item.name, records):
+        if _find_wildcard(host, snapshot, observation) == item.name:
+            names = observation.hosts.names[host]
             # The name of an ExternalDNS marker, such as `a-www`, is no host.
             blocking = [name for name in names if not all(map(has_only_markers, records.get(name, ())))]
             if blocking:
