@@ -105,7 +105,8 @@ class Bench:
         slices = [found["spec"]["zoneUnitRef"]["name"] for found in self.kube.list(API, "ZoneUnitSlice", NAMESPACE)]
         at_rest = await self._measure_rest()
         rows = [await self._measure_changes(name, size, run, at_rest) for run in range(runs)]
-        return {"bench": "change", "case": "zone", "n": size, "slices": slices.count(name)} | summary(rows)
+        row: JsonObject = {"bench": "change", "case": "zone", "n": size, "slices": slices.count(name)}
+        return row | summary(rows)
 
     async def _measure_rest(self) -> dict[str, float]:
         """Return the share of a core that each process uses while nothing changes."""
