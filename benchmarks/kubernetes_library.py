@@ -1,24 +1,26 @@
-"""Our Kubernetes client beside the public interface of kubernetes-asyncio.
+"""Three ways to reach the API server: ours, aiohttp alone, and kubernetes-asyncio's `ApiClient` as it comes.
 
-`python -m benchmarks.kubernetes_library` prints JSON lines. `start`: a process imports a service and loads the code for
-kubeconfigs. The other cases are the client's CPU for one request or object, with HTTPS to a real API server. Both
-clients hand their bytes to the same code, and lists and watches fill a controller's cache.
+`python -m benchmarks.kubernetes_library` prints JSON lines. `start`: a process imports a service and sends one request.
+The other cases are the client's CPU for one request or object, with HTTPS to a real API server. All three share our
+credentials, retries and errors, and lists and watches fill a controller's cache.
 """
 
 import argparse
 import asyncio
 import os
+import ssl
 import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import AsyncGenerator, Awaitable, Callable
+from collections.abc import Awaitable, Callable
 from contextlib import aclosing, closing
 from datetime import timedelta
 from functools import cache
 from pathlib import Path
 from typing import Any
 
+import aiohttp
 import orjson
 from kubernetes_asyncio import config
 
@@ -39,7 +41,7 @@ from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 from libdnsapi.runtime.launch import ease_collection
 from libdnsapi.runtime.store import Store
-from libdnsapi.runtime.transport import HttpRequest
+from libdnsapi.runtime.transport import LONGEST_LINE
 
 RECORDS = 500
 KEY = ObjectKey(NAMESPACE, "zone-r0")
@@ -49,26 +51,69 @@ LEDGER: JsonObject = {
 }
 SERVICES = {
     "core": "core_controller.__main__, core_controller.assembly",
+    "sources": "core_controller.__main__, sources_controller.assembly",
     "route53": "route53_controller.__main__",
-    "webhook": "webhook.__main__",
+    "webhook": "webhook.__main__, webhook.main",
 }
-LOADERS = {
-    "dnsapi": "from libdnsapi.runtime.kubeconfig import load; load()",
-    "library": "import kubernetes_asyncio.config",
-}
+IMPORTS = {"dnsapi": "", "library": "import kubernetes_asyncio"}
+"""After a normal import, our client uses that one."""
 _START = """
-import gc, time
+import asyncio, gc, sys, time
 import {modules}
 gc.disable()
-{loader}
-print(time.process_time(), open("/proc/self/status").read().partition("VmRSS:")[2].split()[0])
+{library}
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.runtime.client import KubernetesClient
+from libdnsapi.runtime.connection import connect
+from libdnsapi.runtime.memory import freeze_caches
+
+async def start():
+    client = KubernetesClient(await connect(sys.argv[1]), field_manager="bench")
+    await client.get(NAMESPACES, ObjectKey("", "default"))
+    seconds = time.process_time()
+    freeze_caches()  # as every service does before it is ready
+    print(seconds, open("/proc/self/status").read().partition("VmRSS:")[2].split()[0])
+    await client.close()
+
+asyncio.run(start())
 """
 _parse_once = cache(orjson.loads)
-"""The library takes bodies only as objects. A real caller would have them already."""
+"""The library takes JSON only as objects. A real caller would have them already."""
 
 
-class LibraryTransport:
-    """Sends our client's requests through the cheapest public call, `ApiClient.call_api` without models."""
+class AiohttpSender:
+    """Sends our transport's requests without the library. This is the least that a request can cost."""
+
+    def __init__(self) -> None:
+        """Open a session."""
+        self._session = aiohttp.ClientSession(read_bufsize=LONGEST_LINE)
+        self._url = ""
+        self._options: dict[str, Any] = {}
+
+    async def close(self) -> None:
+        """Close the connections."""
+        await self._session.close()
+
+    def use_server(self, url: str, *, tls: ssl.SSLContext, server_name: str | None, proxy: str | None) -> None:
+        """Set the address and the certificates."""
+        self._url = url
+        self._options = {"ssl": tls, "server_hostname": server_name, "proxy": proxy}
+
+    async def send(self, method: str, path: str, **request: Any) -> aiohttp.ClientResponse:  # noqa: ANN401 — as `Sender.send`
+        """Return the unread answer."""
+        return await self._session.request(
+            method,
+            self._url + path,
+            params=request["query"],
+            headers=request["headers"],
+            data=request["body"],
+            timeout=request["limits"],
+            **self._options,
+        )
+
+
+class LibrarySender:
+    """Sends them through the cheapest public call, `call_api` without models, with the library's own session."""
 
     def __init__(self, api: Any) -> None:  # noqa: ANN401 — the call has no types
         """Use an ApiClient."""
@@ -78,30 +123,30 @@ class LibraryTransport:
         """Close the connections."""
         await self._api.close()
 
-    async def request(self, request: HttpRequest, _limit: timedelta | None = None) -> bytes:
-        """Return the body of the answer."""
-        async with await self._send(request) as response:
-            return bytes(await response.read())
+    def use_server(self, _url: str, **_settings: object) -> None:
+        """Do nothing, because the library has read the kubeconfig itself."""
 
-    async def stream(self, request: HttpRequest, _lifetime: timedelta) -> AsyncGenerator[bytes, None]:
-        """Yield the lines of the answer."""
-        async with await self._send(request) as response:
-            while line := await response.content.readline():
-                yield line
-
-    async def _send(self, request: HttpRequest) -> Any:  # noqa: ANN401 — the call has no types
-        response = await self._api.call_api(
-            request.path,
-            request.method,
-            query_params=list(request.query.items()),
-            header_params={"Accept": request.accept, "Content-Type": request.content_type},
-            body=request.body and _parse_once(request.body),
-            auth_settings=["BearerToken"],
+    async def send(self, method: str, path: str, **request: Any) -> aiohttp.ClientResponse:  # noqa: ANN401 — as `Sender.send`
+        """Return the unread answer."""
+        response: aiohttp.ClientResponse = await self._api.call_api(
+            path,
+            method,
+            query_params=request["query"],
+            header_params=request["headers"],
+            body=request["body"] and _parse_once(request["body"]),
             _preload_content=False,
-            _request_timeout=120,
+            _request_timeout=request["limits"],
         )
-        response.raise_for_status()
         return response
+
+
+async def client_with(sender: AiohttpSender | LibrarySender, kubeconfig: str) -> KubernetesClient:
+    """Return our client with another sender below its transport."""
+    client = KubernetesClient(await connect(kubeconfig), field_manager="bench")
+    await client.close()
+    transport = vars(client)["_transport"]
+    vars(transport)["_sender"] = sender
+    return client
 
 
 async def read_record(client: KubernetesClient) -> None:
@@ -149,10 +194,12 @@ CASES: tuple[tuple[Callable[[KubernetesClient], Awaitable[None]], int, int], ...
 
 async def measure_requests(kubeconfig: str, runs: int) -> None:
     """Print the CPU of each case. The clients take turns, so that the machine's load affects both alike."""
-    clients = {name: KubernetesClient(await connect(kubeconfig), field_manager="bench") for name in LOADERS}
-    await clients["library"].close()
     api = await config.new_client_from_config(kubeconfig, persist_config=False)
-    vars(clients["library"])["_transport"] = LibraryTransport(api)
+    clients = {
+        "dnsapi": KubernetesClient(await connect(kubeconfig), field_manager="bench"),
+        "aiohttp": await client_with(AiohttpSender(), kubeconfig),
+        "library": await client_with(LibrarySender(api), kubeconfig),
+    }
     await clients["dnsapi"].create(RECORD_SETS, NAMESPACE, record(0))
     await create_all(clients["dnsapi"], RECORD_SETS, [record(index) for index in range(1, RECORDS)])
     for case, calls, objects in CASES:
@@ -167,13 +214,13 @@ async def measure_requests(kubeconfig: str, runs: int) -> None:
         await client.close()
 
 
-def measure_starts(runs: int) -> None:
+def measure_starts(kubeconfig: str, runs: int) -> None:
     """Print the CPU and memory of each service's start, with bytecode as in the images."""
     environment = os.environ | {"PYTHONDONTWRITEBYTECODE": ""}
     for service, modules in SERVICES.items():
-        rows: dict[str, list[JsonObject]] = {name: [] for name in LOADERS}
-        for name, loader in [*LOADERS.items()] * (runs + 1):
-            command = [sys.executable, "-c", _START.format(modules=modules, loader=loader)]
+        rows: dict[str, list[JsonObject]] = {name: [] for name in IMPORTS}
+        for name, library in [*IMPORTS.items()] * (runs + 1):
+            command = [sys.executable, "-c", _START.format(modules=modules, library=library), kubeconfig]
             seconds, kib = subprocess.check_output(command, env=environment).split()  # noqa: S603 — our own program
             rows[name].append({"cpu_seconds": round(float(seconds), 2), "rss_mib": round(int(kib) / 1024, 1)})
         _emit_medians(f"start-{service}", rows)
@@ -201,9 +248,9 @@ def main() -> None:
                 installation.definitions(kube, charts.custom_resource_definitions())
                 kube.create(platform()[0])
             asyncio.run(measure_requests(str(plane.kubeconfig), runs))
+            measure_starts(str(plane.kubeconfig), runs)
         finally:
             plane.stop()
-    measure_starts(runs)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ RUN pip install --no-cache-dir uv==0.13.9
 WORKDIR /src
 COPY pyproject.toml uv.lock ./
 # The generated models of kubernetes_asyncio are a third of everything, and nothing imports them
-# (libdnsapi/runtime/kubeconfig.py). A provider has an extra only if it needs more packages.
+# (libdnsapi/runtime/_library.py). A provider has an extra only if it needs more packages.
 ARG PROVIDER
 RUN extra=$(sed -n "s/^${PROVIDER:?set the build argument PROVIDER} = \[.*/--extra $PROVIDER/p" pyproject.toml) \
  && uv sync --frozen --no-dev --no-install-project $extra \

@@ -1,7 +1,6 @@
 """The address of the API server and the credentials for it.
 
-kubernetes_asyncio reads kubeconfig files and the in-cluster environment, and keeps tokens fresh. Our own transport
-makes the requests.
+kubernetes_asyncio reads kubeconfig files and the in-cluster environment, and keeps tokens fresh.
 """
 
 import asyncio
