@@ -54,7 +54,7 @@ PENDING_QUIET = timedelta(seconds=3)
 """A change is reported in slices only if it has been pending for this long."""
 OVERDUE = timedelta(seconds=90)
 """Like PENDING_QUIET, for the record sets of a bulk. It must be shorter than core's `UNTOLD`."""
-CONCURRENT_WRITES = 4
+CONCURRENT_WRITES = 8
 """How many slices are written at the same time. Each write takes tens of milliseconds, and many may be needed."""
 PROGRESS_WINDOW = timedelta(seconds=10)
 """In this time, a namespace gets at most `SMALL` Events on progress with one reason, from all zones together."""

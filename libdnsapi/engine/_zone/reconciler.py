@@ -8,6 +8,7 @@ from typing import Any
 
 from libdnsapi.api.dns.identity import IdentityKind
 from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._inventory.writer import InventoryWriter
@@ -53,6 +54,7 @@ from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
+from libdnsapi.runtime.store import Change
 
 MAX_ROUNDS = 25
 SOON = timedelta(seconds=1)
@@ -120,6 +122,8 @@ class ZoneUnitReconciler:
         self._enqueue = means.enqueue
         self._callers: dict[ObjectKey, Caller] = {}
         self._asking: dict[ObjectKey, tuple[Service, str]] = {}
+        means.stores.units.add_listener(self._note_edits)
+        means.stores.slices.add_listener(self._note_edits)
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Do everything that is possible now for one unit. The result says when to try again without an event."""
@@ -148,6 +152,15 @@ class ZoneUnitReconciler:
             service, zone_id = self._asking[key]
             self._callers[key].urgent = True
             service.hurry(zone_id)
+
+    def _note_edits(self, change: Change[ZoneUnit] | Change[ZoneUnitSlice]) -> None:
+        """Let a running round know of edits that it has not planned."""
+        ledger = change.new
+        if ledger is None:
+            return
+        unit = ledger.unit_key if isinstance(ledger, ZoneUnitSlice) else ledger.key
+        if unit in self._memories:
+            self._memories[unit].ledger_cache.note_version(ledger)
 
     async def _round(self, unit: ZoneUnit) -> tuple[Plan | None, bool]:
         memory = self._memory(unit)

@@ -33,7 +33,7 @@ from libdnsapi.engine._zone.model.actions import (
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import PendingChange, UnitState
 from libdnsapi.engine._zone.plan.sending.holds import items_of
-from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, status_can_wait
+from libdnsapi.engine._zone.plan.sending.pacing import answer_can_wait, batch_can_wait, is_bulk, status_can_wait
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.backoff import Random
@@ -76,10 +76,18 @@ class Applier:
             self._history.planned(snapshot, plan)
         if not await self._live_checks.stand(snapshot, plan, memory):
             return True
+
+        # A bulk needs requests for each of its slices. Until its intent is stored, an edit can still go first.
+        batch = next((action for action in plan.actions if isinstance(action, SubmitChanges)), None)
+        can_wait = batch is not None and batch_can_wait(batch.batch)
+        if can_wait and memory.ledger_cache.give_way():
+            return True
         releases = any(isinstance(action, Release) for action in plan.actions)
         if not releases and (plan.writes_outside or plan.status.state.has_external):
             await self._hold(snapshot, plan)
-        batch = next((action for action in plan.actions if isinstance(action, SubmitChanges)), None)
+        if can_wait and memory.ledger_cache.give_way():
+            return True
+
         if service is not None and batch is not None:
             wrote = await self._send(snapshot, plan, batch, memory, service)
         else:
@@ -126,6 +134,8 @@ class Applier:
         """Send a batch if the budgets still allow it. Otherwise do nothing, and the next round plans again."""
         if not service.reserve(batch.zone_id, sum(len(group.record_sets) for group in batch.batch)):
             return False
+        if is_bulk(batch.batch):
+            memory.ledger_cache.bulk_sent()
         try:
             await self._store_and_send(snapshot, plan, memory, service)
         finally:
@@ -211,10 +221,12 @@ class Applier:
 
     async def _release_empty(self, snapshot: ZoneSnapshot) -> None:
         """Remove our finalizer from slices that are being deleted and contain no items."""
+        keys = []
         for ledger_object in snapshot.objects.values():
             empty = not ledger_object.items and not ledger_object.foreign
             if ledger_object.deleting and ledger_object.held and empty and ledger_object.key != snapshot.unit.key:
-                await self._writer.release_slice(ledger_object.key)
+                keys.append(ledger_object.key)
+        await self._writer.release_slices(keys)
 
     async def _may_write(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> bool:
         try:

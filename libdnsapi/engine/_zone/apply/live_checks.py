@@ -28,7 +28,7 @@ from libdnsapi.ledger.ledgers import ItemState, Ledgers
 from libdnsapi.runtime._barrier import fetch_missing
 from libdnsapi.runtime.kubernetes import Kubernetes
 
-CONCURRENT_LOOKS = 4
+CONCURRENT_LOOKS = 8
 
 
 class LiveChecks:

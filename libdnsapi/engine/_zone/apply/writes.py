@@ -71,11 +71,14 @@ class LedgerWriter:
 
     async def release(self, snapshot: ZoneSnapshot) -> None:
         """Remove our finalizer from the slices, and last from the ZoneUnit."""
-        for ledger_object in snapshot.objects.values():
-            if ledger_object.held and ledger_object.key != snapshot.unit.key:
-                await self.release_slice(ledger_object.key)
+        held = (key for key, ledger_object in snapshot.objects.items() if ledger_object.held)
+        await self.release_slices(key for key in held if key != snapshot.unit.key)
         if snapshot.objects[snapshot.unit.key].held:
             await self._ledgers.units.edit_finalizers(snapshot.unit.key, self._without_finalizer)
+
+    async def release_slices(self, keys: Iterable[ObjectKey]) -> None:
+        """Remove our finalizer from slices, a few at a time. After all tries, raise the first error."""
+        await _write_all(partial(self.release_slice, key) for key in keys)
 
     async def release_slice(self, key: ObjectKey) -> None:
         """Remove our finalizer from a slice."""

@@ -128,6 +128,7 @@ class Gatherer:
 
     async def _objects(self, unit: ZoneUnit, memory: ZoneMemory, now: datetime) -> dict[ObjectKey, LedgerObject]:
         domain = unit.spec.zone.domain_name
+        memory.ledger_cache.reading_began()
         found: dict[ObjectKey, LedgerObject] = {}
         unit_facts = _facts(self._stores.units, unit.key, domain, self._reader, memory, now)
         if unit_facts is not None:

@@ -4,6 +4,8 @@ from collections.abc import Callable, Container, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.acme_copy_requests import CopyRequests
 from libdnsapi.engine._zone.memory.member_edits import MemberEdits
@@ -41,6 +43,10 @@ class LedgerCache:
     """The role with which `objects` were parsed."""
     has_other_active: bool = False
     """True if the last decisions were made while another cluster was active."""
+    has_new_edit: bool = False
+    """True if the caches have an edit of an item that `objects` lacks."""
+    has_given_way: bool = False
+    """True if the next batch of a bulk was put off for an edit already."""
 
     def newly_ended(self, ended: dict[ObjectKey, object]) -> list[ObjectKey]:
         """Store the ledger items whose deletion delay has ended. Return those that are new or have a new cause."""
@@ -50,6 +56,33 @@ class LedgerCache:
     def change_arrived(self) -> None:
         """Note a ledger change, or another event that queued the ZoneUnit, which no plan has seen yet."""
         self.unplanned = True
+
+    def note_version(self, ledger: ZoneUnit | ZoneUnitSlice) -> None:
+        """Note whether a new version of a ledger object in the caches brings an edit."""
+        if ledger.key not in self.objects:
+            return
+        _, known = self.objects[ledger.key]
+        if known.generation == ledger.metadata.generation:
+            return
+        for item in ledger.spec.record_sets:
+            old = known.by_key.get(item.key)
+            if old is not None and not item.is_leaving and (item.observed_generation or 0) > old.generation:
+                self.has_new_edit = True
+
+    def reading_began(self) -> None:
+        """Note that `objects` is about to get all edits that the caches have."""
+        self.has_new_edit = False
+
+    def give_way(self) -> bool:
+        """Return True if a bulk's batch is put off for a new edit. That happens once, or edits could starve it."""
+        if not self.has_new_edit or self.has_given_way:
+            return False
+        self.has_given_way = True
+        return True
+
+    def bulk_sent(self) -> None:
+        """Note that a bulk has had its turn."""
+        self.has_given_way = False
 
     def object_read(self, version: int, facts: LedgerObject, now: datetime) -> None:
         """Store a new version of a ledger object."""

@@ -36,6 +36,8 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
     collected_shifts,
     collected_tokens,
     collected_until,
+    count_changes,
+    find_collection_start,
     leave_out_bulks,
     small_changes,
 )
@@ -96,15 +98,18 @@ def _show_changes(groups: Iterable[ChangeGroup], snapshot: ZoneSnapshot, work: Z
 def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
     queue = _build_queue(groups, snapshot, observation, work)
     together = next_changes(queue, observation.rejections or {}, suspects_first=observation.suspects_first)
-    batch = pack(leave_out_bulks([*together], snapshot), _room(snapshot, work), snapshot.dialect)
+    sent_at = observation.sent_at
+    batch = pack(leave_out_bulks([*together], snapshot, sent_at), _room(snapshot, work), snapshot.dialect)
     if not snapshot.dialect.traits.atomic:
         # A replacement can fail halfway, and the old record must then be put back.
         batch = tuple(with_old_contents(batch, work.state, snapshot))
     if queue and not batch:
         report_waiting(queue, snapshot, work, WaitCause.QUEUE)
 
-    sent_at = observation.sent_at
-    due_at = collected_tokens(queue, snapshot, sent_at) or collected_until(queue, sent_at, snapshot.arrived_at)
+    due_at = collected_tokens(queue, snapshot, sent_at)
+    if due_at is None:
+        since = find_collection_start(queue, snapshot, sent_at)
+        due_at = collected_until(queue, since, snapshot.arrived_at, count_changes(queue, snapshot))
     if due_at is not None and due_at > snapshot.now:
         work.wake_at = earliest(due_at, work.wake_at)
         return

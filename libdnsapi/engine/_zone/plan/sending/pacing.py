@@ -27,42 +27,101 @@ from libdnsapi.engine._zone.model.items import Item, LedgerObject
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Answer, Stage, UnitState
-from libdnsapi.engine._zone.model.unsettled import matching
+from libdnsapi.engine._zone.model.unsettled import is_leaving, matching
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine._zone.plan.sending.batches import least_waiting
 from libdnsapi.engine.adapter import Allowance
 
 
+def count_changes(groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot) -> Counter[str]:
+    """Return how large each namespace's change is. Deletions count together with its unfinished earlier ones.
+
+    Kubernetes empties a namespace object by object, so only a few deletions wait at a time. With a batch for each few,
+    the zone would always be busy when another team's edit arrives.
+    """
+    sizes = Counter(affected.namespace for group in groups for affected in group.affected)
+    only_deleting = set(sizes)
+    for group in groups:
+        if not group.removal:
+            only_deleting.difference_update(affected.namespace for affected in group.affected)
+    if not only_deleting:
+        return sizes
+
+    leaving = Counter(item.key.namespace for item in matching(snapshot.unsettled_items, is_leaving))
+    for namespace in only_deleting:
+        if leaving[namespace] > SMALL:
+            sizes[namespace] = max(sizes[namespace], leaving[namespace])
+    return sizes
+
+
 def collected_until(
-    groups: Sequence[ChangeGroup], sent_at: datetime | None, arrived_at: datetime | None
+    groups: Sequence[ChangeGroup],
+    sent_at: datetime | None,
+    arrived_at: datetime | None,
+    sizes: Counter[str] | None = None,
 ) -> datetime | None:
     """Return until when the waiting changes are collected. None: send them now.
 
     If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
     most five seconds. Both times are shorter if one is an edit. The namespace with the fewest changes decides, so a
-    small change does not wait for a large one.
+    small change does not wait for a large one. `sizes` is from `count_changes`; without it, only `groups` count.
     """
     if sent_at is None or not groups:
         return None
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    has_edit = any(group.before and not group.removal for group in groups)
-    longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if has_edit else (COLLECTING, COLLECTING_END)
-    until = sent_at + min(min(waiting.values()) * A_CHANGE, longest)
+    fewest = min((sizes or waiting)[namespace] for namespace in waiting)
+    longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if _has_edit(groups) else (COLLECTING, COLLECTING_END)
+    until = sent_at + min(fewest * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + end)
 
 
-def leave_out_bulks(queue: list[ChangeGroup], snapshot: ZoneSnapshot) -> list[ChangeGroup]:
-    """Return only the small changes of an ordered queue while other namespaces' bulks are still being collected.
+def find_collection_start(
+    groups: Sequence[ChangeGroup], snapshot: ZoneSnapshot, sent_at: datetime | None
+) -> datetime | None:
+    """Return since when the waiting changes are collected: usually since the last batch.
+
+    A bulk counts from its own last batch. If each small change began its collection again, the bulk would never be due
+    by itself, and would always leave with one of them and delay it.
+    """
+    bulk_sent_at = _find_last_bulk(snapshot)
+    if sent_at is None or bulk_sent_at is None or small_changes(groups):
+        return sent_at
+    return min(sent_at, bulk_sent_at)
+
+
+def leave_out_bulks(queue: list[ChangeGroup], snapshot: ZoneSnapshot, sent_at: datetime | None) -> list[ChangeGroup]:
+    """Return only the small changes of an ordered queue while other namespaces' bulks can wait.
 
     A bulk needs reads and finalizers of its slices before the call. What precedes a small change may be its target.
     """
-    sent = [change.submitted_at for change in snapshot.state.pending_record_set_changes if len(change.contents) > SMALL]
-    if not sent or snapshot.now < max(sent):  # another process with another clock may have sent it
+    bulk_sent_at = _find_last_bulk(snapshot)
+    if bulk_sent_at is None:
         return queue
-    waiting = Counter(affected.namespace for group in queue for affected in group.affected)
-    end = max((place + 1 for place, group in enumerate(queue) if least_waiting(group, waiting) <= SMALL), default=0)
-    due_at = collected_until(queue[end:], max(sent), None)
-    return queue[:end] if end and due_at is not None and due_at > snapshot.now else queue
+    sizes = count_changes(queue, snapshot)
+    end = max((place + 1 for place, group in enumerate(queue) if least_waiting(group, sizes) <= SMALL), default=0)
+    small = queue[:end]
+    due_at = collected_until(queue[end:], bulk_sent_at, None, sizes)
+    if not small or due_at is None:
+        return queue
+    if due_at > snapshot.now:
+        return small
+
+    # An edit also goes before a bulk that is due. It does so only once, or a stream of edits would starve the bulk.
+    was_overtaken = sent_at is not None and sent_at >= due_at
+    return small if _has_edit(small) and not was_overtaken else queue
+
+
+def _find_last_bulk(snapshot: ZoneSnapshot) -> datetime | None:
+    """Return when the newest pending batch of a bulk was sent."""
+    changes = snapshot.state.pending_record_set_changes
+    newest = max((change.submitted_at for change in changes if len(change.contents) > SMALL), default=None)
+    if newest is None or snapshot.now < newest:  # another process with another clock may have sent it
+        return None
+    return newest
+
+
+def _has_edit(groups: Sequence[ChangeGroup]) -> bool:
+    return any(group.before and not group.removal for group in groups)
 
 
 def collected_tokens(
@@ -89,6 +148,16 @@ def small_changes(groups: Sequence[ChangeGroup]) -> int:
     """Return the number of changes from namespaces with only a few waiting record sets."""
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
     return sum(len(group.record_sets) for group in groups if least_waiting(group, waiting) <= SMALL)
+
+
+def is_bulk(groups: Sequence[ChangeGroup]) -> bool:
+    """Return True if a batch has more record sets than a small change."""
+    return sum(len(group.affected) for group in groups) > SMALL
+
+
+def batch_can_wait(groups: Sequence[ChangeGroup]) -> bool:
+    """Return True for a bulk of new and deleted records. No answer is outdated or lost while it waits."""
+    return is_bulk(groups) and not _has_edit(groups) and not any(group.puts_back for group in groups)
 
 
 def is_imminent(plan: Plan, allowed: Allowance, waited: timedelta) -> bool:

@@ -5,12 +5,13 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._pacing_limits import COLLECTING_EDITS_END, OVERDUE, SMALL
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.engine._pacing_limits import BETWEEN_EDITS, COLLECTING_EDITS_END, OVERDUE, SMALL
+from libdnsapi.engine._zone.memory.ledger_cache import LedgerCache
 from libdnsapi.engine._zone.observe.polling import pause_after
 from libdnsapi.engine.errors import Failure
 from tests.libdnsapi.engine._zone.apply.test_sending import SLICE, with_slice
-from tests.libdnsapi.engine._zone.world import SETTINGS, World, a, item, leaving
+from tests.libdnsapi.engine._zone.world import SETTINGS, World, a, item, leaving, slice_document
 
 ITEMS = [a(f"n{number}") for number in range(SMALL + 1)]
 EDITED = [a(f"n{number}", "192.0.2.2", generation=2) for number in range(SMALL + 1)]
@@ -152,3 +153,116 @@ async def test_a_small_change_goes_without_a_bulk_that_is_still_collected(second
     await while_pending(world)
 
     assert [len(changes) for _, changes in world.route53.batches] == sizes
+
+
+def quiet_item(generation: int) -> JsonObject:
+    return a("quiet", f"192.0.2.{generation}", generation=generation) | {"recordSetNamespace": "quiet"}
+
+
+async def beside_a_pending_bulk() -> World:
+    """Return a world with a quiet team's record, in which the first batch of a bulk has just been sent."""
+    world = await with_slice()
+    await world.set_items(quiet_item(1))
+    await world.run()
+    world.clock.jump(timedelta(minutes=1))
+    world.route53.auto_insync = False
+    world.route53.batches.clear()
+    await world.set_items(*ITEMS, resource=ZONE_UNIT_SLICES, key=SLICE)
+    await world.step()
+    return world
+
+
+async def grow_bulk(world: World, size: int) -> None:
+    more = (a(f"m{number}") for number in range(size))
+    await world.set_items(*ITEMS, *more, resource=ZONE_UNIT_SLICES, key=SLICE)
+
+
+def list_batch_sizes(world: World) -> list[int]:
+    """Return the number of names in each batch."""
+    return [len({change.record_set.key.name for change in changes}) for _, changes in world.route53.batches]
+
+
+async def test_an_edit_goes_before_a_bulk_that_is_due() -> None:
+    world = await beside_a_pending_bulk()
+    world.clock.jump(timedelta(seconds=5))
+    await grow_bulk(world, 40)
+    await world.set_items(quiet_item(2))
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1, 40]
+
+
+async def test_edits_do_not_begin_the_collection_of_a_bulk_again() -> None:
+    world = await beside_a_pending_bulk()
+    world.clock.jump(timedelta(seconds=3))
+    await grow_bulk(world, 59)
+    await world.set_items(quiet_item(2))
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1]
+
+    world.clock.jump(timedelta(seconds=2))
+    await grow_bulk(world, 60)
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1, 60]
+
+
+async def test_a_bulk_that_was_overtaken_leaves_with_the_next_edit() -> None:
+    world = await beside_a_pending_bulk()
+    world.clock.jump(timedelta(seconds=5))
+    await world.set_items(quiet_item(2))
+    await world.step()
+    world.clock.jump(BETWEEN_EDITS)
+    await grow_bulk(world, 40)
+    await world.set_items(quiet_item(3))
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1, 41]
+
+
+@pytest.mark.parametrize("request_name", ["get", "merge_patch"], ids=["its live check", "its finalizer"])
+async def test_an_edit_that_arrives_before_the_intent_of_a_bulk_goes_first(
+    request_name: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    world = await beside_a_pending_bulk()
+    world.clock.jump(timedelta(seconds=5))
+    second = slice_document("second")
+    second["spec"]["recordSets"] = [a(f"m{number}") for number in range(40)]  # type: ignore[index,call-overload]
+    world.put(ZONE_UNIT_SLICES, second)
+    request = getattr(world.kubernetes, request_name)
+
+    async def edit_meanwhile(resource: ResourceType, key: ObjectKey, *more: JsonObject) -> bytes:
+        if key.name == "second":
+            monkeypatch.undo()
+            await world.set_items(quiet_item(2))
+        return await request(resource, key, *more)
+
+    monkeypatch.setattr(world.kubernetes, request_name, edit_meanwhile)
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1, 40]
+
+
+def test_a_batch_gives_way_to_edits_only_once() -> None:
+    cache = LedgerCache(has_new_edit=True)
+    assert [cache.give_way(), cache.give_way()] == [True, False]
+    cache.bulk_sent()
+    assert cache.give_way()
+
+
+async def test_a_stream_of_deletions_is_collected_and_an_edit_leaves_without_it() -> None:
+    items = [a(f"n{number}") for number in range(30)]
+    world = await with_slice(*items)
+    await world.set_items(quiet_item(1))
+    await world.run()
+    world.clock.jump(timedelta(minutes=1))
+    world.route53.auto_insync = False
+    world.route53.batches.clear()
+
+    for deleted in (21, 24, 27, 30):
+        await world.set_items(*map(leaving, items[:deleted]), *items[deleted:], resource=ZONE_UNIT_SLICES, key=SLICE)
+        if deleted == 27:
+            await world.set_items(quiet_item(2))
+        await world.step()
+        world.clock.jump(timedelta(seconds=0.5))
+    assert list_batch_sizes(world) == [21, 1]
+
+    world.clock.jump(timedelta(seconds=0.5))
+    await world.step()
+    assert list_batch_sizes(world) == [21, 1, 9]
