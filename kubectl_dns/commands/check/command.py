@@ -55,7 +55,8 @@ def command(  # noqa: PLR0913 — one argument for each option
             if rollback_to:  # it needs every answer, because a gap could hide a hazard
                 found = _check_rollback(cluster, rollback_to)
             else:
-                found = list(limited.add_gaps(_run_checks(limited, namespace, pre=pre, ask=ask)))
+                found = list(_run_checks(limited, namespace, pre=pre, ask=ask))
+                found += limited.report_gaps()
             results = Counter(finding.result for finding in found)
             has_passed = not results[ExplanationResult.FAIL] and not limited.unanswered
             if has_passed or time.monotonic() >= until:
@@ -97,11 +98,11 @@ def _check_rollback(cluster: Cluster, release: str) -> list[Finding]:
     return list(report.findings(cluster, release))
 
 
-def _run_checks(cluster: Cluster, namespace: str, *, pre: bool, ask: bool) -> Iterator[Finding]:
+def _run_checks(cluster: LimitedCluster, namespace: str, *, pre: bool, ask: bool) -> Iterator[Finding]:
     if pre:
         yield from requirements.findings(cluster)
         return
-    yield from findings.findings(cluster, namespace, ask=ask)
+    yield from findings.findings(cluster, namespace, ask=ask, unanswered=cluster.unanswered)
     yield from selectors.findings(cluster)
     yield from pipelines.findings(cluster)
     yield from solver.findings(cluster)

@@ -9,6 +9,7 @@ from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Stored
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.gaps import GapCause
 from kubectl_dns.shared.installation.kinds import read_server_version
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.meta import ResourceType, WireModel
@@ -74,7 +75,8 @@ def _short_names(cluster: Cluster) -> Finding:
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        return Finding("names", ExplanationResult.UNKNOWN, "you may not list the kinds of other projects")
+        message = f"{GapCause.of_error(error)} list the kinds of other projects"
+        return Finding("names", ExplanationResult.UNKNOWN, message)
     taken = []
     for definition in definitions:
         spec = definition.spec

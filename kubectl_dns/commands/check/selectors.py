@@ -11,6 +11,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.gaps import GapCause
 from kubectl_dns.shared.installation.kinds import WebhookConfiguration
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
@@ -29,7 +30,8 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        yield Finding(_ID, ExplanationResult.UNKNOWN, "you may not read whether the webhook skips some namespaces")
+        message = f"{GapCause.of_error(error)} read whether the webhook skips some namespaces"
+        yield Finding(_ID, ExplanationResult.UNKNOWN, message)
         return
     for configuration in filter(_is_ours, configurations):
         for field in _SELECTED:

@@ -1,13 +1,12 @@
 """Keeps a request that hangs or fails from costing `check` its other findings.
 
-Every check can go on without objects that the user may not read. So a read without an answer is passed on as
-forbidden, and the last findings say what was not read, and why.
+Every check can go on without objects that the user may not read. A read without an answer raises UnansweredError,
+so the checks go on in the same way, but name the true cause. The last findings say what was not read, and why.
 """
 
 import re
 import time
-from collections.abc import Iterable, Iterator
-from dataclasses import replace
+from collections.abc import Iterator
 from datetime import datetime
 from http import HTTPStatus
 
@@ -15,6 +14,7 @@ from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.commands.check import solver
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.gaps import UnansweredError
 from kubectl_dns.terminal.errors import FORBIDDEN, SERVER_FAULT, RequestError
 from libdnsapi.api.names import API_VERSION
 
@@ -28,7 +28,6 @@ _ESSENTIAL = frozenset({"leases", "zones", "recordsets"})
 _FIRST_REQUESTS = frozenset({"/version", f"/apis/{API_VERSION}"})
 """No finding is possible without them, and kubectl may sign in meanwhile."""
 _OBJECTS = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<resource>[^/?]+)")
-_LACK_OF_RIGHTS = re.compile("you may not", re.IGNORECASE)
 
 
 class LimitedCluster(Cluster):
@@ -51,6 +50,15 @@ class LimitedCluster(Cluster):
         """Return the API server's time."""
         return self._cluster.now()
 
+    def text(self, path: str) -> str:
+        """Return a response without decoding it. Raises RequestError if there is no answer in time."""
+        with self._cluster.limit_time(OPTIONAL_SECONDS):
+            return self._cluster.text(path)
+
+    def close(self) -> None:
+        """Close the connection."""
+        self._cluster.close()
+
     def request(
         self, method: str, path: str, body: object = None, content_type: str = "application/json"
     ) -> ClusterAnswer:
@@ -68,7 +76,7 @@ class LimitedCluster(Cluster):
         objects = _OBJECTS.match(path)
         resource = objects["resource"] if objects else path
         if resource in self.unanswered:  # several checks read the same kind
-            raise RequestError(self.unanswered[resource], FORBIDDEN)
+            raise UnansweredError(self.unanswered[resource])
 
         seconds = ESSENTIAL_SECONDS if resource in _ESSENTIAL else OPTIONAL_SECONDS
         try:
@@ -79,7 +87,7 @@ class LimitedCluster(Cluster):
             if error.status < SERVER_FAULT and error.status != HTTPStatus.TOO_MANY_REQUESTS:
                 raise
             self.unanswered[resource] = error.message
-            raise RequestError(error.message, FORBIDDEN) from error
+            raise UnansweredError(error.message) from error
 
     def _request_within(self, seconds: float, method: str, path: str, body: object, content_type: str) -> ClusterAnswer:
         """Failed requests share their time, because one firewall can hold several of them."""
@@ -92,14 +100,8 @@ class LimitedCluster(Cluster):
                 self._lost_seconds += time.monotonic() - started
             raise
 
-    def add_gaps(self, findings: Iterable[Finding]) -> Iterator[Finding]:
-        """Run the checks, and yield their findings. Then yield what they could not read."""
-        for finding in list(findings):
-            if self.unanswered:  # rights may not be the cause
-                yield replace(finding, message=_LACK_OF_RIGHTS.sub("check could not", finding.message))
-            else:
-                yield finding
-
+    def report_gaps(self) -> Iterator[Finding]:
+        """Yield what the checks could not read. Call it after them."""
         if self._forbidden:
             message = f"findings can be missing, because you may not read all {join_first(sorted(self._forbidden))}"
             yield Finding("forbidden", ExplanationResult.UNKNOWN, message)

@@ -1,6 +1,6 @@
 """Whether core, the sources and the controller of each provider run. Their Leases show it."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import NamedTuple
 
@@ -10,6 +10,7 @@ from kubectl_dns.objects.models import ZoneClass
 from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.gaps import GapCause
 from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.pipelines import list_readable_pipelines
 from kubectl_dns.shared.installation.providers import InstalledProvider
@@ -26,9 +27,13 @@ class _Classes(NamedTuple):
 
     listed: list[ZoneClass]
     is_whole: bool
+    cause: GapCause
+    """Why some are missing, unless `is_whole`."""
 
 
-def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider]) -> Iterator[Finding]:
+def findings(
+    cluster: Cluster, namespace: str, providers: Sequence[InstalledProvider], unanswered: Container[str] = ()
+) -> Iterator[Finding]:
     """Yield one finding for core, one for the sources if there are pipelines, and one for each provider or instance."""
     try:
         listed = reading.list_objects(cluster, Lease)
@@ -36,7 +41,7 @@ def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProv
         if error.status != FORBIDDEN:
             raise
         for name in (CORE, *map(_lease_name, providers)):
-            yield Finding(name, ExplanationResult.UNKNOWN, "you may not list leases")
+            yield Finding(name, ExplanationResult.UNKNOWN, f"{GapCause.of_error(error)} list leases")
         return
     now = cluster.now()
     leases: dict[str, list[Lease]] = {}
@@ -45,7 +50,8 @@ def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProv
     yield leader(CORE, leases.get(CORE, ()), now, "runbooks/DnsapiCoreAbsent.md")
     if not providers:
         yield Finding("providers", ExplanationResult.FAIL, "no Provider is installed", "how-to/install.md")
-    classes = _Classes(*reading.list_all_or_own_namespace(cluster, ZoneClass, namespace))
+    readable, is_whole = reading.list_all_or_own_namespace(cluster, ZoneClass, namespace)
+    classes = _Classes(readable, is_whole, GapCause.of_resource(ZoneClass.resource.plural, unanswered))
     yield from _controllers(providers, leases, now, classes)
     if pipelines := list_readable_pipelines(cluster):
         yield _sources(leases.get(SOURCES, ()), now, pipelines)
@@ -90,7 +96,8 @@ def _controllers(
             # `dnsapi providers` installs all Provider objects, also for controllers that nobody wants.
             yield Finding(name, ExplanationResult.INFO, "it has never run, and no ZoneClass needs it")
         else:
-            yield Finding(name, ExplanationResult.UNKNOWN, "it has never run, and you may not list all ZoneClasses")
+            message = f"it has never run, and {classes.cause} list all ZoneClasses"
+            yield Finding(name, ExplanationResult.UNKNOWN, message)
 
 
 def _may_have_run(provider: InstalledProvider, leases: Mapping[str, Sequence[Lease]]) -> bool:
@@ -121,7 +128,8 @@ def _instances(
         elif classes.is_whole:
             yield Finding(name, ExplanationResult.INFO, "it has no leader, and no ZoneClass needs it")
         else:
-            yield Finding(name, ExplanationResult.UNKNOWN, "it has no leader, and you may not list all ZoneClasses")
+            message = f"it has no leader, and {classes.cause} list all ZoneClasses"
+            yield Finding(name, ExplanationResult.UNKNOWN, message)
 
 
 def _instance_leases(provider: InstalledProvider, leases: Mapping[str, object]) -> set[str]:

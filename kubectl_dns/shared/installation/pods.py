@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
+from kubectl_dns.shared.installation.gaps import GapCause
 from kubectl_dns.shared.installation.kinds import Pod, WebhookConfiguration
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
@@ -27,7 +28,7 @@ _NUMBERS = re.compile(r"v?(?P<major>\d+)\.(?P<minor>\d+)")
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield the versions, the pods that cannot start, and how long the webhook's authority is valid."""
-    pods = _list_if_allowed(cluster, Pod, SELECTOR) or []
+    pods = _list_pods(cluster)
     yield from _compare_versions(pods)
     yield from failed_starts(pods)
     yield from _check_certificate(cluster)
@@ -43,9 +44,13 @@ def _compare_versions(pods: Sequence[Pod]) -> Iterator[Finding]:
 
 
 def _check_certificate(cluster: Cluster) -> Iterator[Finding]:
-    configurations = _list_if_allowed(cluster, WebhookConfiguration)
-    if configurations is None:
-        yield Finding("certificate", ExplanationResult.UNKNOWN, "you may not read the webhook's configuration")
+    try:
+        configurations = reading.list_objects(cluster, WebhookConfiguration)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+        message = f"{GapCause.of_error(error)} read the webhook's configuration"
+        yield Finding("certificate", ExplanationResult.UNKNOWN, message)
         return
 
     days = _read_authority_days(configurations, cluster.now().timestamp())
@@ -100,11 +105,11 @@ def _find_bundle(configurations: Sequence[WebhookConfiguration]) -> str:
     return ""
 
 
-def _list_if_allowed(cluster: Cluster, model: type[reading.S], selector: str = "") -> list[reading.S] | None:
-    """Return the objects of a kind, None where they may not be read."""
+def _list_pods(cluster: Cluster) -> list[Pod]:
+    """Return our pods, or none if they may not be read."""
     try:
-        return reading.list_objects(cluster, model, selector=selector)
+        return reading.list_objects(cluster, Pod, selector=SELECTOR)
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise
-        return None
+        return []

@@ -9,6 +9,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.gaps import GapCause
 from kubectl_dns.shared.installation.kinds import Identity, Provider, discover_resources, discover_versions
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
@@ -96,7 +97,7 @@ def _read_accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> 
             identities = _list_identities(cluster, group, kind)
         except RequestError as error:
             if error.status == FORBIDDEN:
-                unread.append(f"you may not list {kind}")
+                unread.append(f"{GapCause.of_error(error)} list {kind}")
             elif error.status != NOT_FOUND:
                 unread.append(f"{kind} cannot be listed: {error.message}")
             elif provider.declared:

@@ -207,6 +207,17 @@ def test_a_request_costs_only_its_own_findings(check: Check, healthy: Run, subje
         assert run.status == (2 if subject in ESSENTIAL else 0)
 
 
+def test_each_gap_has_its_own_cause(check: Check) -> None:
+    run = check({"leases": "is forbidden", "route53identities": "hangs", "ingresses": "hangs"})
+
+    assert [finding["message"] for finding in run.select("dnsapi-core", "accounts")] == [
+        "you may not list leases",
+        "check could not list Route53Identity",
+    ]
+    (unseen,) = run.select("unseen")
+    assert unseen["message"].endswith("Not checked, because check could not list them in all namespaces: Ingress.")
+
+
 def test_behind_a_closed_firewall_both_ports_are_named(check: Check) -> None:
     run = check({WEBHOOK: "hangs", SOLVER: "hangs"})
 
