@@ -67,8 +67,13 @@ class HealthServer:
         self.port = int(self._runner.addresses[0][1])
 
     async def _listen(self, runner: web.AppRunner) -> None:
+        """Bind in one of two ways, because neither serves all hosts.
+
+        asyncio binds every address of a name such as localhost, which one socket cannot. But it takes `::` for IPv6
+        alone, and with a socket for each family, port 0 would give two different ports.
+        """
         try:
-            if self._host == BOTH_FAMILIES:  # for asyncio, this host means IPv6 alone
+            if self._host == BOTH_FAMILIES:
                 await web.SockSite(runner, bind_socket(self._host, self._wanted, _OPTIONS)).start()
             else:
                 await web.TCPSite(runner, self._host, self._wanted).start()

@@ -1,5 +1,6 @@
 """Health, readiness and metrics over HTTP."""
 
+import socket
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -50,6 +51,20 @@ async def test_metrics_are_served(health: HealthServer) -> None:
     status, text = await ask(health, "/metrics")
     assert status == 200
     assert 'dnsapi_informer_objects{resource="zones"} 7.0' in text
+
+
+@pytest.mark.skipif(not socket.has_dualstack_ipv6(), reason="this kernel has no IPv6")
+async def test_the_socket_for_both_families_serves_ipv4(monkeypatch: pytest.MonkeyPatch) -> None:
+    """`::` would listen beyond loopback. The address in its place can be bound only by a dual-stack socket."""
+    loopback = "::ffff:127.0.0.1"
+    monkeypatch.setattr("libdnsapi.runtime.health.BOTH_FAMILIES", loopback)
+    monkeypatch.setattr("libdnsapi.runtime._listening.BOTH_FAMILIES", loopback)
+    server = HealthServer(Metrics().registry, loopback)
+    await server.start()
+    try:
+        assert await ask(server, "/healthz") == (200, "ok\n")
+    finally:
+        await server.stop()
 
 
 async def test_a_taken_port_is_an_error(health: HealthServer) -> None:
