@@ -48,18 +48,8 @@ class Unowned(NamedTuple):
 
 def find_unowned(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> Unowned:
     """Return the records that stay without an owner, even if all offers are confirmed."""
-    entering = {offer.owner for offer in offers}
-    wanted: _Values = {}
-    for claim, record in view.pairs:
-        is_admitted = claims.is_accepted(claim) or record.owner in entering
-        if record.zone == zone and is_admitted and not (record.unclaimed or claims.is_preview(claim)):
-            wanted[record.name, record.title] = _normalise_values(record.values)
-
-    taken = set()
-    for offer in offers:
-        taken.add((offer.name, offer.title))
-        if offer.removals:
-            taken.update((offer.name, type_) for type_ in ADDRESS_TYPES)
+    wanted = _collect_wanted(view, zone, offers)
+    taken = _collect_taken(offers)
 
     staying = []
     replaced: set[str] = set()
@@ -70,15 +60,44 @@ def find_unowned(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> Uno
         elif key not in wanted and not _is_own_name(view, zone, record.name):
             staying.append(record)
 
-    unowned = Unowned([], [], set())
+    unowned = Unowned(names=[], at_old_values=[], families=set())
     for record in staying:
         name = f"{record.name} {record.title}"
         unowned.names.append(name)
         unowned.families.add((record.name, _name_family(record.type)))
-        if old := ", ".join(sorted(_normalise_values(record.values) & replaced)):
-            text = f"  warning: {name} has no RecordSet here. It keeps {old}, which is replaced at other names."
-            unowned.at_old_values.append(Note(f"warning: keeps {old}", name, text))
+        if old_values := _normalise_values(record.values) & replaced:
+            unowned.at_old_values.append(_warn_of_old_values(name, old_values))
     return unowned
+
+
+def _collect_wanted(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> _Values:
+    """Return what the RecordSets of this cluster will publish in a Zone."""
+    entering = {offer.owner for offer in offers}
+    wanted: _Values = {}
+    for claim, record in view.pairs:
+        if record.zone != zone:
+            continue
+        is_admitted = claims.is_accepted(claim) or record.owner in entering
+        asks_to_publish = not record.unclaimed and not claims.is_preview(claim)
+        if is_admitted and asks_to_publish:
+            wanted[record.name, record.title] = _normalise_values(record.values)
+    return wanted
+
+
+def _collect_taken(offers: Sequence[Takeover]) -> set[tuple[str, str]]:
+    """Return the name and title of each record that the offers take over or remove."""
+    taken = set()
+    for offer in offers:
+        taken.add((offer.name, offer.title))
+        if offer.removals:
+            taken.update((offer.name, type_) for type_ in ADDRESS_TYPES)
+    return taken
+
+
+def _warn_of_old_values(name: str, values: set[str]) -> Note:
+    old = ", ".join(sorted(values))
+    text = f"  warning: {name} has no RecordSet here. It keeps {old}, which is replaced at other names."
+    return Note(f"warning: keeps {old}", name, text)
 
 
 def _name_family(type_: str) -> str:

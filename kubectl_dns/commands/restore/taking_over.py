@@ -46,23 +46,27 @@ class RestoreDialogue(Dialogue):
         now = self.look([takeover.code for takeover in chosen])
         present = {takeover.code for takeover in now.listed}
         same = [takeover for takeover in chosen if takeover.code in present]
-        code = confirming.take_over(self.cluster, self.namespace, same, self.patience) if same else ExitCode.DONE
-        code = max(code, over_quota.await_copies(self.cluster, self.namespace, same, self.patience))
+        changed = [takeover for takeover in chosen if takeover.code not in present]
+        code = self._take_over(same)
 
         # A zone that is taken over shows its records, and a RecordSet that enters gets copies at followers.
         reveals_more = any(takeover.owner is None or takeover.is_over_quota for takeover in chosen)
-        changed = [takeover for takeover in chosen if takeover.code not in present]
-        if not (was_asked or reveals_more or changed):
+        needs_new_list = was_asked or reveals_more or bool(changed)
+        if not needs_new_list:
             return Outcome(code)
 
         after = self.look()
-        offered = {(takeover.zone, takeover.owner) for takeover in after.listed}
-        for takeover in changed:
-            if (takeover.zone, takeover.owner) not in offered:
-                output.say(f"{takeover.name} {takeover.title} is not taken over: it is no longer in the list.")
-                code = max(code, ExitCode.NO if takeover.zone in after.obstacles else ExitCode.DONE)
+        code = max(code, _report_vanished(changed, after))
         self.warn_of_old_owner(after)
-        return Outcome(max(code, self.show_obstacles(after)), after.listed)
+        code = max(code, self.show_obstacles(after))
+        return Outcome(code, after.listed)
+
+    def _take_over(self, rows: Sequence[Takeover]) -> ExitCode:
+        """Confirm rows, and wait for them and for their copies at followers."""
+        code = ExitCode.DONE
+        if rows:
+            code = confirming.take_over(self.cluster, self.namespace, rows, self.patience)
+        return max(code, over_quota.await_copies(self.cluster, self.namespace, rows, self.patience))
 
     def warn_of_old_owner(self, found: Survey) -> None:
         """Say once that a takeover does not end another cluster's ownership, unless the Zone has roles."""
@@ -99,3 +103,13 @@ class RestoreDialogue(Dialogue):
             output.say("warning: You may not list all RecordSets, so the list does not show who else wants a name.")
         blocked = ExitCode.NO if found.quotas.blocked else ExitCode.DONE
         return max(self.show_staying(found), blocked, ExitCode.TIMEOUT if late else ExitCode.DONE)
+
+
+def _report_vanished(changed: Sequence[Takeover], after: Survey) -> ExitCode:
+    """Name the chosen rows that have left the list. That is a failure only if their Zone has an obstacle."""
+    offered = {(takeover.zone, takeover.owner) for takeover in after.listed}
+    vanished = [takeover for takeover in changed if (takeover.zone, takeover.owner) not in offered]
+    for takeover in vanished:
+        output.say(f"{takeover.name} {takeover.title} is not taken over: it is no longer in the list.")
+    has_obstacle = any(takeover.zone in after.obstacles for takeover in vanished)
+    return ExitCode.NO if has_obstacle else ExitCode.DONE

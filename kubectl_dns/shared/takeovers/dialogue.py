@@ -114,28 +114,44 @@ class Dialogue(ABC):
         Only that of the whole list is in a command, where scripts look for it. `even_if_empty`: also if it has no row.
         """
         codes = self.make_codes(listed)
-        ordinary = codes.ordinary
         folded = folding.fold_takeovers(listed)
-        routine = folded.routine
-        if routine and len(routine) < len(ordinary):
-            output.say(f"The code for the {output.count(len(routine), 'routine row')} alone: {codes.spell(routine)}")
-        if codes.turns and ordinary and (self.everything or not routine):
-            output.say(f"The code for the switch alone: {codes.spell([])}")
+        self._say_partial_codes(codes, folded.routine)
         if listed:
-            is_folded = not self.everything and any(len(rows) >= folding.SEVERAL for rows in folded.folds.values())
-            unfold = " --all shows each row." if is_folded else ""
-            output.say(f"A row's code confirms that row, and you can give several codes.{unfold}")
-        if not (ordinary or even_if_empty):
-            return
+            self._say_row_codes(folded)
+        if codes.ordinary or even_if_empty:
+            self._say_command(codes, len(listed), len(folded.routine))
 
-        what = f"take over {len(ordinary)} of {len(listed)} as listed"
+    def _say_partial_codes(self, codes: Codes, routine: Sequence[Takeover]) -> None:
+        """Name the codes that confirm less than the whole list."""
+        is_partly_routine = 0 < len(routine) < len(codes.ordinary)
+        if is_partly_routine:
+            output.say(f"The code for the {output.count(len(routine), 'routine row')} alone: {codes.spell(routine)}")
+
+        switches_with_rows = bool(codes.turns) and bool(codes.ordinary)
+        # A switch without its routine rows is rarely meant, so that code needs --all.
+        shows_bare_switch = self.everything or not routine
+        if switches_with_rows and shows_bare_switch:
+            output.say(f"The code for the switch alone: {codes.spell([])}")
+
+    def _say_row_codes(self, folded: folding.Folded) -> None:
+        has_long_fold = any(len(rows) >= folding.SEVERAL for rows in folded.folds.values())
+        hides_rows = has_long_fold and not self.everything
+        unfold = " --all shows each row." if hides_rows else ""
+        output.say(f"A row's code confirms that row, and you can give several codes.{unfold}")
+
+    def _say_command(self, codes: Codes, listed_count: int, routine_count: int) -> None:
+        """Print the command that confirms the whole list, except its doubtful rows."""
+        what = f"take over {len(codes.ordinary)} of {listed_count} as listed"
         if codes.turns:
-            what = f"activate this cluster and {what}" if listed else "activate this cluster"
-        if surprising := len(ordinary) - len(routine):
+            what = f"activate this cluster and {what}" if listed_count else "activate this cluster"
+
+        surprising_count = len(codes.ordinary) - routine_count
+        if surprising_count:
             output.say(questions.WARNING)
-            what += f", including the {surprising} not routine" if routine else ""
+        if surprising_count and routine_count:
+            what += f", including the {surprising_count} not routine"
         output.say(f"To {what}, run")
-        output.say(f"  {self.spell_command(codes.spell(ordinary))}")
+        output.say(f"  {self.spell_command(codes.spell(codes.ordinary))}")
 
 
 def _drop(listed: Sequence[Takeover], dropped: Collection[Takeover]) -> list[Takeover]:

@@ -14,22 +14,37 @@ WARNING = "A record that differs is overwritten. Leave out what another cluster,
 def choose_rows(listed: Sequence[Takeover], *, switches: bool) -> list[Takeover] | None:
     """Return the rows that a person agrees to, or None if nothing may change. `switches`: also ask to activate."""
     folded = folding.fold_takeovers(listed)
-    chosen = folded.routine
-    first_question = _word_first_question(len(chosen), len(folded.others), switches=switches)
-    if (chosen or switches) and not click.confirm(first_question, err=True):
-        return _choose_after_no(listed, switches=switches)
+    routine = folded.routine
+    has_first_question = bool(routine) or switches
+    if has_first_question:
+        question = _word_first_question(len(routine), len(folded.others), switches=switches)
+        if not click.confirm(question, err=True):
+            return _choose_after_no(listed, switches=switches)
 
-    ordinary = [takeover for takeover in folded.others if not takeover.is_doubtful]
     if folded.others:
         output.say(WARNING)
-    if ordinary:
-        rows = output.count(len(ordinary), "other row" if chosen else "row")
-        if click.confirm(f"{'Also take' if chosen or switches else 'Take'} over the {rows}?", err=True):
-            chosen += ordinary
-        elif _wants_single_rows(ordinary):
-            chosen += filter(_is_agreed, ordinary)
-    chosen += [takeover for takeover in folded.others if takeover.is_doubtful and _is_agreed(takeover)]
-    return chosen if chosen or switches else None
+    ordinary = [takeover for takeover in folded.others if not takeover.is_doubtful]
+    chosen = routine + _choose_ordinary(ordinary, follows_yes=has_first_question, follows_rows=bool(routine))
+    # Somebody else may have a right to a doubtful row, so no common question covers it.
+    doubtful = [takeover for takeover in folded.others if takeover.is_doubtful]
+    chosen += filter(_is_agreed, doubtful)
+
+    if not chosen and not switches:
+        return None
+    return chosen
+
+
+def _choose_ordinary(ordinary: list[Takeover], *, follows_yes: bool, follows_rows: bool) -> list[Takeover]:
+    """Ask about the rows that are neither routine nor doubtful: first about all, then about each."""
+    if not ordinary:
+        return []
+    verb = "Also take" if follows_yes else "Take"
+    rows = output.count(len(ordinary), "other row" if follows_rows else "row")
+    if click.confirm(f"{verb} over the {rows}?", err=True):
+        return ordinary
+    if not _wants_single_rows(ordinary):
+        return []
+    return [takeover for takeover in ordinary if _is_agreed(takeover)]
 
 
 def _word_first_question(routine: int, others: int, *, switches: bool) -> str:

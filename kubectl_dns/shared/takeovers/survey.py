@@ -5,6 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, ledgers, reading, zone_facts
@@ -27,6 +28,8 @@ PAUSE_SECONDS = 2.0
 OPEN_LOOKS = 5
 """For so many looks, new RecordSets and other changes prolong a wait. Teams may keep applying for ever."""
 _ZONE_IS_LATE = {Reason.ZONE_NOT_RESOLVED, Reason.ZONE_NOT_ACCEPTED}
+_Undecided = Mapping[ObjectKey, set[ObjectKey]]
+"""For each live Zone, the RecordSets that have no result yet."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,30 +51,58 @@ class Survey:
     """The Zones without spec.activePassive whose zone another cluster publishes, each with its warning."""
 
 
+@dataclass(slots=True)
+class _AwaitedRecordSets:
+    """The RecordSets whose results are worth a wait. Each Zone adds new ones only in its first `OPEN_LOOKS`."""
+
+    owners: set[ObjectKey] = field(default_factory=set)
+    busy_looks: Counter[ObjectKey] = field(default_factory=Counter)
+
+    def note_look(self, undecided: _Undecided) -> set[ObjectKey]:
+        """Take in one look, and return the Zones that still have an awaited RecordSet."""
+        still_undecided: set[ObjectKey] = set()
+        for key, owners in undecided.items():
+            still_undecided |= owners
+            self.busy_looks[key] += 1
+            if self.busy_looks[key] <= OPEN_LOOKS:
+                self.owners |= owners
+        # A RecordSet that had its result once is not awaited again after an edit.
+        self.owners &= still_undecided
+        return {key for key, owners in undecided.items() if owners & self.owners}
+
+
+class _ZoneStates(NamedTuple):
+    """The Zones of one look, by what their own status says."""
+
+    live: set[ObjectKey]
+    pending: set[ObjectKey]
+    obstacles: dict[ObjectKey, list[str]]
+
+
 def await_survey(
     cluster: Cluster, namespace: str, patience: float, is_enough: Callable[[Survey], bool], *, replaces: bool = False
 ) -> Survey:
     """Look until everything is compared, or the result `is_enough`. New objects are refused for a moment."""
     until = time.monotonic() + patience
+    awaited = _AwaitedRecordSets()
     last = None
     is_announced = False
-    awaited: set[ObjectKey] = set()
-    busy_looks = Counter[ObjectKey]()
     compared_looks = 0
     while True:
         found, undecided = _read_survey(cluster, namespace, replaces=replaces)
-        for key, owners in undecided.items():
-            busy_looks[key] += 1
-            if busy_looks[key] <= OPEN_LOOKS:
-                awaited |= owners
-        awaited &= set[ObjectKey]().union(*undecided.values())
-        busy = {key for key, owners in undecided.items() if owners & awaited}
-        found = replace(found, uncompared=found.uncompared | busy)
+        busy_zones = awaited.note_look(undecided)
+        found = replace(found, uncompared=found.uncompared | busy_zones)
 
-        compared_looks += not found.uncompared
-        is_calm = found == last or compared_looks >= OPEN_LOOKS or not (found.listed or found.obstacles)
-        if (is_calm and not found.uncompared) or is_enough(found) or time.monotonic() >= until:
+        if not found.uncompared:
+            compared_looks += 1
+            is_empty = not found.listed and not found.obstacles
+            is_stable = found == last
+            has_looked_enough = compared_looks >= OPEN_LOOKS
+            if is_empty or is_stable or has_looked_enough:
+                return found
+        if is_enough(found) or time.monotonic() >= until:
             return found
+
         if found.uncompared and not is_announced:
             output.say("Waiting until the controllers have compared all Zones with their providers...")
             is_announced = True
@@ -79,8 +110,8 @@ def await_survey(
         time.sleep(PAUSE_SECONDS)
 
 
-def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[Survey, dict[ObjectKey, set[ObjectKey]]]:
-    """Return one look, and for each live Zone the RecordSets that have no result yet."""
+def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[Survey, _Undecided]:
+    """Return one look, and the RecordSets that have no result yet."""
     listed = reading.list_requested(cluster, Zone, namespace)
     zones = {zone.key: zone for zone in listed if not zone.metadata.deleting}
     found = [ledger for ledger in ledgers.read_ledgers(cluster, namespace) if ledger.key in zones]
@@ -91,36 +122,65 @@ def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[S
     offers = takeovers.list_takeovers(published, record_sets, replacing)
     offers = [offer for offer in offers if not offer.is_preview]
 
-    # A Zone that is not live is an obstacle, unless its zone can be taken over.
+    states = _sort_zones(zones, offers)
+    live_ledgers = [ledger for ledger in found if ledger.key in states.live]
+    quotas = survey_quotas(zones, live_ledgers, record_sets, sees_all=sees_all)
+    survey = Survey(
+        listed=offers,
+        uncompared=frozenset(states.pending | quotas.pending),
+        obstacles=states.obstacles | _find_conflicts(published, states.live),
+        sees_all=sees_all,
+        staying=staying,
+        with_roles=frozenset(key for key, zone in zones.items() if zone.spec.active_passive is not None),
+        quotas=quotas,
+        superseded=_find_superseded(zones),
+    )
+    return survey, _find_undecided(found, record_sets, states.live)
+
+
+def _sort_zones(zones: Mapping[ObjectKey, Zone], offers: Sequence[Takeover]) -> _ZoneStates:
+    """Sort the Zones by their status. One that is not live is an obstacle, unless its zone can be taken over."""
     offered_zones = {offer.zone for offer in offers if offer.owner is None}
-    live = set()
-    uncompared = set()
-    obstacles = {}
+    states = _ZoneStates(live=set(), pending=set(), obstacles={})
     for key, zone in zones.items():
         summary = summarise(zone.document, CONDITIONS["Zone"])
         if summary.state is State.LIVE or _is_under_way(summary):
-            live.add(key)
+            states.live.add(key)
         elif key not in offered_zones:
-            obstacles[key] = [f"{summary.state}: {summary.message}"]
+            states.obstacles[key] = [f"{summary.state}: {summary.message}"]
             if summary.state is State.PENDING:
-                uncompared.add(key)
+                states.pending.add(key)
+    return states
 
+
+def _find_conflicts(published: Sequence[Ledger], live: set[ObjectKey]) -> dict[ObjectKey, list[str]]:
+    """Return the conflicts that no confirmation ends, for each live Zone that has some."""
+    conflicts = {}
     for ledger in published:
-        if ledger.key in live and (conflicts := list(_describe_conflicts(ledger))):
-            obstacles[ledger.key] = conflicts
+        if ledger.key not in live:
+            continue
+        if described := list(_describe_conflicts(ledger)):
+            conflicts[ledger.key] = described
+    return conflicts
+
+
+def _find_superseded(zones: Mapping[ObjectKey, Zone]) -> dict[ObjectKey, str]:
+    warnings = {}
+    for key, zone in zones.items():
+        if warning := zone_facts.find_other_active(zone):
+            warnings[key] = warning
+    return warnings
+
+
+def _find_undecided(found: Sequence[Ledger], record_sets: Sequence[RecordSet], live: set[ObjectKey]) -> _Undecided:
     live_ledgers = [ledger for ledger in found if ledger.key in live]
     undecided = defaultdict[ObjectKey, set[ObjectKey]](set)
-    for key, owner in (*_list_new_items(live_ledgers), *_list_new_claims(found, record_sets)):
+    for key, owner in _list_new_items(live_ledgers):
+        undecided[key].add(owner)
+    for key, owner in _list_new_claims(found, record_sets):
         if key in live:
             undecided[key].add(owner)
-    quotas = survey_quotas(zones, live_ledgers, record_sets, sees_all=sees_all)
-    uncompared |= quotas.pending
-
-    with_roles = frozenset(key for key, zone in zones.items() if zone.spec.active_passive is not None)
-    superseded = {key: warning for key, zone in zones.items() if (warning := zone_facts.find_other_active(zone))}
-    return Survey(
-        offers, frozenset(uncompared), obstacles, sees_all, staying, with_roles, quotas, superseded
-    ), undecided
+    return undecided
 
 
 def _is_published(zone: Zone, row: Row) -> bool:

@@ -48,22 +48,19 @@ def _decide_by_adoption(state: RecordState, desired: RecordSet, observed: Record
     """Decide about somebody else's record set as if the Zone's owner had confirmed no takeover."""
     item = state.item
     # The mark is from a backup and does not cover this content, so the name may have a new owner since then.
-    if item.restored and state.has_mark and not restores.may_overwrite(item):
+    has_mark_from_backup = bool(item.restored) and state.has_mark
+    if has_mark_from_backup and not restores.may_overwrite(item):
         return restores.conflict(state, observed)
 
     # The annotation restore: adopt-matching gives an item its record back, but never changes one.
     same = _is_same(item, desired, observed, context)
-    if same and _is_meant(item, observed) and short_hash(item.key) in context.adoption.restored:
+    is_matching = same and _is_meant(item, observed)
+    if is_matching and short_hash(item.key) in context.adoption.restored:
         return Keep(observed)
 
-    # An item that had the record set before overwrites it only if confirmed: that undoes its successor's takeover.
     adopts_without_write = same and item.adopts
-    if context.is_shared and is_marked(state) and not adopts_without_write:
-        return _refuse_lost_record(state, observed, context)
-    # Nor does a lasting permission overwrite the active cluster's records, or the two would take turns forever.
-    if context.other_active is not None and (is_marked(state) or item.overwrites) and not adopts_without_write:
-        return leave_to_other_cluster(state, context.other_active)
-
+    if not adopts_without_write and (refusal := _check_other_clusters(state, observed, context)):
+        return refusal
     if refusal := _check_adoption(state, desired, observed, context, same=same):
         return refusal
     if same:
@@ -71,6 +68,20 @@ def _decide_by_adoption(state: RecordState, desired: RecordSet, observed: Record
     # The write may wait, for example in a pause. Its markers are read again before it, in case the owner has changed.
     markers = markers_of(observed, item.marker, context.records, context.dialect) if item.marker else ()
     return Put(desired, overwrites=in_full(observed, context.dialect), markers=markers)
+
+
+def _check_other_clusters(state: RecordState, observed: RecordSet, context: ZoneContext) -> Refuse | None:
+    """Refuse to overwrite what another cluster may publish. Return None if no such cluster is in the way."""
+    # An item that had the record set before overwrites it only if confirmed: that undoes its successor's takeover.
+    had_record = is_marked(state)
+    if context.is_shared and had_record:
+        return _refuse_lost_record(state, observed, context)
+
+    # Nor does a lasting permission overwrite the active cluster's records, or the two would take turns forever.
+    would_overwrite = had_record or state.item.overwrites
+    if context.other_active is not None and would_overwrite:
+        return leave_to_other_cluster(state, context.other_active)
+    return None
 
 
 def _check_adoption(
