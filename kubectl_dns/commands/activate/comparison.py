@@ -1,14 +1,18 @@
 """Says why a Zone cannot be activated."""
 
+from collections.abc import Iterable
+
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import sharing, zone_facts
 from kubectl_dns.objects.active_passive import needs_activation
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.models import Zone
+from kubectl_dns.shared.takeovers.comparing import has_role
 from kubectl_dns.shared.takeovers.takeovers import zone_status
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
 from libdnsapi.ledger._restores import is_in_review
 
@@ -26,6 +30,22 @@ def find_obstacle(cluster: Cluster, zone: Zone | None, ledger: Ledger | None) ->
     if is_in_review(ledger.unit) or any(item.is_unconfirmed for item in ledger.items()):
         return f"its restore is not finished. First run: {spell_dns('restore', namespace=ledger.key.namespace)}"
     return "" if role.role == Role.ACTIVE else _find_obstacle_to_new_role(cluster, zone)
+
+
+def waits_for_first_role(zone: Zone, zones: Iterable[Zone]) -> bool:
+    """Return True for a new Zone whose zone does not exist yet, beside a passive Zone of its namespace and group."""
+    is_new = zone.status.active_passive is None and zone.spec.adoption is None
+    lacks_zone = summarise(zone.document).reason == Reason.EXTERNAL_RESOURCE_NOT_FOUND
+    if not (is_new and lacks_zone):
+        return False
+    return any(has_role(other, Role.PASSIVE) for other in zones if _share_group(zone, other))
+
+
+def _share_group(zone: Zone, other: Zone) -> bool:
+    if zone.spec.active_passive is None or other.spec.active_passive is None:
+        return False
+    is_neighbour = zone.key.namespace == other.key.namespace
+    return is_neighbour and zone.spec.active_passive.group == other.spec.active_passive.group
 
 
 def _find_obstacle_to_new_role(cluster: Cluster, zone: Zone) -> str:

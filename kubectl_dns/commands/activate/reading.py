@@ -23,6 +23,10 @@ ADD_FIELD = (
     "Add `activePassive: {group: prod}` to the Zone's spec, or to the managed pipeline that creates it. Use the same "
     "group in both clusters, if the other one still runs. Then run this command again."
 )
+FOLLOWS = (
+    "has no zone at the provider yet. It follows the other Zones of its namespace and group: once they are active "
+    "here, so is it, unless another cluster has published it by then."
+)
 SKIPPED_SHOWN = 5
 
 
@@ -38,6 +42,8 @@ class Activation:
     """The Zones without spec.activePassive that are below a switched one."""
     skipped: Sequence[ObjectKey] = ()
     """The other Zones without it, in the chosen namespace."""
+    following: Sequence[ObjectKey] = ()
+    """The failures that need no switch of their own, because their first role is still open."""
 
     @property
     def turns(self) -> list[str]:
@@ -83,7 +89,13 @@ class Activation:
 
     def list_failures(self) -> list[str]:
         """Return a sentence for each Zone that cannot be switched."""
-        return [f"Zone {key} is left out: {cause}" for key, cause in self.failures.items()]
+        sentences = []
+        for key, cause in self.failures.items():
+            if key in self.following:
+                sentences.append(f"Zone {key} {FOLLOWS}")
+            else:
+                sentences.append(f"Zone {key} is left out: {cause}")
+        return sentences
 
 
 def list_zones_with_roles(cluster: Cluster, namespace: str, name: str) -> list[ObjectKey]:
@@ -153,7 +165,9 @@ def read_activation(
         elif namespace in {"", key.namespace}:
             skipped.append(key)
     unchecked = list(warnings.name_unchecked(view, [switch.key for switch in switches]))
-    return Activation(switches, failures, unchecked, children, skipped)
+    failed_zones = [view.zones[key] for key in failures if key in view.zones]
+    following = [zone.key for zone in failed_zones if comparison.waits_for_first_role(zone, view.zones.values())]
+    return Activation(switches, failures, unchecked, children, skipped, following)
 
 
 @contextmanager

@@ -165,6 +165,27 @@ def test_one_zone_is_left_out_and_the_other_switches(cause: str, monkeypatch: py
     assert (ended.status, cluster.confirmed) == (1, [{"turn-1", "www"}])
 
 
+NEW_ZONES = {
+    "waits for the active cluster": ({}, True),
+    "another group": ({"spec__activePassive": {"group": "test"}}, False),
+    "adopts a missing zone": ({"spec__adoption": {"hostedZoneId": "Z1"}}, False),
+    "no access": ({"status__conditions": unprogrammed("ProviderAccessDenied")}, False),
+}
+
+
+@pytest.mark.parametrize(("edit", "follows"), NEW_ZONES.values(), ids=NEW_ZONES)
+def test_a_new_zone_that_will_follow_is_not_called_left_out(
+    edit: Document, monkeypatch: pytest.MonkeyPatch, *, follows: bool
+) -> None:
+    new = changed(zone("new"), spec__activePassive={"group": "prod"})
+    new = changed(new, status__conditions=unprogrammed("ExternalResourceNotFound"))
+    cluster = Served(monkeypatch, *group(entry("www")), changed(new, **edit))
+    ended = activate()
+    assert ("dns/new has no zone at the provider yet. It follows the other Zones" in ended.err) is follows
+    assert ("dns/new is left out" in ended.err) is not follows
+    assert (ended.status, cluster.confirmed) == (1, [{"turn-1", "www"}])
+
+
 def test_a_zone_that_is_not_compared_is_not_offered(monkeypatch: pytest.MonkeyPatch) -> None:
     MemoryCluster(monkeypatch, *group(entry("www")))
     ended = called("activate", "--dry-run", "--timeout=0")
