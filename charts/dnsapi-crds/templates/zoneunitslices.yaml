@@ -606,6 +606,11 @@ spec:
                             type: object
                           type: array
                           description: The record sets of other types that can be removed in the same change.
+                        valuesDigest:
+                          maxLength: 64
+                          type: string
+                          description: Present if the takeover keeps the TTL. Offers with the same found and wanted
+                            values share it, at any TTL.
                       required:
                       - token
                       - found

@@ -1,6 +1,5 @@
 """Decides which takeovers are routine, and shortens lines that repeat. Pure."""
 
-import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
@@ -13,7 +12,6 @@ NAMES_SHOWN = 2
 ADDRESS_TYPES = {"A", "AAAA", "CNAME"}
 _CUT = "…"
 """Stands in a controller's description for the part of a long value that it leaves out."""
-_TTL = re.compile(r"(?<=\(TTL )\d+")
 
 
 class Pattern(NamedTuple):
@@ -92,14 +90,10 @@ def _find_peers(takeover: Takeover) -> tuple[Pattern | None, str]:
     """
     zone = "" if takeover.type in ADDRESS_TYPES else str(takeover.zone)
     pattern = find_pattern(takeover)
-    return pattern and _without_kept_ttl(pattern), zone
-
-
-def _without_kept_ttl(pattern: Pattern) -> Pattern:
-    """Leave out a TTL that stays. A name may have its own, but one that changes can be the sign of another writer."""
-    if _TTL.findall(pattern.old)[:1] != _TTL.findall(pattern.new)[:1]:
-        return pattern
-    return pattern._replace(old=_TTL.sub("", pattern.old, count=1), new=_TTL.sub("", pattern.new, count=1))
+    # A name may keep a TTL of its own. But one that changes can be the sign of another writer.
+    if pattern is not None and takeover.values_digest:
+        pattern = pattern._replace(old=takeover.values_digest, new=takeover.values_digest)
+    return pattern, zone
 
 
 def fold_notes(notes: Iterable[Note], *, everything: bool) -> Iterator[str]:

@@ -63,6 +63,8 @@ class Takeover:
     ledger_uid: str = ""
     since: int = 0
     """When the RecordSet was first compared, or was last live, in seconds since 1970."""
+    values_digest: str = ""
+    """Stands for the found and the wanted values, without their TTL. Empty unless the takeover keeps a TTL."""
 
     @property
     def tokens(self) -> tuple[str, ...]:
@@ -202,6 +204,7 @@ def _describe_record_set(offer: Offer, removed: Sequence[OtherType], waiting: It
         values=record.shown,
         ledger_uid=ledger.unit.metadata.uid,
         since=max(times, default=0),
+        values_digest=adoptable.values_digest or "",
     )
 
 

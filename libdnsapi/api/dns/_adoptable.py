@@ -42,6 +42,8 @@ class Adoptable(WireModel):
     """The owner ids in ExternalDNS's markers for this name, except the one that the RecordSet takes over from."""
     other_types: tuple[OtherType, ...] | None = None
     """The record sets of other types that can be removed in the same change."""
+    values_digest: str | None = Field(default=None, max_length=64)
+    """Present if the takeover keeps the TTL. Offers with the same found and wanted values share it, at any TTL."""
 
 
 def adoption_token(ledger_uid: str, *facts: object) -> str:

@@ -148,7 +148,10 @@ def test_only_what_is_routine_is_folded(entries: list[Document], single: int, ow
 
 
 def test_a_name_that_keeps_a_ttl_of_its_own_is_routine_too(owner: Owner) -> None:
-    owner.have(*ROWS, row("www", found="A (TTL 1, 192.0.2.10)", wanted="A (TTL 1, 198.51.100.20)"))
+    hosts = [row(name, valuesDigest="blue to green") for name in sorted(HOSTS)]
+    www = row("www", found="A (TTL 1, 192.0.2.10)", wanted="A (TTL 1, 198.51.100.20)", valuesDigest="blue to green")
+    other = row("other", found="A (TTL 60, 203.0.113.7)", valuesDigest="another address to green")
+    owner.have(*hosts, www, other, *STRANGERS)
     owner.answer("ynn")
     assert owner.taken == {*HOSTS, "www"}
 

@@ -4,6 +4,7 @@ The refusal describes both sides and has a token. The takeover happens only whil
 """
 
 from dataclasses import replace
+from hashlib import sha256
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoptable import MOST_OWNERS, OWNER_LENGTH, Adoptable, adoption_token
@@ -14,10 +15,11 @@ from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.markers import find_other_owners, possible_markers
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import Dialect, RecordSet
 
 SIDE = 400
 """The length of each side's values. Every entry of a ledger object may have both."""
+DIGEST_DIGITS = 16
 
 
 def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: bool) -> Refuse:
@@ -36,10 +38,20 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
         found=found,
         wanted=None if same else wanted,
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
+        values_digest=_digest_values(observed, desired, dialect, same=same),
     )
     who = "After the preview, the Zone's owner" if item.preview else "The Zone's owner"
     advice = f"{who} can take it over for this RecordSet with `{spell_command('restore', context)}`."
     return replace(refusal, message=f"{refusal.message} {advice}", adoptable=adoptable)
+
+
+def _digest_values(observed: RecordSet, desired: RecordSet, dialect: Dialect, *, same: bool) -> str | None:
+    """Return what takeovers share that differ only in a TTL which they keep. Return None if no TTL is kept."""
+    afterwards = observed if same else desired
+    if observed.ttl is None or observed.ttl != afterwards.ttl:
+        return None
+    sides = difference(replace(observed, ttl=None), replace(afterwards, ttl=None), dialect, SIDE)
+    return sha256(repr(sides).encode()).hexdigest()[:DIGEST_DIGITS]
 
 
 def spell_command(command: str, context: ZoneContext) -> str:
