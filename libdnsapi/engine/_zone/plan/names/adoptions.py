@@ -59,8 +59,8 @@ def _decide_by_adoption(state: RecordState, desired: RecordSet, observed: Record
         return Keep(observed)
 
     adopts_without_write = same and item.adopts
-    if not adopts_without_write and (refusal := _check_other_clusters(state, observed, context)):
-        return refusal
+    if not adopts_without_write and (conflict := _check_other_clusters(state, observed, context)):
+        return conflict
     if refusal := _check_adoption(state, desired, observed, context, same=same):
         return refusal
     if same:
