@@ -70,7 +70,7 @@ class Cluster:
 
     def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
         """Return one object; raises RequestError, with status 404 if it does not exist."""
-        return self.request("GET", f"{collection(resource, namespace, group)}/{quote(name)}").document
+        return self.request("GET", f"{collection(resource, namespace, group)}/{quote(name, safe='')}").document
 
     def find(self, resource: str, key: tuple[str, str], group: str = DNS) -> Document | None:
         """Return the object of a namespace and name, None if it does not exist."""

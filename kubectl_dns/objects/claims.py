@@ -199,7 +199,8 @@ def read_zones_of(cluster: Cluster, listed: Iterable[RecordSet]) -> dict[ObjectK
         return {}
     if everywhere := reading.list_readable(cluster, Zone, [""]):
         return reading.index_by_key(everywhere)
-    found = (reading.find_readable(cluster, Zone, key) for key in keys)
+    reader = reading.ModelReader(cluster, Zone)
+    found = map(reader.find_readable, keys)
     return reading.index_by_key(zone for zone in found if zone is not None)
 
 

@@ -17,19 +17,38 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.selectors import LabelSelector
 
 
+class GrantReader:
+    """Reads the ZoneGrants of any number of namespaces, each only once."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        """Read nothing yet."""
+        self._reader = reading.ModelReader(cluster, ZoneGrant)
+        self._grants: dict[str, list[ZoneGrant] | None] = {}
+
+    def read_grants(self, namespace: str) -> list[ZoneGrant] | None:
+        """Return a namespace's ZoneGrants, or None if grants are disabled or the installation is too old."""
+        if namespace not in self._grants:
+            try:
+                self._grants[namespace] = self._reader.list_namespace(namespace)
+            except RequestError as error:
+                if error.status not in {FORBIDDEN, NOT_FOUND}:
+                    raise
+                self._grants[namespace] = None
+        return self._grants[namespace]
+
+    def read_granted(self, namespace: str) -> list[ZoneGrantSpec]:
+        """Return the specs of the ZoneGrants that allow a namespace something, by domain."""
+        return [grant.spec for grant in select_allowing(self.read_grants(namespace) or ())]
+
+
 def read_grants(cluster: Cluster, namespace: str) -> list[ZoneGrant] | None:
-    """Return a namespace's ZoneGrants, or None if grants are disabled or the installation is too old."""
-    try:
-        return reading.list_objects(cluster, ZoneGrant, namespace)
-    except RequestError as error:
-        if error.status not in {FORBIDDEN, NOT_FOUND}:
-            raise
-    return None
+    """Return the ZoneGrants of a single namespace, as `GrantReader` does."""
+    return GrantReader(cluster).read_grants(namespace)
 
 
 def read_granted(cluster: Cluster, namespace: str) -> list[ZoneGrantSpec]:
-    """Return the specs of the ZoneGrants that allow a namespace something, by domain."""
-    return [grant.spec for grant in select_allowing(read_grants(cluster, namespace) or ())]
+    """Return what ZoneGrants allow a single namespace, as `GrantReader` does."""
+    return GrantReader(cluster).read_granted(namespace)
 
 
 def select_allowing(grants: Iterable[ZoneGrant]) -> list[ZoneGrant]:
@@ -63,9 +82,10 @@ def leader_of(grant: ZoneGrantSpec) -> ObjectKey | None:
 
 def read_domains(cluster: Cluster, namespaces: Iterable[str]) -> dict[ObjectKey, str]:
     """Return the domain of each Zone that gives one of these namespaces a grant."""
+    reader = GrantReader(cluster)
     domains = {}
     for namespace in set(namespaces):
-        for grant in read_grants(cluster, namespace) or ():
+        for grant in reader.read_grants(namespace) or ():
             domains[grant.spec.zone_ref.key] = grant.spec.domain_name
     return domains
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import active_passive, members, reading, zone_facts
@@ -25,6 +26,9 @@ class ZoneInventory(_zoneinventory.ZoneInventory, Stored):
     """One page of a Zone's unmanaged record sets."""
 
     resource = _zoneinventory.ZONE_INVENTORIES
+
+
+PageReader = reading.ModelReader[ZoneInventory]
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +56,7 @@ class Unmanaged:
         return f"no RecordSet can say exactly what the provider has: {self.text[:200]}"
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Inventory:
     """The unmanaged record sets of a Zone, as of the last comparison with the provider."""
 
@@ -64,6 +68,17 @@ class Inventory:
     def records(self) -> list[ClaimedRecord]:
         """The record sets as people see them."""
         return [item.record for item in self.items]
+
+    def find_at(self, name: str) -> Sequence[Unmanaged]:
+        """Return the record sets of one full name."""
+        return self._by_name.get(name, ())
+
+    @cached_property
+    def _by_name(self) -> dict[str, list[Unmanaged]]:
+        by_name: dict[str, list[Unmanaged]] = {}
+        for item in self.items:
+            by_name.setdefault(item.record.name, []).append(item)
+        return by_name
 
     def without(self, records: Iterable[ClaimedRecord]) -> "Inventory":
         """Leave out what RecordSets have adopted since the list was stored."""
@@ -98,7 +113,14 @@ def unreadable(key: ObjectKey) -> Inventory:
     return Inventory(doubt=f"Only the owner of Zone {key} sees its unmanaged records.")
 
 
-def read_inventory(cluster: Cluster, zone: Zone, *, even_if_passive: bool = False) -> Inventory:
+def make_page_reader(cluster: Cluster) -> PageReader:
+    """Return a reader that the calls of `read_inventory` for many Zones share."""
+    return reading.ModelReader(cluster, ZoneInventory)
+
+
+def read_inventory(
+    cluster: Cluster, zone: Zone, page_reader: PageReader | None = None, *, even_if_passive: bool = False
+) -> Inventory:
     """Return the unmanaged record sets of a Zone, as far as they are stored and may be read."""
     if not even_if_passive and (passive := active_passive.explain_passive(zone)):
         return Inventory(doubt=f"{passive} Only the active cluster knows which records are unmanaged.")
@@ -114,10 +136,9 @@ def read_inventory(cluster: Cluster, zone: Zone, *, even_if_passive: bool = Fals
             "annotate", "zone", key.name, "--namespace", key.namespace, f"{LIST_UNMANAGED_ANNOTATION}=true"
         )
         return Inventory(doubt=f"{has}, and does not list them. To have them listed: {command}")
+    page_reader = page_reader or make_page_reader(cluster)
     try:
-        pages = reading.list_objects(
-            cluster, ZoneInventory, key.namespace, f"{INVENTORY_LABEL}={history_label(key.name)}"
-        )
+        pages = page_reader.list_labelled(key.namespace, INVENTORY_LABEL, history_label(key.name))
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise

@@ -159,14 +159,34 @@ def _replace_record_sets(document: Document, items: list[Document], entries: lis
 
 
 def find_readable(cluster: Cluster, key: ObjectKey) -> Ledger | None:
-    """Return the ledger of a Zone, or None if it does not exist or may not be read."""
-    try:
-        ledgers = read_ledgers(cluster, key.namespace)
-    except RequestError as error:
-        if error.status != FORBIDDEN:
-            raise
-        return None
-    return next((ledger for ledger in ledgers if ledger.key == key), None)
+    """Return the ledger of a single Zone, as `LedgerReader` does."""
+    return LedgerReader(cluster).find_readable(key)
+
+
+class LedgerReader:
+    """Reads the ledgers of any number of Zones, each only once."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        """Read nothing yet."""
+        self._units = reading.ModelReader(cluster, ZoneUnit)
+        self._slices = reading.ModelReader(cluster, ZoneUnitSlice)
+        self._by_namespace: dict[str, dict[ObjectKey, Ledger]] = {}
+
+    def find_readable(self, key: ObjectKey) -> Ledger | None:
+        """Return the ledger of a Zone, or None if it does not exist or may not be read."""
+        if key.namespace not in self._by_namespace:
+            self._by_namespace[key.namespace] = self._read_namespace(key.namespace)
+        return self._by_namespace[key.namespace].get(key)
+
+    def _read_namespace(self, namespace: str) -> dict[ObjectKey, Ledger]:
+        try:
+            units = self._units.list_namespace(namespace)
+            slices = self._slices.list_namespace(namespace)
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+            return {}
+        return {ledger.key: ledger for ledger in group_objects([*units, *slices])}
 
 
 def group_objects(objects: Iterable[LedgerObject]) -> list[Ledger]:

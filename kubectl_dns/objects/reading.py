@@ -1,9 +1,10 @@
 """Reads objects from the cluster as models, as far as the user may."""
 
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
+from typing import Generic, TypeVar
 
 from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects.models import Stored
 from kubectl_dns.terminal.commands import warn_once
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
@@ -107,12 +108,44 @@ def list_visible(cluster: Cluster, model: type[S], namespace: str) -> list[S]:
     return listed
 
 
+class ModelReader(Generic[S]):
+    """A KindReader that returns models. Use one for all turns of a loop over namespaces or Zones."""
+
+    def __init__(self, cluster: Cluster, model: type[S]) -> None:
+        """Read nothing yet."""
+        self._cluster = cluster
+        self._model = model
+        self._documents = KindReader(cluster, model.resource.plural, model.resource.api_version)
+
+    def list_namespace(self, namespace: str) -> list[S]:
+        """Return the objects of a namespace, or all for "". Raises RequestError."""
+        return self._read_models(self._documents.list_namespace(namespace))
+
+    def list_labelled(self, namespace: str, label: str, value: str) -> list[S]:
+        """Return the objects of a namespace whose label has this value. Raises RequestError."""
+        return self._read_models(self._documents.list_labelled(namespace, label, value))
+
+    def find_readable(self, key: ObjectKey) -> S | None:
+        """Return one object, or None if it does not exist or may not be read."""
+        try:
+            document = self._documents.find(key)
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+            return None
+        return None if document is None else read_stored(self._model, document)
+
+    def _read_models(self, documents: Iterable[Document]) -> list[S]:
+        return [read_listed(self._cluster, self._model, document) for document in documents]
+
+
 def list_readable(cluster: Cluster, model: type[S], namespaces: Sequence[str]) -> list[S]:
     """List objects in these namespaces ("" for all). Skip namespaces where that is forbidden."""
+    reader = ModelReader(cluster, model)
     found: list[S] = []
     for namespace in namespaces:
         try:
-            found += list_objects(cluster, model, namespace)
+            found += reader.list_namespace(namespace)
         except RequestError as error:
             if error.status != FORBIDDEN:
                 raise

@@ -66,7 +66,7 @@ def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Seque
     waiting += map(unserved.explain_loss, losses)
 
     # What else the Zones have at the name.
-    places = availability.places_of(subject.name, view.known) if subject.name else []
+    places = view.known.find_closest(subject.name) if subject.name else []
     unmanaged = _find_unmanaged(subject.name, type_, places, view)
     others = [] if subject.found or waiting else _find_answers(view, places, subject.name, type_, servers)
     offers = [_offer(cluster, answer, subject.name, type_, view.namespace, unmanaged) for answer in others]
@@ -169,7 +169,7 @@ def _with_answer(request: Unserved, view: View, servers: Sequence[str] | None) -
     is_open = not request.idle or request.result is Result.OTHER_RECORD
     if not request.name or not is_open:
         return request
-    places = availability.places_of(request.name, view.known)
+    places = view.known.find_closest(request.name)
     if not places:
         return request
     answers = _find_answers(view, places, request.name, request.type, servers)
@@ -246,7 +246,7 @@ def _describe_free_name(name: str, view: View, others: Sequence["OtherAnswer"], 
         return
 
     yield _describe_answers(name, view, others)
-    for place in availability.places_of(name, view.known):
+    for place in view.known.find_closest(name):
         if place.grant and place.grant.kept_record_sets:
             kept = grants.describe_kept_records(place.grant.kept_record_sets)
             yield f"An old record may answer here. {place} has {kept}"

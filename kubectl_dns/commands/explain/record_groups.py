@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from kubectl_dns.commands.explain.sources import served
 from kubectl_dns.commands.explain.subjects import Subject
 from kubectl_dns.objects import grants, problems, zone_facts
+from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
@@ -94,7 +95,7 @@ def _explain_owner(
     of_sources = list(served.list_findings(claim, requests, reader, own_verdicts))
     authors = served.list_authors(claim, requests, reader)
 
-    known = [] if record.summary.state is State.LIVE else view.context.places(record.owner.namespace)
+    known = KnownPlaces() if record.summary.state is State.LIVE else view.context.places(record.owner.namespace)
     at_name = [other for _, other in view.at_name(record.zone, record.name)]
     refusal = refusals.advise(pair, view, known, at_name, authors)
 

@@ -11,7 +11,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan.drafts import Draft
 from kubectl_dns.commands.plan.source_edits import find_unknown_fields
 from kubectl_dns.objects import claims, models, reading
-from kubectl_dns.objects.availability import Place, places_of
+from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, BY_NAME, DNS_ENDPOINT
@@ -53,7 +53,7 @@ class Comparison:
         sources: Sequence[SourceKey],
         new: Manifests,
         record_sets: Sequence[models.RecordSet] | None,
-        find_places: Callable[[str], Sequence[Place]],
+        find_places: Callable[[str], KnownPlaces],
     ) -> None:
         """Make both forecasts. `record_sets` are those of the objects' namespaces, or None without a cluster."""
         self._forecaster = after
@@ -156,7 +156,7 @@ class Comparison:
         """Return the next step for a name in our Zones that no pipeline takes, as the list of problems gives it."""
         if not (outcome.lacks_pipeline and self._is_online):
             return []
-        places = places_of(outcome.name, self._find_places(outcome.source.namespace))
+        places = self._find_places(outcome.source.namespace).find_closest(outcome.name)
         return [advise_pipeline(BY_NAME[outcome.source.kind], outcome, next(iter(places), None)).text]
 
     def _notes(self, outcome: Outcome) -> tuple[str, ...]:

@@ -11,7 +11,7 @@ from kubectl_dns.commands.plan.old_answers import keep_old_answers
 from kubectl_dns.commands.plan.source_changes import NO_ZONE, Comparison
 from kubectl_dns.commands.plan.source_edits import check_endpoint, make_edits
 from kubectl_dns.objects import availability, reading
-from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.diagnosis.lookup import Origin
 from kubectl_dns.shared.plans import forms, manifests
@@ -166,9 +166,11 @@ class SourcePlan:
         reader = SourceReader(cluster)
         record_sets = reading.list_readable(cluster, RecordSet, sorted({key.namespace for key in keys}))
         new_places = _list_new_places(self._new)
+        place_reader = availability.PlaceReader(cluster, record_sets)
 
-        def find_places(namespace: str) -> list[Place]:
-            return _merge_places(new_places, availability.read_places(cluster, record_sets, namespace))
+        @cache
+        def find_places(namespace: str) -> KnownPlaces:
+            return _merge_places(new_places, place_reader.read(namespace))
 
         edits = make_edits(reader, self._new, gone, left_out)
         before = Forecaster(reader, record_sets, find_places)
@@ -186,7 +188,7 @@ class SourcePlan:
         new_places = _list_new_places(self._new)
         names: set[str] = set()
 
-        def find_places(_: str) -> list[Place]:
+        def find_places(_: str) -> KnownPlaces:
             return _merge_places(new_places, _make_stand_ins(names))
 
         before = Forecaster(reader, [], find_places, make_edits(reader, self._old), allows_routing=True)
@@ -203,7 +205,7 @@ class SourcePlan:
         after: Forecaster,
         keys: Sequence[ManifestKey],
         record_sets: Sequence[RecordSet] | None,
-        find_places: Callable[[str], Sequence[Place]],
+        find_places: Callable[[str], KnownPlaces],
     ) -> None:
         sources = [SourceKey(*key) for key in keys]
         comparison = Comparison(before, after, sources, self._new, record_sets, cache(find_places))
@@ -221,10 +223,11 @@ def _list_new_places(new: Manifests) -> list[Place]:
     return availability.places(zones, ())
 
 
-def _merge_places(new: Sequence[Place], known: Iterable[Place]) -> list[Place]:
+def _merge_places(new: Sequence[Place], known: Iterable[Place]) -> KnownPlaces:
     """Return the Zones of the manifests, and then the other known ones."""
     new_keys = {place.zone for place in new}
-    return [*new, *(place for place in known if place.zone not in new_keys)]
+    others = [place for place in known if place.zone not in new_keys]
+    return KnownPlaces([*new, *others])
 
 
 def _judge_overlooked(draft: Draft, answers: FutureAnswers) -> Draft | None:

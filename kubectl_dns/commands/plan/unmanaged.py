@@ -49,13 +49,17 @@ class ProviderRecords:
         """Read nothing yet."""
         self.cluster = cluster
         self.context = context
+        self._page_reader = inventory.make_page_reader(cluster)
         self._inventories: dict[ObjectKey, Inventory | None] = {}
 
     def read_inventory(self, key: ObjectKey) -> Inventory | None:
         """Return the unmanaged records of a Zone, or None if the Zone does not exist or may not be read."""
         if key not in self._inventories:
             zone = self.context.stored_zone(key) if self.context.zone(key) else Absent.UNKNOWN
-            self._inventories[key] = None if isinstance(zone, Absent) else inventory.read_inventory(self.cluster, zone)
+            if isinstance(zone, Absent):
+                self._inventories[key] = None
+            else:
+                self._inventories[key] = inventory.read_inventory(self.cluster, zone, self._page_reader)
         return self._inventories[key]
 
 

@@ -144,11 +144,16 @@ def read_unmanaged(
     cluster: Cluster, zones: Mapping[ObjectKey, Zone | None], tests: Sequence[Test], owned: Sequence[ClaimedRecord]
 ) -> tuple[list[ClaimedRecord], list[str]]:
     """Return the unmanaged records that pass the filters, and the sentences about those that cannot be seen."""
+    owned_by_zone: dict[ObjectKey, list[ClaimedRecord]] = {}
+    for record in owned:
+        owned_by_zone.setdefault(record.zone, []).append(record)
+
     records: list[ClaimedRecord] = []
     doubts = []
+    page_reader = inventory.make_page_reader(cluster)
     for key, zone in zones.items():
-        found = inventory.read_inventory(cluster, zone) if zone else inventory.unreadable(key)
-        records += found.without(owned).records
+        found = inventory.read_inventory(cluster, zone, page_reader) if zone else inventory.unreadable(key)
+        records += found.without(owned_by_zone.get(key, ())).records
         if found.doubt:
             doubts.append(found.doubt)
     return filters.select_records(records, tests), doubts

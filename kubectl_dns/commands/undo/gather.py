@@ -19,9 +19,10 @@ def read_context(cluster: Cluster, histories: Histories, subject: Subject) -> Un
     namespaces = _list_writing_namespaces(histories.readable, subject)
     delayed: dict[ObjectKey, list[RecordSet]] = {}
     reserved: list[RecordSet] = []
+    ledger_reader = ledgers.LedgerReader(cluster)
     for history in histories.readable:
         may_delay = history.zone is None or zone_facts.delays_deletions(history.zone)
-        ledger = ledgers.find_readable(cluster, history.key) if may_delay else None
+        ledger = ledger_reader.find_readable(history.key) if may_delay else None
         if ledger is not None:
             delayed[history.key] = waiting.list_waiting_records(ledger)
             reserved += unclaimed.reserved(ledger)

@@ -1,7 +1,6 @@
 """Finds the RecordSets and source objects in the files of `wait --filename`."""
 
 from collections.abc import Sequence
-from functools import partial
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.wait.arguments import Awaited, Need
@@ -54,7 +53,6 @@ def _list_record_sets(found: Manifests) -> list[ObjectKey]:
 def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> set[SourceKey]:
     """Return the objects whose manifests ask for a name of ours."""
     edits = {(resource.group, resource.plural): documents for resource, documents in found.inputs.items()}
-    read_places = partial(availability.read_places, cluster, [])
-    forecaster = Forecaster(SourceReader(cluster), [], read_places, edits)
+    forecaster = Forecaster(SourceReader(cluster), [], availability.PlaceReader(cluster).read, edits)
     outcomes = forecaster.predict(keys).outcomes
     return {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}

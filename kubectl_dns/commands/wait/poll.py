@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.wait.rows import Goal
 from kubectl_dns.objects import availability, reading
-from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
@@ -30,11 +30,13 @@ class Poll:
         self.servers = servers
         self.is_stalled = is_stalled
         self.reader = SourceReader(cluster)
+        self.record_sets = reading.ModelReader(cluster, RecordSet)
         self.notes: list[str] = []
         """What the user is told before the rows, if this poll is the last."""
         self._views: dict[str, View] = {}
         self._zones: dict[ObjectKey, Zone | None] = {}
-        self._places: dict[str, list[Place]] = {}
+        self._zone_reader = reading.ModelReader(cluster, Zone)
+        self._places = availability.PlaceReader(cluster)
 
     @property
     def dns(self) -> Sequence[str] | None:
@@ -55,14 +57,12 @@ class Poll:
     def zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone, or None if it does not exist or may not be read."""
         if key not in self._zones:
-            self._zones[key] = reading.find_readable(self.cluster, Zone, key)
+            self._zones[key] = self._zone_reader.find_readable(key)
         return self._zones[key]
 
-    def places(self, namespace: str) -> list[Place]:
+    def places(self, namespace: str) -> KnownPlaces:
         """Return the Zones that a namespace knows of."""
-        if namespace not in self._places:
-            self._places[namespace] = availability.read_places(self.cluster, [], namespace)
-        return self._places[namespace]
+        return self._places.read(namespace)
 
     def find_record_sets(self, keys: Sequence[ObjectKey]) -> dict[ObjectKey, RecordSet | None]:
         """Return these RecordSets, with None for those that do not exist."""
@@ -77,7 +77,7 @@ class Poll:
         listed: dict[ObjectKey, RecordSet] = {}
         try:
             for namespace in namespaces:
-                listed |= reading.index_by_key(reading.list_objects(self.cluster, RecordSet, namespace))
+                listed |= reading.index_by_key(self.record_sets.list_namespace(namespace))
         except RequestError as error:
             if error.status != FORBIDDEN:
                 raise

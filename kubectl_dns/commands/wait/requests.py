@@ -17,7 +17,7 @@ from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
 from kubectl_dns.shared.diagnosis.view import View
-from kubectl_dns.shared.sources.forecasts import find_meant_name
+from kubectl_dns.shared.sources.forecasts import DomainSpeller
 from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
 from libdnsapi._sources.objects.targets import INVALID_TARGET
@@ -140,7 +140,7 @@ class RequestJudge:
         if cause is None:
             return False
         if cause.reason == UNROUTED:
-            return bool(find_meant_name(outcome.name, [place.domain for place in self._view.known]))
+            return bool(DomainSpeller(self._view.known.domains).find_meant_name(outcome.name))
         is_own_text = bool(outcome.entries) or cause.reason in {INVALID_HOSTNAME, INVALID_TARGET}
         return is_own_text and cause == outcome.fault and not cause.lacks_targets
 

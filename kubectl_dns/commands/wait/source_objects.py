@@ -7,8 +7,6 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.requests import RequestJudge
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
-from kubectl_dns.objects import reading
-from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.view import View
@@ -110,7 +108,7 @@ def _judge_leaving(poll: Poll, namespace: str, needs: Needs) -> Iterator[Row]:
     """Yield a row for each object. It is gone when its RecordSets are, too."""
     found, _ = _read_objects(poll, needs)
     left: dict[SourceName, list[str]] = {}
-    for claim in reading.list_objects(poll.cluster, RecordSet, namespace):
+    for claim in poll.record_sets.list_namespace(namespace):
         if stored.contributors(claim):  # no pipeline would ever delete the others
             for source in marks.contributors(claim):
                 left.setdefault(source, []).append(claim.metadata.name)

@@ -150,7 +150,8 @@ def read_zones(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[L
         if zone := by_key.get(claim.zone_key):
             counts[zone.key][problems.summary_of(claim, zone).state] += 1
     delegated = _ask_for_delegations([zone for zone in zones if not zone_facts.is_private(zone)]) if ask else {}
-    return [_describe_zone(cluster, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+    ledger_reader = ledgers.LedgerReader(cluster)
+    return [_describe_zone(ledger_reader, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
 
 
 def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[ListedZone]:
@@ -179,7 +180,9 @@ def read_granted(cluster: Cluster, namespace: str) -> list[Grant]:
     return found
 
 
-def _describe_zone(cluster: Cluster, zone: Zone, counts: Counter[State], delegated: bool | None) -> ListedZone:
+def _describe_zone(
+    ledger_reader: ledgers.LedgerReader, zone: Zone, counts: Counter[State], delegated: bool | None
+) -> ListedZone:
     rules: list[Rule] = []
     for allowed in zone.spec.allowed_record_sets or ():
         rules += _list_rules(allowed.records, _spell_selector(allowed.namespaces.selector))
@@ -188,7 +191,7 @@ def _describe_zone(cluster: Cluster, zone: Zone, counts: Counter[State], delegat
         notices.append("the parent zone does not delegate to it")
     quota = quotas.QuotaUse()
     if zone.spec.quotas:
-        quota = quotas.describe_zone(zone, ledgers.find_readable(cluster, zone.key))
+        quota = quotas.describe_zone(zone, ledger_reader.find_readable(zone.key))
 
     return ListedZone(
         key=zone.key,

@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from kubectl_dns.objects import availability
-from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, token_requests
 from kubectl_dns.shared.diagnosis.record_index import RecordIndex
@@ -32,10 +32,21 @@ class ExplainContext:
         """All RecordSets. This reads each of them, so ask `index` about a single name or object."""
         return self.index.listed.read_all()
 
-    def places(self, namespace: str) -> list[Place]:
-        """Return the known Zones, with the grants of a namespace."""
-        samples = self.index.listed.read_samples(except_zones={zone.key for zone in self.zones})
-        return availability.places(self.zones, samples, self.reader.granted(namespace))
+    def places(self, namespace: str) -> KnownPlaces:
+        """Return the known Zones, with the grants of a namespace, or with none for ""."""
+        granted = self.reader.granted(namespace) if namespace else []
+        if not granted:
+            return self._places_without_grants
+        return KnownPlaces(availability.places(self.zones, self._samples, granted))
+
+    @cached_property
+    def _places_without_grants(self) -> KnownPlaces:
+        return KnownPlaces(availability.places(self.zones, self._samples))
+
+    @cached_property
+    def _samples(self) -> list[RecordSet]:
+        """The RecordSets that tell of the Zones which the user may not read."""
+        return self.index.listed.read_samples(except_zones={zone.key for zone in self.zones})
 
     @cached_property
     def forecaster(self) -> "Forecaster":

@@ -150,7 +150,7 @@ def look_up(servers: Sequence[str], name: str, type_: str, *, recursive: bool = 
 
 
 def follow_cname(
-    record: ClaimedRecord, places: Sequence[Place], servers: Sequence[str], *, is_private: bool
+    record: ClaimedRecord, places: Iterable[Place], servers: Sequence[str], *, is_private: bool
 ) -> Step | None:
     """Return whether a CNAME leads to an address, or out of these Zones. None if nothing was learned.
 

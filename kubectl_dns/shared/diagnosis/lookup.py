@@ -62,8 +62,8 @@ class PublishedZone:
         for record in filter(self._is_published, records):
             self._records.setdefault(place.relative(record.name), []).append(record)
 
-        indexed = index.names if index else ()
-        self._full_names = {place.relative(name): name for name in indexed if is_subdomain(name, place.domain)}
+        indexed = index.list_names_in(place.domain) if index else ()
+        self._full_names = {place.relative(name): name for name in indexed}
         self._order = NameOrder()
         for name in {*self._records, *self._full_names} - {APEX}:
             self._order.add(name)

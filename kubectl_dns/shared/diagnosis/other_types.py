@@ -8,14 +8,14 @@ from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
 def find_unmanaged_types(record: ClaimedRecord, view: View) -> set[str]:
     """Return the other types of the unmanaged records that exclude a RecordSet, as far as the user can see them."""
-    at_name = {other.type for other in view.inventory(record.zone).records if other.name == record.name}
+    at_name = {item.record.type for item in view.inventory(record.zone).find_at(record.name)}
     return {type_ for type_ in at_name if is_excluded_by(record, type_, view)}
 
 
 def is_excluded_by(record: ClaimedRecord, type_: str, view: View) -> bool:
     """Return True if a RecordSet cannot share its name with this other type at its provider."""
-    providers = [place.provider.name for place in view.known if place.zone == record.zone]
-    may_share = any(allows_beside_cname(provider, record.type, type_) for provider in providers)
+    place = view.known.find(record.zone)
+    may_share = place is not None and allows_beside_cname(place.provider.name, record.type, type_)
     return type_ != record.type and dns_excludes(type_, record.type) and not may_share
 
 

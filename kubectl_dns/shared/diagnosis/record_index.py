@@ -3,6 +3,7 @@
 A question about one name needs a few of a cluster's 10,000 RecordSets. So the filters here look at the JSON.
 """
 
+from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
@@ -105,10 +106,16 @@ class RecordIndex:
         """All records."""
         return self._describe_all(range(len(self._documents)))
 
-    @property
-    def names(self) -> Collection[str]:
-        """The names of all records, as `ClaimedRecord.name` has them."""
-        return self._positions.keys()
+    def list_names_in(self, domain: str) -> list[str]:
+        """Return the names that equal a domain or are below it, as `ClaimedRecord.name` has them."""
+        # Written backwards, the names below a domain begin alike. "/" is the character after ".".
+        backwards = self._names_backwards
+        first = bisect_left(backwards, f"{domain[::-1]}.")
+        end = bisect_left(backwards, f"{domain[::-1]}/")
+        names = [name[::-1] for name in backwards[first:end]]
+        if domain in self._positions:
+            names.append(domain)
+        return names
 
     def find_at(self, name: str) -> list[Pair]:
         """Return the records of one name, in all Zones."""
@@ -135,6 +142,10 @@ class RecordIndex:
     def find_spelled_out(self, name: str) -> list[Pair]:
         """Return the records that have this full name in `spec.name`, where a relative one belongs."""
         return self._select(lambda document: str(document["spec"].get("name")).lower().removesuffix(".") == name)
+
+    @cached_property
+    def _names_backwards(self) -> list[str]:
+        return sorted(name[::-1] for name in self._positions)
 
     @cached_property
     def _positions(self) -> dict[str, list[int]]:

@@ -5,7 +5,7 @@ from difflib import SequenceMatcher
 from typing import NamedTuple
 
 from kubectl_dns.objects import claims, grants, origins, problems, zone_facts
-from kubectl_dns.objects.availability import SHOWN, Place
+from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.fitting import read_member
 from kubectl_dns.objects.models import RecordSet
@@ -51,7 +51,7 @@ class Refusal(NamedTuple):
 
 
 def advise(
-    pair: Pair, view: View, known: Sequence[Place], records: Sequence[ClaimedRecord], sources: Sequence[SourceName]
+    pair: Pair, view: View, known: KnownPlaces, records: Sequence[ClaimedRecord], sources: Sequence[SourceName]
 ) -> Refusal:
     """Return the advice for a RecordSet that may have been made for source objects. Their owners cannot edit it.
 
@@ -150,12 +150,12 @@ def _advise_beside_owner(pair: Pair, owner: Pair, source: SourceName) -> str:
 
 
 def _advise_reason(
-    pair: Pair, known: Sequence[Place], records: Sequence[ClaimedRecord], source: SourceName | None
+    pair: Pair, known: KnownPlaces, records: Sequence[ClaimedRecord], source: SourceName | None
 ) -> Refusal:
     """Return the advice for a refused RecordSet. It has no action if the reason's general advice fits."""
     claim, record = pair
     wanted = Wanted(record.owner.namespace, record.zone, claim.spec.name, record.type, source)
-    place = next((candidate for candidate in known if candidate.zone == record.zone), None)
+    place = known.find(record.zone)
     retains = record.deleted and claims.deletion_policy(claim) == "Retain"
     match record.summary.reason:
         case Reason.ZONE_NOT_RESOLVED | Reason.NOT_ALLOWED_BY_ZONE if retains:
@@ -165,7 +165,7 @@ def _advise_reason(
         case Reason.ZONE_NOT_RESOLVED if place is not None:
             return Refusal(Action(AUTHOR, _CORRECT_DS if record.type == "DS" else _CORRECT_NS))
         case Reason.NOT_ALLOWED_BY_ZONE:
-            shown = [place] if place and place.grant else known
+            shown = KnownPlaces([place]) if place and place.grant else known
             return Refusal(_advise_not_allowed(claim, wanted, place), usable(wanted.namespace, shown))
         case Reason.PROVIDER_MISMATCH if place is not None and source is None:
             provider = f"{{name: {place.provider.name}, version: {place.provider.version}}}"
@@ -196,9 +196,9 @@ def _needs_owner(record: ClaimedRecord, records: Sequence[ClaimedRecord]) -> boo
     return all(other.owner.namespace != team for other in _list_beside(record, records))
 
 
-def usable(namespace: str, known: Sequence[Place]) -> list[Step]:
+def usable(namespace: str, known: KnownPlaces) -> list[Step]:
     """Return the steps that list the Zones, names and types that a namespace may use."""
-    own = _list_own(namespace, known)
+    own = known.list_usable(namespace)
     lines = []
     for place in own[:SHOWN]:
         allowed = grants.describe_allowed(place.grant) if place.grant else "all names"
@@ -231,10 +231,6 @@ def relative_name(name: str, place: Place | None) -> Action:
     return Action(AUTHOR, f"`spec.name` is relative to the Zone. {_AGAIN} {meant}.")
 
 
-def _list_own(namespace: str, known: Sequence[Place]) -> list[Place]:
-    return [place for place in known if place.grant or place.zone.namespace == namespace]
-
-
 def _advise_not_allowed(claim: RecordSet, wanted: Wanted, place: Place | None) -> Action:
     if place is not None and wanted.source is None and is_subdomain(wanted.name, place.domain):
         return relative_name(wanted.name, place)
@@ -246,7 +242,7 @@ def _advise_not_allowed(claim: RecordSet, wanted: Wanted, place: Place | None) -
     return Action(ZONE_OWNER, "Ask the Zone's owner for the permission that the message names.")
 
 
-def _advise_other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
+def _advise_other_zone(wanted: Wanted, known: KnownPlaces) -> Action:
     if wanted.source is not None:
         return Action(OPERATOR, f"Create Zone {wanted.zone} again, or give the pipeline another one.")
 
@@ -254,7 +250,7 @@ def _advise_other_zone(wanted: Wanted, known: Sequence[Place]) -> Action:
         return max(SequenceMatcher(None, wanted.zone.name, text).ratio() for text in (place.zone.name, place.domain))
 
     later = "If the Zone is yet to be created, wait: the record follows by itself."
-    best = max(_list_own(wanted.namespace, known), key=likeness, default=None)
+    best = max(known.list_usable(wanted.namespace), key=likeness, default=None)
     if best is None:
         return Action(AUTHOR, f"Ask the platform which Zone {wanted.namespace} may use. {later}")
     reference = f"`zoneRef: {{namespace: {best.zone.namespace}, name: {best.zone.name}}}`"

@@ -5,7 +5,6 @@ A provider's controller warns of that within its own Zones. It has not read thos
 
 from collections.abc import Sequence
 
-from kubectl_dns.objects import availability
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
@@ -22,7 +21,7 @@ def find_dangling_target(pair: Pair, view: View, servers: Sequence[str] | None) 
     # A name with an underscore leads to no host, and its target may be empty for long (RFC 8552).
     if is_service_name(record.name):
         return None
-    places = availability.places_of(record.target, view.known)
+    places = view.known.find_closest(record.target)
     if not places or any(place.provider.name == claim.spec.provider.name for place in places):
         return None
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import availability, inventory, reading, unclaimed, waiting
-from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.diagnosis.context import ExplainContext
@@ -27,12 +27,13 @@ class View:
     namespace: str
     context: ExplainContext
     zones: Mapping[ObjectKey, Zone]
-    known: Sequence[Place]
+    known: KnownPlaces
     whole: bool
     """True if it has the RecordSets of all namespaces."""
     doubt: str
     """Why waiting records can be missing, or ""."""
     cluster: Cluster
+    page_reader: inventory.PageReader
     chosen: ObjectKey | None = None
     """The Zone of `--zone`."""
     _inventories: dict[tuple[ObjectKey, bool], Inventory] = field(default_factory=dict)
@@ -63,7 +64,9 @@ class View:
         if key not in self.zones:
             return inventory.unreadable(key)
         if (key, even_if_passive) not in self._inventories:
-            found = inventory.read_inventory(self.cluster, self.zones[key], even_if_passive=even_if_passive)
+            found = inventory.read_inventory(
+                self.cluster, self.zones[key], self.page_reader, even_if_passive=even_if_passive
+            )
             at_same_names = []
             for name in {record.name for record in found.records}:
                 at_same_names += [pair.record for pair in self.index.find_at(name)]
@@ -85,7 +88,8 @@ class View:
     def through(self, cluster: Cluster) -> "View":
         """Return the view for a later question, which reads source objects and Events anew."""
         context = replace(self.context, reader=SourceReader(cluster))
-        return replace(self, context=context, cluster=cluster, silent_zones=set())
+        page_reader = inventory.make_page_reader(cluster)
+        return replace(self, context=context, cluster=cluster, page_reader=page_reader, silent_zones=set())
 
 
 def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
@@ -110,10 +114,11 @@ def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
         namespace=namespace,
         context=ExplainContext(reader, list(zones.values()), index, has_all_zones, may_list=documents is not None),
         zones=zones,
-        known=[place for place in places if chosen in (None, place.zone)],
+        known=KnownPlaces(place for place in places if chosen in (None, place.zone)),
         whole=is_whole,
         doubt=visible.doubt,
         cluster=cluster,
+        page_reader=inventory.make_page_reader(cluster),
         chosen=chosen,
     )
 

@@ -8,12 +8,13 @@ from functools import cache
 from typing import TypeVar
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
+from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects import active_passive, claims, grants, ledgers, reading, unclaimed, waiting, zone_facts
 from kubectl_dns.objects.models import Namespace, RecordSet, Stored, Zone, ZoneClass, ZoneGrant
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.shared.plans import forms
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
-from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.meta import ObjectKey, ResourceType
@@ -48,7 +49,9 @@ class PlanContext:
         self._new = new
         self._old = old
         self._cluster = cluster
-        self._documents: dict[tuple[str, ObjectKey], Document | Absent] = {}
+        self._grant_reader = None if cluster is None else grants.GrantReader(cluster)
+        self._ledger_reader = None if cluster is None else ledgers.LedgerReader(cluster)
+        self._kinds: dict[tuple[str, str], KindReader] = {}
         self._models: dict[tuple[str, ObjectKey], Stored] = {}
         self._listed: dict[str, dict[RecordPlace, list[RecordSet]]] = {}
         self.zone = cache(self._find_zone)
@@ -118,9 +121,9 @@ class PlanContext:
 
     def grants(self, namespace: str) -> Sequence[ZoneGrant]:
         """Return a namespace's ZoneGrants, if they may be read."""
-        if self._cluster is None:
+        if self._grant_reader is None:
             return ()
-        return grants.read_grants(self._cluster, namespace) or ()
+        return self._grant_reader.read_grants(namespace) or ()
 
     def protected_zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone as it is after the plan, if it is known to be protected then."""
@@ -156,12 +159,12 @@ class PlanContext:
 
     def _read_ledger(self, key: ObjectKey) -> ledgers.Ledger | None:
         """Return a ledger that can have records of deleted RecordSets or has quotas, if it may be read."""
-        if self._cluster is None:
+        if self._ledger_reader is None:
             return None
         zone = self.zone(key)
         if zone is None or not (zone_facts.delays_deletions(zone) or zone.spec.quotas):
             return None
-        return ledgers.find_readable(self._cluster, key)
+        return self._ledger_reader.find_readable(key)
 
     def _list_waiting(self, key: ObjectKey) -> Sequence[RecordSet]:
         """Return the records that are known to wait for their deletion in a Zone."""
@@ -174,9 +177,9 @@ class PlanContext:
 
     def _read_previews(self, key: ObjectKey) -> set[ObjectKey] | None:
         """Return the RecordSets that a Zone's ledger has as previews, or None if it may not be read."""
-        if self._cluster is None:
+        if self._ledger_reader is None:
             return None
-        ledger = self.ledger(key) or ledgers.find_readable(self._cluster, key)
+        ledger = self._ledger_reader.find_readable(key)
         if ledger is None:
             return None
         return {item.key for item in ledger.items() if is_preview(item.adoption)}
@@ -209,11 +212,12 @@ class PlanContext:
     def _get_document(self, plural: str, key: ObjectKey, api_version: str) -> Document | Absent:
         if self._cluster is None:
             return Absent.UNKNOWN
-        if (plural, key) not in self._documents:
-            try:
-                self._documents[plural, key] = self._cluster.get(plural, key.name, key.namespace, api_version)
-            except RequestError as error:
-                if error.status not in {FORBIDDEN, NOT_FOUND}:
-                    raise
-                self._documents[plural, key] = Absent.MISSING if error.status == NOT_FOUND else Absent.UNKNOWN
-        return self._documents[plural, key]
+        if (plural, api_version) not in self._kinds:
+            self._kinds[plural, api_version] = KindReader(self._cluster, plural, api_version)
+        try:
+            document = self._kinds[plural, api_version].find(key)
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+            return Absent.UNKNOWN
+        return Absent.MISSING if document is None else document

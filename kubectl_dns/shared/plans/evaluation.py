@@ -129,8 +129,9 @@ def online(
 def _read_nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Zone]:
     """Yield what a user who may not list all Zones can know of them. A readable Zone comes after its ZoneGrants."""
     made = [change for change in changes if is_made(change)]
+    grant_reader = grants.GrantReader(cluster)
     for team in sorted({change.key.namespace for change in made}):
-        for grant in grants.read_granted(cluster, team):
+        for grant in grant_reader.read_granted(team):
             yield _make_granted_zone(grant, team)
     zone_namespaces = {change.place.zone.namespace if change.place else change.key.namespace for change in made}
     yield from reading.list_readable(cluster, Zone, sorted(zone_namespaces))

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kubectl_dns.objects import active_passive, availability, zone_facts
+from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
@@ -81,7 +81,7 @@ def _check_requests(view: View, namespace: str, servers: Sequence[str] | None) -
     doubts = []
     for verdict in verdicts:
         request = verdict.request
-        places = availability.places_of(request.name, view.known)
+        places = view.known.find_closest(request.name)
         zone = places[0].zone if places else None
         if verdict.finding is None or view.chosen not in (None, zone):
             continue

@@ -5,7 +5,7 @@ from dataclasses import replace
 from difflib import get_close_matches
 from functools import cache, cached_property
 
-from kubectl_dns.objects.availability import SHOWN, Place, places_of
+from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, Source
 from libdnsapi._sources.forecast.hosts import Forecast, forecast
@@ -30,15 +30,19 @@ class Forecaster:
         self,
         reader: ClusterReader,
         record_sets: Sequence[RecordSet],
-        places: Callable[[str], Sequence[Place]],
+        places: Callable[[str], KnownPlaces],
         edits: Edits | None = None,
         *,
         allows_routing: bool = False,
     ) -> None:
-        """`record_sets` are all that the user may read. `places` returns the Zones that a namespace knows."""
+        """`record_sets` are all that the user may read.
+
+        `places` returns the Zones that a namespace knows, and for "" those that are known without any grant.
+        """
         self.objects = SourceObjects(reader, edits)
         self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing)
         self._places = cache(places)
+        self._spellers = cache(self._make_speller)
         self._made: dict[str, list[RecordSet]] = {}
         for claim in record_sets:
             if HOSTNAME_ANNOTATION in claim.metadata.annotations:
@@ -109,11 +113,19 @@ class Forecaster:
         places = self._places(namespace)
         return [_as_target(place) for place in places if place.leader is None]
 
+    def _choose_viewer(self, namespace: str) -> str:
+        """Return whose Zones count for a namespace. Whoever reads the pipelines reads all Zones, and needs no grant."""
+        return namespace if self.is_assumed else ""
+
+    def _make_speller(self, viewer: str) -> "DomainSpeller":
+        return DomainSpeller(self._places(viewer).domains)
+
     def _within_zones(self, outcome: Outcome) -> Outcome:
         """Take back that a name lacks a pipeline, unless it is in one of our Zones and the pipelines are known."""
         if not outcome.lacks_pipeline:
             return outcome
-        is_in_zone = bool(places_of(outcome.name, self._places(outcome.source.namespace)))
+        places = self._places(self._choose_viewer(outcome.source.namespace))
+        is_in_zone = bool(places.find_closest(outcome.name))
         return replace(outcome, lacks_pipeline=is_in_zone and not self.is_assumed)
 
     def _with_zones(self, outcome: Outcome) -> Outcome:
@@ -121,12 +133,12 @@ class Forecaster:
         if outcome.cause is None or outcome.cause.reason != UNROUTED:
             return outcome
         namespace = outcome.source.namespace
-        places = self._places(namespace)
-        domains = sorted({place.domain for place in places})
-        meant = find_meant_name(outcome.name, domains)
-        advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(domains[:SHOWN])}."
+        viewer = self._choose_viewer(namespace)
+        places = self._places(viewer)
+        meant = self._spellers(viewer).find_meant_name(outcome.name)
+        advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(places.domains[:SHOWN])}."
 
-        if self.is_assumed and any(place.grant for place in places):
+        if self.is_assumed and places.has_grants:
             note = f"{outcome.name} is in no Zone that this namespace may use. {advice}"
             is_ours = bool(meant) or self._seems_meant_for_us(outcome)
             fate = RequestOutcome.REFUSED if is_ours else RequestOutcome.NOT_OURS
@@ -158,9 +170,24 @@ def _as_target(place: Place) -> TargetZone:
     return TargetZone(place.zone, place.domain, place.provider, "ZUNKNOWN", visibility)
 
 
-def find_meant_name(name: str, domains: Iterable[str]) -> str:
-    """Return a name in the known domain whose last two labels are nearly its own, or ""."""
-    ends = {".".join(domain.split(".")[-2:]) for domain in domains}
-    own = ".".join(name.split(".")[-2:])
-    close = [] if own in ends else get_close_matches(own, sorted(ends), 1, _NEARLY_EQUAL)
-    return name.removesuffix(own) + close[0] if close else ""
+class DomainSpeller:
+    """Finds typing mistakes in the last two labels of names."""
+
+    def __init__(self, domains: Iterable[str]) -> None:
+        """Take the known domains."""
+        self._ends = {_cut_end(domain) for domain in domains}
+        # Each search compares with all domains, and a cluster's foreign hosts have few different ends.
+        self._find_close_ends = cache(self._search_close_ends)
+
+    def find_meant_name(self, name: str) -> str:
+        """Return a name in the known domain whose last two labels are nearly its own, or ""."""
+        own = _cut_end(name)
+        close = [] if own in self._ends else self._find_close_ends(own)
+        return name.removesuffix(own) + close[0] if close else ""
+
+    def _search_close_ends(self, end: str) -> list[str]:
+        return get_close_matches(end, self._ends, 1, _NEARLY_EQUAL)
+
+
+def _cut_end(name: str) -> str:
+    return ".".join(name.split(".")[-2:])

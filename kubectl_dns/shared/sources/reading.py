@@ -1,9 +1,10 @@
 """Reads source objects and what explains them, with the user's rights. Nothing is read twice."""
 
 from datetime import datetime
-from urllib.parse import quote, urlencode
+from urllib.parse import urlencode
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects import claims, discovery, grants
 from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.reading import read_stored
@@ -34,8 +35,8 @@ class SourceReader:
         self._cluster = cluster
         self._answers: dict[str, Document | int] = {}
         self._versions: dict[tuple[str, str], str] = {}
-        self._lists: dict[tuple[str, str, str], list[Document] | None] = {}
-        self._grants: dict[str, list[ZoneGrantSpec]] = {}
+        self._kinds: dict[tuple[str, str], KindReader] = {}
+        self._grants = grants.GrantReader(cluster)
         self._events: dict[str, list[Event]] = {}
         self._searched: set[tuple[str, str]] = set()
         self._seen: set[SourceName] = set()
@@ -88,10 +89,11 @@ class SourceReader:
         """Return a list with this object if it exists, or None if it may not be read."""
         if not (version := self._version(group, resource)):
             return []
-        found = self._get(f"{collection(resource, key.namespace, version)}/{quote(key.name, safe='')}")
-        if isinstance(found, int):
-            return [] if found == NOT_FOUND else None
-        return [found]
+        try:
+            found = self._open_kind(resource, version).find(key)
+        except RequestError:
+            return None
+        return [] if found is None else [found]
 
     def events(self, namespace: str, selector: str) -> list[Event]:
         """Return the Events that a field selector matches, or none if they may not be read."""
@@ -107,9 +109,7 @@ class SourceReader:
 
     def granted(self, namespace: str) -> list[ZoneGrantSpec]:
         """Return the specs of a namespace's ZoneGrants."""
-        if namespace not in self._grants:
-            self._grants[namespace] = grants.read_granted(self._cluster, namespace)
-        return self._grants[namespace]
+        return self._grants.read_granted(namespace)
 
     def now(self) -> datetime:
         """Return the API server's time."""
@@ -136,16 +136,16 @@ class SourceReader:
         return ""
 
     def _list(self, resource: str, namespace: str, version: str) -> list[Document] | None:
-        key = resource, namespace, version
-        everywhere = self._lists.get((resource, "", version))
-        if namespace and everywhere is not None:
-            return [document for document in everywhere if document["metadata"].get("namespace") == namespace]
-        if key not in self._lists:
-            try:
-                self._lists[key] = self._cluster.list(resource, namespace, version, exact=bool(namespace))
-            except RequestError as error:  # also a broken conversion webhook of another project
-                self._lists[key] = [] if error.status == NOT_FOUND else None
-        return self._lists[key]
+        kind = self._open_kind(resource, version)
+        try:
+            return kind.list_namespace(namespace) if namespace else kind.list_all(exact=False)
+        except RequestError as error:  # also a broken conversion webhook of another project
+            return [] if error.status == NOT_FOUND else None
+
+    def _open_kind(self, resource: str, version: str) -> KindReader:
+        if (resource, version) not in self._kinds:
+            self._kinds[resource, version] = KindReader(self._cluster, resource, version)
+        return self._kinds[resource, version]
 
     def _get(self, path: str) -> Document | int:
         if path not in self._answers:

@@ -5,8 +5,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.explain.sources import ignored
-from kubectl_dns.objects import availability, grants
-from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects import grants
+from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, GATEWAY_API, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis import refusals
 from kubectl_dns.shared.diagnosis.context import ExplainContext
@@ -116,7 +116,7 @@ def from_events(name: str, namespace: str, reader: SourceReader) -> Iterator[Uns
         yield Unserved(name, "", key, [fine(f"{key}, which you may not read", _UNKNOWN), reported])
 
 
-def find_misnamed(name: str, type_: str, pairs: Sequence[Pair], known: Sequence[Place]) -> Iterator[Unserved]:
+def find_misnamed(name: str, type_: str, pairs: Sequence[Pair], known: KnownPlaces) -> Iterator[Unserved]:
     """Yield the RecordSets that were meant for a name, but have all of it in `spec.name`."""
     for claim, record in pairs:
         has_whole_name = claim.spec.name.lower().removesuffix(".") == name
@@ -210,14 +210,14 @@ def _find_pipeline_cause(request: Request) -> "SourceFinding | None":
 
 def _find_place(request: Request, context: ExplainContext) -> Place | None:
     known = context.places(request.source.key.namespace)
-    return next(iter(availability.places_of(request.name, known)), None)
+    return next(iter(known.find_closest(request.name)), None)
 
 
 def _check_zone(request: Request, context: ExplainContext) -> Iterator[Finding]:
     """Yield whether a Zone would accept the name, as far as the namespace's grants tell."""
     namespace = request.source.key.namespace
     known = context.places(namespace)
-    places = availability.places_of(request.name, known)
+    places = known.find_closest(request.name)
     if not places:
         yield from _explain_outside(request, known, has_all_zones=context.has_all_zones)
         return
@@ -227,14 +227,14 @@ def _check_zone(request: Request, context: ExplainContext) -> Iterator[Finding]:
         step = Step("policy", _FAIL, f"{place} would refuse it: {reason}", Reason.NOT_ALLOWED_BY_ZONE)
         wanted = refusals.Wanted(namespace, place.zone, place.relative(request.name), request.type, request.source.key)
         yield Finding(step, refusals.ask_for_rule(wanted, place))
-        yield from map(Finding, refusals.usable(namespace, [place]))
+        yield from map(Finding, refusals.usable(namespace, KnownPlaces([place])))
     elif place.grant or place.zone.namespace == namespace:
         yield Finding(Step("zone", ExplanationResult.OK, f"{place} allows namespace {namespace} this name"))
     else:
         yield Finding(Step("zone", _UNKNOWN, f"it is in {place}, which gives namespace {namespace} no ZoneGrant"))
 
 
-def _explain_outside(request: Request, known: Sequence[Place], *, has_all_zones: bool) -> Iterator[Finding]:
+def _explain_outside(request: Request, known: KnownPlaces, *, has_all_zones: bool) -> Iterator[Finding]:
     namespace = request.source.key.namespace
     if not has_all_zones and not any(place.grant for place in known):
         message = f"you can see no ZoneGrant in {namespace}: no Zone admits this namespace, or grants are turned off"

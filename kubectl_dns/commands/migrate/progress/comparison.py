@@ -176,7 +176,8 @@ def _read_comparison(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests)
 def _with_unmarked(cluster: Cluster, rows: list[Row]) -> tuple[list[Row], frozenset[ObjectKey]]:
     """Look up in the ledgers which records have no marker at all. Also return the Zones whose ledgers are closed."""
     keys = {row.zone for row in rows if row.result is Result.LEFT}
-    found = [ledger for key in sorted(keys) if (ledger := ledgers.find_readable(cluster, key))]
+    reader = ledgers.LedgerReader(cluster)
+    found = [ledger for key in sorted(keys) if (ledger := reader.find_readable(key))]
     record_sets = reading.list_visible(cluster, RecordSet, found[0].key.namespace) if found else []
     unread = frozenset(keys - {ledger.key for ledger in found})
     return results.with_unmarked(rows, takeovers.list_takeovers(found, record_sets)), unread

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from kubectl_dns.objects import availability, claims, problems
+from kubectl_dns.objects import claims, problems
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import INGRESS, Request
 from kubectl_dns.shared.diagnosis import other_types
@@ -83,8 +83,8 @@ def _excuse_conflict(pair: Pair, view: View, servers: Sequence[str] | None) -> E
         return None
     if hides_values(spec):
         return _UNREADABLE
-    is_private = any(place.private for place in view.known if place.zone == record.zone)
-    if not is_private:
+    place = view.known.find(record.zone)
+    if place is None or not place.private:
         return None  # core has compared the values
     is_answered = _is_answered(record, view, servers)
     if is_answered is None:
@@ -104,8 +104,8 @@ def _has_unmanaged_twin(pair: Pair, view: View, servers: Sequence[str] | None) -
     """Return whether an unmanaged record gives the answer of a RecordSet. None if that cannot be told."""
     claim, record = pair
     is_proxied = hides_values(claims.spec_document(claim))
-    for unmanaged in view.inventory(record.zone).items:
-        if (unmanaged.record.name, unmanaged.record.type) == (record.name, record.type):
+    for unmanaged in view.inventory(record.zone).find_at(record.name):
+        if unmanaged.record.type == record.type:
             return hides_values(unmanaged.spec) == is_proxied and _is_answered(record, view, servers)
     # Behind a proxy, a name server never shows the record's own values, so it cannot confirm them.
     return _is_answered(record, view, None if is_proxied else servers)
@@ -115,7 +115,7 @@ def _is_answered(record: ClaimedRecord, view: View, servers: Sequence[str] | Non
     """Return whether a Zone answers with exactly the values of a RecordSet. None if that cannot be told."""
     from kubectl_dns.shared.diagnosis.other_answers import find_answer  # noqa: PLC0415 — slow imports that a live name does not need
 
-    places = [place for place in availability.places_of(record.name, view.known) if place.zone == record.zone]
+    places = [place for place in view.known.find_closest(record.name) if place.zone == record.zone]
     if not places:
         return None
     answer = find_answer(view, places[0], record.name, record.type, servers)

@@ -269,10 +269,10 @@ class RequestCheck:
         return self._reader.now()
 
     def _find_place(self, request: Request) -> availability.Place | None:
-        return next(iter(availability.places_of(request.name, self._view.known)), None)
+        return next(iter(self._view.known.find_closest(request.name)), None)
 
     def _find_answers(self, outcome: Outcome, *, asks_dns: bool = True) -> list[OtherAnswer]:
-        places = availability.places_of(outcome.name, self._view.known)
+        places = self._view.known.find_closest(outcome.name)
         type_ = "" if outcome.type in {"A", "CNAME"} else outcome.type
         servers = self._servers if asks_dns else None
         return [find_answer(self._view, place, outcome.name, type_, servers) for place in places]

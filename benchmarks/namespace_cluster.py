@@ -1,0 +1,206 @@
+"""A cluster of many teams that answers the plugin from memory, and counts its requests.
+
+Each team has healthy RecordSets, refused ones, Ingresses and a route with problems, and a grant. Every fifth team also
+has a Zone of its own, with a quota and unmanaged records.
+"""
+
+import re
+import time
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, nullcontext
+from email.message import Message
+from http import HTTPStatus
+from pathlib import Path
+from types import SimpleNamespace
+from unittest import mock
+from urllib.parse import parse_qsl
+
+import orjson
+
+from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.inputs import options
+from libdnsapi.api.names import RECORDSET_FINALIZER
+
+TEAMS_PER_ZONE = 5
+HOME = "dns"
+_THEN = "2026-01-01T00:00:00Z"
+_PROVIDER = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
+_SHARED = {"namespace": HOME, "name": "example.com"}
+_PATH = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/([^/]+))?/(\w+)(?:/([^/]+))?")
+_SERVED = {
+    "externaldns.k8s.io/v1alpha1": ("dnsproviders", "clusterdnsproviders"),
+    "gateway.networking.k8s.io/v1": ("gateways", "httproutes"),
+}
+
+
+class ManyNamespaces:
+    """The API server. A user with `readable` namespaces may read nothing else, and no cluster-scoped object."""
+
+    def __init__(self, teams: int, readable: Collection[str] | None = None) -> None:
+        """Store the objects of the platform and of each team."""
+        self.requests = Counter[str]()
+        """By resource. The further pages of a list count as `pages`."""
+        self._readable = readable
+        self._objects = defaultdict[tuple[str, str], list[Document]](list)
+        """By resource and namespace. Each object is also under the namespace ""."""
+        stored = list(_make_platform())
+        for number in range(teams):
+            stored += _make_team(f"team-{number}")
+            if number % TEAMS_PER_ZONE == 0:
+                stored += _make_own_zone(f"team-{number}")
+        for resource, document in stored:
+            for namespace in {"", document["metadata"].get("namespace", "")}:
+                self._objects[resource, namespace].append(document)
+
+    @contextmanager
+    def serving(self) -> Iterator[None]:
+        """Answer all connections of the plugin in this process."""
+
+        def send(cluster: Cluster, _method: str, path: str, *_: object) -> tuple[SimpleNamespace, bytes]:
+            cluster._date = "Sat, 02 Jan 2027 12:00:00 GMT", time.monotonic()  # noqa: SLF001 — as the real method does
+            status, answer = self._answer(path)
+            return SimpleNamespace(status=status, reason="", headers=Message()), orjson.dumps(answer)
+
+        with (
+            mock.patch.object(Cluster, "_send", send),
+            mock.patch.object(options, "connect", _connect),
+            mock.patch.object(options, "subprocess", SimpleNamespace(run=_show_namespace)),
+        ):
+            yield
+
+    def _answer(self, address: str) -> tuple[int, Document]:
+        path, _, query_text = address.partition("?")
+        query = dict(parse_qsl(query_text))
+        parts = _PATH.fullmatch(path)
+        if parts is None:
+            self.requests["discovery"] += 1
+            return HTTPStatus.OK, _discover(path)
+
+        namespace, resource, name = parts.groups("")
+        self.requests["pages" if "continue" in query else resource] += 1
+        if self._readable is not None and namespace not in self._readable:
+            return HTTPStatus.FORBIDDEN, {"message": f"{resource} is forbidden"}
+        found = self._objects[resource, namespace]
+        if not name:
+            return HTTPStatus.OK, _cut_page(found, query)
+        for document in found:
+            if document["metadata"]["name"] == name:
+                return HTTPStatus.OK, document
+        return HTTPStatus.NOT_FOUND, {"message": f"{resource} {name} not found"}
+
+
+def _connect(_flags: object) -> nullcontext[Cluster]:
+    return nullcontext(Cluster(Path("none")))
+
+
+def _show_namespace(*_: object, **__: object) -> SimpleNamespace:
+    """Answer in place of `kubectl config view`."""
+    return SimpleNamespace(returncode=0, stdout=HOME)
+
+
+def _discover(path: str) -> Document:
+    if path == "/apis":
+        groups = [{"name": version.partition("/")[0], "versions": [{"groupVersion": version}]} for version in _SERVED]
+        return {"groups": groups}
+    return {"resources": [{"name": name} for name in _SERVED.get(path.removeprefix("/apis/"), ())]}
+
+
+def _cut_page(documents: list[Document], query: dict[str, str]) -> Document:
+    if "labelSelector" in query:
+        label, _, value = query["labelSelector"].partition("=")
+        documents = [document for document in documents if document["metadata"].get("labels", {}).get(label) == value]
+    first = int(query.get("continue", 0))
+    end = first + int(query.get("limit", len(documents)))
+    return {"metadata": {"continue": str(end) if end < len(documents) else ""}, "items": documents[first:end]}
+
+
+def _make_object(kind: str, namespace: str, name: str, spec: Document, status: Document | None = None) -> Document:
+    metadata = {"name": name, "uid": f"{kind}-{namespace}-{name}", "generation": 1, "creationTimestamp": _THEN}
+    if namespace:
+        metadata["namespace"] = namespace
+    return {"kind": kind, "metadata": metadata, "spec": spec, "status": status or {}}
+
+
+def _make_condition(type_: str, status: str = "True", reason: str = "") -> Document:
+    verdict = {"type": type_, "status": status, "reason": reason or type_, "message": ""}
+    return verdict | {"observedGeneration": 1, "lastTransitionTime": _THEN}
+
+
+def _make_live_status() -> Document:
+    return {"conditions": [_make_condition("Accepted"), _make_condition("Programmed")], "observedGeneration": 1}
+
+
+def _make_zone(namespace: str, domain: str) -> Document:
+    spec = {"domainName": domain, "provider": _PROVIDER, "zoneClassRef": {"name": "public"}}
+    status = _make_live_status() | {"nameServers": ["ns.example.org"], "unmanagedRecordSets": 0}
+    return _make_object("Zone", namespace, domain, spec, status)
+
+
+def _make_record_set(team: str, name: str, zone: Document, refusal: str = "") -> Document:
+    spec = {"zoneRef": zone, "provider": _PROVIDER, "type": "A", "name": name, "a": {"addresses": ["192.0.2.1"]}}
+    if refusal:
+        status = {"conditions": [_make_condition("Accepted", "False", refusal)], "observedGeneration": 1}
+        return _make_object("RecordSet", team, name, spec | {"ttl": 300}, status)
+    status = _make_live_status() | {"fqdn": f"{name}.{zone['name']}", "zone": {"ref": zone}}
+    document = _make_object("RecordSet", team, name, spec | {"ttl": 300}, status)
+    document["metadata"]["finalizers"] = [RECORDSET_FINALIZER]
+    return document
+
+
+def _make_ingress(team: str, name: str, host: str, *, has_address: bool = True) -> Document:
+    status = {"loadBalancer": {"ingress": [{"ip": "192.0.2.2"}]}} if has_address else {}
+    return _make_object("Ingress", team, name, {"rules": [{"host": host}]}, status)
+
+
+def _make_platform() -> Iterator[tuple[str, Document]]:
+    yield "namespaces", _make_object("Namespace", "", HOME, {})
+    yield "zones", _make_zone(HOME, "example.com")
+    pipeline = {"type": "dns-api", "zones": {"refs": [_SHARED]}}
+    yield "clusterdnsproviders", _make_object("ClusterDNSProvider", "", "shared", pipeline)
+
+
+def _make_team(team: str) -> Iterator[tuple[str, Document]]:
+    yield "namespaces", _make_object("Namespace", "", team, {})
+    allowed = {"name": {"pattern": rf".+\.{team}"}, "types": ["A"]}
+    grant = {"zoneRef": _SHARED, "domainName": "example.com", "provider": _PROVIDER, "records": [allowed]}
+    yield "zonegrants", _make_object("ZoneGrant", team, "dns.example.com", grant)
+
+    for number in range(5):
+        yield "recordsets", _make_record_set(team, f"r{number}.{team}", _SHARED)
+    yield "recordsets", _make_record_set(team, f"not-{team}", _SHARED, "NotAllowedByZone")
+    yield "recordsets", _make_record_set(team, "lost", {"namespace": team, "name": "missing"}, "ZoneNotResolved")
+
+    yield "ingresses", _make_ingress(team, "foreign", f"{team}.other.test")
+    yield "ingresses", _make_ingress(team, "misspelt", f"{team}.exampel.com")
+    yield "ingresses", _make_ingress(team, "unpublished", f"web.{team}.example.com")
+    yield "ingresses", _make_ingress(team, "waiting", f"new.{team}.example.com", has_address=False)
+
+    listener = {"name": "web", "port": 80, "protocol": "HTTP"}
+    yield "gateways", _make_object("Gateway", team, "own", {"gatewayClassName": "public", "listeners": [listener]})
+    route = {"parentRefs": [{"name": "own"}], "hostnames": [f"route.{team}.example.com"]}
+    yield "httproutes", _make_object("HTTPRoute", team, "unaccepted", route)
+
+
+def _make_own_zone(team: str) -> Iterator[tuple[str, Document]]:
+    domain = f"{team}.example"
+    reference = {"namespace": team, "name": domain}
+    zone = _make_zone(team, domain)
+    zone["metadata"]["annotations"] = {"dns.appthrust.io/list-unmanaged": "true"}
+    zone["spec"]["quotas"] = [{"name": "all", "namespaces": {"selector": {}}, "perNamespace": 100}]
+    zone["status"]["unmanagedRecordSets"] = 1
+    yield "zones", zone
+
+    described = {"ref": reference, "domainName": domain, "zoneClassRef": {"namespace": team, "name": "public"}}
+    ledger = {"provider": _PROVIDER, "zone": described | {"observedGeneration": 1}}
+    yield "zoneunits", _make_object("ZoneUnit", team, domain, ledger)
+
+    unmanaged = {"name": f"old.{domain}", "type": "A", "content": {"ttl": 300, "a": {"addresses": ["192.0.2.3"]}}}
+    listing = {"zoneRef": {"name": domain}, "provider": _PROVIDER, "recordSets": [unmanaged]}
+    page = _make_object("ZoneInventory", team, domain, listing | {"page": 1, "pages": 1, "omitted": 0})
+    page["metadata"]["labels"] = {"dns.appthrust.io/inventory-of": domain}
+    yield "zoneinventories", page
+
+    yield "recordsets", _make_record_set(team, "www", reference)
+    yield "ingresses", _make_ingress(team, "no-pipeline", f"shop.{domain}")
+    yield "ingresses", _make_ingress(team, "answered", f"old.{domain}")

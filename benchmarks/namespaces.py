@@ -1,0 +1,85 @@
+"""CPU time and requests of the plugin's views of a whole cluster, with 100 and with 1,000 namespaces.
+
+`python -m benchmarks.namespaces [--runs N]` prints JSON lines. The user is an administrator. The cluster is in memory,
+so the CPU time includes the encoding of its answers. It does not include the imports.
+"""
+
+import argparse
+import gc
+import io
+import sys
+import time
+from collections.abc import Callable, Mapping
+from contextlib import redirect_stderr, redirect_stdout
+from functools import partial
+from pathlib import Path
+from unittest import mock
+
+from benchmarks.machine import facts
+from benchmarks.namespace_cluster import HOME, ManyNamespaces
+from benchmarks.rig import emit
+from benchmarks.runs import summary
+from kubectl_dns.commands.ui import routes
+from kubectl_dns.commands.ui.session import Session
+from kubectl_dns.commands.ui.snapshot import Snapshots
+from kubectl_dns.start import main as plugin
+from libdnsapi.api.meta import JsonObject
+
+FEW, MANY = 100, 1000
+MOST_GROWTH = 12
+"""The goal: ten times the namespaces cost at most this many times the CPU."""
+
+
+def run_command(*arguments: str) -> None:
+    """Run a command of the plugin in this process, and drop its output."""
+    argv = ["kubectl-dns", "--debug", *arguments]
+    with mock.patch.object(sys, "argv", argv), redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
+        assert plugin.run() == 0
+
+
+def open_console() -> None:
+    """Read the console's snapshot, and render its first page."""
+    snapshots = Snapshots(Session(Path("none"), "bench", "admin", HOME))
+    assert routes.answer(snapshots, "GET", "", {}).status == 200
+
+
+CASES: Mapping[str, Callable[[], None]] = {
+    "problems": partial(run_command, "records", "--problems", "--all-namespaces"),
+    "zones": partial(run_command, "zones", "--all-namespaces"),
+    "console": open_console,
+}
+
+
+def measure(case: str, teams: int) -> JsonObject:
+    """Return the figures of one run. The garbage collector is off, as it is in a command."""
+    cluster = ManyNamespaces(teams)
+    gc.collect()
+    gc.disable()
+    with cluster.serving():
+        began = time.process_time()
+        CASES[case]()
+        spent = time.process_time() - began
+    gc.enable()
+    pages = cluster.requests.pop("pages", 0)
+    return {"cpu_seconds": round(spent, 3), "requests": cluster.requests.total(), "further_pages": pages}
+
+
+def main() -> None:
+    """Read the options and run."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--runs", type=int, default=3)
+    runs = parser.parse_args().runs
+    emit(facts())
+    for case in CASES:
+        measure(case, 1)  # imports all that the case needs
+        seconds = {}
+        for teams in (FEW, MANY):
+            row = summary([measure(case, teams) for _ in range(runs)])
+            emit({"bench": "namespaces", "case": case, "n": teams, **row})
+            seconds[teams] = float(str(row["cpu_seconds"]))
+        growth = round(seconds[MANY] / seconds[FEW], 1)
+        emit({"bench": "namespaces", "case": case, "cpu_growth": growth, "goal": MOST_GROWTH})
+
+
+if __name__ == "__main__":
+    main()

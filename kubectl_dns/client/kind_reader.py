@@ -1,0 +1,117 @@
+"""Reads the objects of one kind piece by piece, with a number of requests that does not grow with the cluster."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import cached_property
+from typing import TypeVar
+
+from kubectl_dns.client.cluster import DNS, Cluster, Document
+from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api.meta import ObjectKey
+
+T = TypeVar("T")
+MOST_NARROW_REQUESTS = 3
+"""After so many requests for a namespace or an object, one list of all namespaces answers all further questions."""
+_NEVER_LISTED_UNASKED = frozenset({"pods", "configmaps", "secrets"})
+"""A cluster has gigabytes of these, and few of them concern DNS."""
+
+
+class KindReader:
+    """Asks for what is needed, and lists all namespaces once that is much. It reads nothing twice.
+
+    A question about one team stays cheap in a large cluster. A user who may not list all namespaces is refused once,
+    and goes on with narrow requests. All methods raise RequestError, also for a refusal that they remember.
+    """
+
+    def __init__(self, cluster: Cluster, resource: str, api_version: str = DNS) -> None:
+        """Read nothing yet."""
+        self._cluster = cluster
+        self._resource = resource
+        self._api_version = api_version
+        self._all: list[Document] | None = None
+        self._lists: dict[tuple[str, str], list[Document] | RequestError] = {}
+        """The answers, by namespace and label selector."""
+        self._objects: dict[ObjectKey, Document | RequestError | None] = {}
+
+    def list_all(self, *, exact: bool = True) -> list[Document]:
+        """Return the objects of all namespaces. `Cluster.list` explains `exact`."""
+        self._all = self._request_list("", exact=exact)
+        return self._all
+
+    def list_namespace(self, namespace: str) -> list[Document]:
+        """Return the objects of a namespace, or all for ""."""
+        if not namespace:
+            return self.list_all()
+        if (namespace, "") not in self._lists and self._has_all():
+            return self._by_namespace.get(namespace, [])
+        return self._request_list(namespace)
+
+    def list_labelled(self, namespace: str, label: str, value: str) -> list[Document]:
+        """Return the objects of a namespace whose label has this value."""
+        selector = f"{label}={value}"
+        if (namespace, selector) not in self._lists and self._has_all():
+            return self._by_label.get((namespace, label, value), [])
+        return self._request_list(namespace, selector)
+
+    def find(self, key: ObjectKey) -> Document | None:
+        """Return one object, or None if it does not exist."""
+        if key not in self._objects and self._has_all():
+            return self._by_key.get(key)
+        if key not in self._objects:
+            self._objects[key] = _attempt(lambda: self._cluster.find(self._resource, key, self._api_version))
+        return _raise_refusal(self._objects[key])
+
+    def _has_all(self) -> bool:
+        """Return True if all objects are known. They are listed now if the narrow requests are used up."""
+        is_much = len(self._lists) + len(self._objects) >= MOST_NARROW_REQUESTS
+        if self._all is None and is_much and self._resource not in _NEVER_LISTED_UNASKED:
+            # Whatever keeps us from listing all, a narrow request may still succeed, and reports its own failure.
+            with suppress(RequestError):
+                self.list_all()
+        return self._all is not None
+
+    def _request_list(self, namespace: str, selector: str = "", *, exact: bool = True) -> list[Document]:
+        if (namespace, selector) not in self._lists:
+            self._lists[namespace, selector] = _attempt(
+                lambda: self._cluster.list(self._resource, namespace, self._api_version, selector, exact=exact)
+            )
+        return _raise_refusal(self._lists[namespace, selector])
+
+    @cached_property
+    def _by_key(self) -> dict[ObjectKey, Document]:
+        return {_read_key(document): document for document in self._all or ()}
+
+    @cached_property
+    def _by_namespace(self) -> dict[str, list[Document]]:
+        by_namespace: dict[str, list[Document]] = {}
+        for document in self._all or ():
+            by_namespace.setdefault(_read_key(document).namespace, []).append(document)
+        return by_namespace
+
+    @cached_property
+    def _by_label(self) -> dict[tuple[str, str, str], list[Document]]:
+        by_label: dict[tuple[str, str, str], list[Document]] = {}
+        for document in self._all or ():
+            namespace = _read_key(document).namespace
+            for label, value in (document["metadata"].get("labels") or {}).items():
+                by_label.setdefault((namespace, label, value), []).append(document)
+        return by_label
+
+
+def _read_key(document: Document) -> ObjectKey:
+    metadata = document["metadata"]
+    return ObjectKey(metadata.get("namespace", ""), metadata["name"])
+
+
+def _attempt(request: Callable[[], T]) -> T | RequestError:
+    try:
+        return request()
+    except RequestError as error:
+        return error
+
+
+def _raise_refusal(answer: T | RequestError) -> T:
+    if isinstance(answer, RequestError):
+        # Each raise would add to the traceback of a remembered error.
+        raise answer.with_traceback(None)
+    return answer
