@@ -6,7 +6,7 @@ from libdnsapi.runtime.imports import imports
 
 ARGUMENTS = sys.argv[1:]
 
-with imports(extra="core", without=["rich"]):
+with imports(extra="core", without=["rich"], descriptions=False):
     if ARGUMENTS[:1] == ["release"]:
         from core_controller.release import main
 

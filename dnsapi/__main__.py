@@ -15,6 +15,7 @@ def run() -> int:
     import gc  # noqa: PLC0415 — help and completion need none of these imports
     from importlib.util import find_spec  # noqa: PLC0415
 
+    from libdnsapi.api import _model_options  # noqa: PLC0415
     from libdnsapi.runtime.imports import imports  # noqa: PLC0415
 
     arguments = sys.argv[1:]
@@ -28,7 +29,9 @@ def run() -> int:
             signal.SIGPIPE, signal.SIG_DFL
         )  # a reader that goes away, such as `head`, ends it as it ends `cat`
         return main(arguments, called())
-    with imports(extra="cli"):
+    # A command uses few of the models that it imports. A service builds all at its start, so that no change waits.
+    _model_options.is_deferred = True
+    with imports(extra="cli", descriptions=False):
         if for_shell:
             from kubectl_dns.start.shell_completion import run as run_command  # noqa: PLC0415 — the extra may be missing
         else:

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="route53", without=["rich", "httpx", "httpx2", "OpenSSL"]):
+with imports(extra="route53", without=["rich", "httpx", "httpx2", "OpenSSL"], descriptions=False):
     from route53_controller.main import main
 
 

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="webhook", without=["rich"]):
+with imports(extra="webhook", without=["rich"], descriptions=False):
     from webhook.main import main
 
 

@@ -11,6 +11,8 @@ from typing import NamedTuple, Self
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 from pydantic.alias_generators import to_camel
 
+from libdnsapi.api import _model_options
+
 JsonObject = dict[str, JsonValue]
 
 
@@ -22,7 +24,8 @@ class WireModel(BaseModel):
         populate_by_name=True,
         frozen=True,
         extra="ignore",
-        use_attribute_docstrings=True,
+        use_attribute_docstrings=_model_options.has_descriptions,
+        defer_build=_model_options.is_deferred,
     )
 
     def to_json(self) -> JsonObject:

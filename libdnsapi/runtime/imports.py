@@ -11,10 +11,11 @@ from contextlib import contextmanager
 from importlib.util import find_spec
 
 from libdnsapi import __version__
+from libdnsapi.api import _model_options
 
 
 @contextmanager
-def imports(extra: str, without: Collection[str] = ()) -> Iterator[None]:
+def imports(extra: str, without: Collection[str] = (), *, descriptions: bool = True) -> Iterator[None]:
     """Use this context around a service's imports. If `extra` is missing, exit with the command that installs it.
 
     The garbage collector is off meanwhile. It would find nothing and take a tenth of the start time. `--version` is
@@ -22,10 +23,15 @@ def imports(extra: str, without: Collection[str] = ()) -> Iterator[None]:
 
     `without` names packages that the service does not use, but that its libraries load if they are installed: structlog
     loads rich, and aiobotocore httpx. Inside the context they count as missing.
+
+    Without `descriptions`, the fields of all API models that the process imports from here on have none, also in their
+    JSON schemas. Only generators of CRDs and documentation need them. Settings keep theirs, for `--help`.
     """
     if sys.argv[1:] == ["--version"]:
         sys.stdout.write(f"dnsapi {__version__}\n")
         sys.exit()
+    if not descriptions:
+        _model_options.has_descriptions = False
     gc.disable()
     try:
         with _hidden(without):

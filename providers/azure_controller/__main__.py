@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="azure", without=["rich"]):
+with imports(extra="azure", without=["rich"], descriptions=False):
     from azure_controller.main import main
 
 

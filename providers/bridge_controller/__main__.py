@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="bridge", without=["rich"]):
+with imports(extra="bridge", without=["rich"], descriptions=False):
     from bridge_controller.main import main
 
 

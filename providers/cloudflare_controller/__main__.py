@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="cloudflare", without=["rich"]):
+with imports(extra="cloudflare", without=["rich"], descriptions=False):
     from cloudflare_controller.main import main
 
 

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="google", without=["rich"]):
+with imports(extra="google", without=["rich"], descriptions=False):
     from google_controller.main import main
 
 

@@ -4,7 +4,7 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="rfc2136", without=["rich"]):
+with imports(extra="rfc2136", without=["rich"], descriptions=False):
     from rfc2136_controller.main import main
 
 

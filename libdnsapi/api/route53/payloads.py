@@ -23,7 +23,6 @@ class ClosedModel(WireModel):
         populate_by_name=True,
         frozen=True,
         extra="forbid",
-        use_attribute_docstrings=True,
     )
 
 

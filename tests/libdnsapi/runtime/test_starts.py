@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from libdnsapi._sources.kinds.table import KINDS
+from libdnsapi.runtime.settings import RuntimeSettings
 from sources_controller.settings import KNOWN_SOURCES
 
 _REPORT = """
@@ -20,6 +21,8 @@ try:
 except SystemExit as end:
     {}
     report = dict(status=end.code or 0, collects=gc.isenabled(), frozen=gc.get_freeze_count(), modules=[*sys.modules])
+    from libdnsapi.api.meta import WireModel
+    report["models"] = [WireModel.model_config[name] for name in ("use_attribute_docstrings", "defer_build")]
     print()
     print(json.dumps(report))
 """
@@ -44,7 +47,8 @@ UNUSED = {
 def started(service: str) -> dict[str, Any]:
     code = _REPORT.format(*STARTS[service])
     answer = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — our own
-    return json.loads(answer.stdout.splitlines()[-1])
+    *help_lines, report = answer.stdout.splitlines()
+    return json.loads(report) | {"help": " ".join(" ".join(help_lines).split())}
 
 
 @pytest.mark.slow
@@ -60,6 +64,14 @@ def test_what_is_imported_is_not_searched_for_garbage_and_all_else_is(service: s
 @pytest.mark.parametrize("service", STARTS)
 def test_large_modules_that_a_service_does_not_use_are_not_loaded(service: str) -> None:
     assert not (NEVER_USED | UNUSED[service]).intersection(started(service)["modules"])
+
+
+@pytest.mark.parametrize("service", STARTS)
+def test_models_are_built_at_once_and_without_descriptions_but_options_keep_their_help(service: str) -> None:
+    report = started(service)
+
+    assert report["models"] == [False, False]
+    assert RuntimeSettings.model_fields["log_level"].description in report["help"]
 
 
 def test_no_admission_waits_for_re2_to_load() -> None:
