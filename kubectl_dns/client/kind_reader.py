@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import TypeVar
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
-from kubectl_dns.terminal.errors import RequestError
+from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.meta import ObjectKey
 
 T = TypeVar("T")
@@ -31,7 +31,7 @@ class KindReader:
         self._all: list[Document] | None = None
         self._lists: dict[tuple[str, str], list[Document] | RequestError] = {}
         """The answers, by namespace and label selector."""
-        self._objects: dict[ObjectKey, Document | RequestError | None] = {}
+        self._objects: dict[ObjectKey, Document | RequestError] = {}
 
     def list_all(self, *, exact: bool = True) -> list[Document]:
         """Return the objects of all namespaces. `Cluster.list` explains `exact`."""
@@ -58,8 +58,12 @@ class KindReader:
         if key not in self._objects and self._has_all():
             return self._by_key.get(key)
         if key not in self._objects:
-            self._objects[key] = _attempt(lambda: self._cluster.find(self._resource, key, self._api_version))
-        return _raise_refusal(self._objects[key])
+            self._objects[key] = _attempt(
+                lambda: self._cluster.get(self._resource, key.name, key.namespace, self._api_version)
+            )
+        answer = self._objects[key]
+        is_missing = isinstance(answer, RequestError) and answer.status == NOT_FOUND
+        return None if is_missing else _raise_refusal(answer)
 
     def _has_all(self) -> bool:
         """Return True if all objects are known. They are listed now if the narrow requests are used up."""
