@@ -12,8 +12,8 @@ from libdnsapi.api.meta import ObjectKey
 T = TypeVar("T")
 MOST_NARROW_REQUESTS = 3
 """After so many requests for a namespace or an object, one list of all namespaces answers all further questions."""
-_NEVER_LISTED_UNASKED = frozenset({"pods", "configmaps", "secrets"})
-"""A cluster has gigabytes of these, and few of them concern DNS."""
+_NEVER_LISTED_UNASKED = frozenset({"pods", "configmaps", "secrets", "recordsets"})
+"""A cluster can have gigabytes of these. A plan or a wait for four RecordSets must not read a hundred thousand."""
 
 
 class KindReader:

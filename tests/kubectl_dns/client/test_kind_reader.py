@@ -72,7 +72,7 @@ def test_a_tenant_is_refused_all_namespaces_once_and_reads_its_own(open_reader: 
     assert server.requests.total() == 12
 
 
-@pytest.mark.parametrize("resource", ["pods", "configmaps", "secrets"])
+@pytest.mark.parametrize("resource", ["pods", "configmaps", "secrets", "recordsets"])
 def test_huge_kinds_are_read_only_as_far_as_they_are_asked_for(open_reader: Open, resource: str) -> None:
     server, reader = open_reader(resource)
 
