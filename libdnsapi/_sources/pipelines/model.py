@@ -255,6 +255,13 @@ class PipelineTable:
     pipelines: Mapping[ObjectKey, Pipeline] = field(default_factory=dict)
     domains: frozenset[str] = frozenset()
     """The domains of all Zones, also of those that no pipeline uses."""
+    _by_namespace: dict[str, list[Pipeline]] = field(init=False, repr=False, compare=False, default_factory=dict)
+    """The pipelines in the order of their keys. Those of the cluster are under the empty name."""
+
+    def __post_init__(self) -> None:
+        """Index the pipelines, because each of a thousand namespaces can have its own."""
+        for key in sorted(self.pipelines):
+            self._by_namespace.setdefault(key.namespace, []).append(self.pipelines[key])
 
     def has_zone_for(self, name: str) -> bool:
         """Return True if any Zone of the cluster contains a name."""
@@ -266,8 +273,8 @@ class PipelineTable:
 
     def candidates(self, namespace: str) -> tuple[Pipeline, ...]:
         """Return the pipelines that objects of a namespace may use: the cluster's, and the namespace's own."""
-        usable = (pipeline for key, pipeline in self.pipelines.items() if key.namespace in ("", namespace))
-        return tuple(sorted(usable, key=lambda pipeline: pipeline.key))
+        own = self._by_namespace.get(namespace, ()) if namespace else ()
+        return (*self._by_namespace.get("", ()), *own)
 
     def readings(self, namespace: str, name: str) -> list[Reading]:
         """Return the rules for reading sources of each pipeline that could publish a host name; never an empty list."""
