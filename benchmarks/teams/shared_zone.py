@@ -21,7 +21,7 @@ EACH = 10
 """The records of an ordinary team."""
 QUIET_TEAM = 20
 QUIET = f"team-{QUIET_TEAM}"
-"""Its items are in a slice, like those of all but the first ten teams."""
+"""Its items are in a slice, like those of all but the first two teams."""
 SHARED, APART, PEER = "zone", "apart", "peer"
 OTHER_ACCOUNT = "210987654321"
 EDIT_SECONDS = 3.0
