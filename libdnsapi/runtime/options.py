@@ -27,6 +27,7 @@ USAGE_ERROR = 2
 _KINDS: Mapping[str, str] = {
     "str": "TEXT",
     "int": "NUMBER",
+    "{int,None}": "NUMBER",
     "float": "NUMBER",
     "timedelta": "DURATION",
     "{Path,None}": "FILE",
