@@ -63,7 +63,8 @@ class SourceEvents:
             if not finding.quiet:
                 subject = finding.subject._replace(name="" if origin == EVALUATION else origin)
                 stands = partial(self._confirm, source, origin, finding)
-                self.emit(source, replace(finding, subject=subject), action, stands)
+                applies = partial(self._says, source, origin, finding)
+                self.emit(source, replace(finding, subject=subject), action, stands, applies)
 
     def of_names(self, source: SourceKey) -> list[tuple[str, SourceFinding]]:
         """Return the current findings for an object's host names."""
@@ -99,11 +100,16 @@ class SourceEvents:
         return record_set in self._not_live.get(source, ()) or self.has_recovered(source)
 
     def emit(
-        self, source: SourceKey, finding: SourceFinding, action: str, stands: Callable[[], bool] = lambda: True
+        self,
+        source: SourceKey,
+        finding: SourceFinding,
+        action: str,
+        stands: Callable[[], bool] = lambda: True,
+        applies: Callable[[], bool] | None = None,
     ) -> None:
         """Emit an Event, even a repeated one, if `stands` returns True.
 
-        With `finding.patient`, wait before checking.
+        With `finding.report_after_delay`, wait before checking. After long in the queue, `applies` decides.
         """
         regarding = self._lookup(source)
         if regarding is None:
@@ -112,7 +118,7 @@ class SourceEvents:
         note = finding.note
         if paths := [entry_path(index) for index in concerned_entries(finding, self._entries(source))[:ENTRIES_SHOWN]]:
             regarding, note = regarding.model_copy(update={"field_path": paths[0]}), f"{', '.join(paths)}: {note}"
-        event = Event(regarding, type_, finding.reason, note, action)
+        event = Event(regarding, type_, finding.reason, note, action, applies=applies)
         if finding.report_after_delay:
             self._recorder.emit_if_it_stays(event, stands)
         elif stands():

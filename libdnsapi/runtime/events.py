@@ -4,6 +4,7 @@
 - An Event that equals one from the last six minutes is added to a series. The first repetition is written at once,
   later ones at most once a minute.
 - `emit_if_it_stays` waits some seconds and emits the Event only if it is still true.
+- An Event that has waited long behind others is dropped if its `applies` says that it is no longer true.
 - Each object can have 25 new Events of each type at once and then one every five minutes, so Normal Events never
   displace a Warning. All objects together have a limit per second.
 """
@@ -11,7 +12,7 @@
 import asyncio
 from collections import OrderedDict, deque
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from hashlib import blake2b
 from typing import Literal
@@ -53,6 +54,8 @@ class Event:
     note: str
     action: str
     related: ObjectReference | None = None
+    applies: Callable[[], bool] | None = field(default=None, compare=False, repr=False)
+    """Says whether the Event is still true. It is asked only if the Event has waited in the queue for `PATIENCE`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +153,8 @@ class EventRecorder:
             while True:
                 event, moment = await self._queue.get()
                 try:
-                    await self._record(event, moment)
+                    if not self._is_outdated(event, moment):
+                        await self._record(event, moment)
                 finally:
                     self._queue.task_done()
         finally:
@@ -165,6 +169,12 @@ class EventRecorder:
         except TimeoutError:
             return False
         return True
+
+    def _is_outdated(self, event: Event, moment: datetime) -> bool:
+        """Return True if an Event has ended while it waited. It would mislead, and hold up those that are true."""
+        if event.applies is None or self._clock.now() - moment < PATIENCE:
+            return False
+        return not _still_stands(event, event.applies)
 
     async def _record(self, event: Event, moment: datetime) -> None:
         known = self._series.get(fingerprint(event))
@@ -238,7 +248,9 @@ class EventRecorder:
                 left = self._patient[0].due - self._clock.monotonic()
                 if left > 0:
                     await self._clock.sleep(timedelta(seconds=left))
-                elif _still_stands(first := self._patient.popleft()):
+                    continue
+                first = self._patient.popleft()
+                if _still_stands(first.event, first.stands):
                     self.emit(first.event)
             self._put_off.clear()
             await self._put_off.wait()
@@ -297,12 +309,12 @@ class EventRecorder:
         self._outcomes.labels(outcome).inc()
 
 
-def _still_stands(patient: _Patient) -> bool:
+def _still_stands(event: Event, stands: Callable[[], bool]) -> bool:
     """Return True if an Event is still true. If that cannot be decided, return False."""
     try:
-        return patient.stands()
+        return stands()
     except Exception as error:  # one failing check must not stop the others
-        log.debug("event not asked for", reason=patient.event.reason, error=type(error).__name__)
+        log.debug("event not asked for", reason=event.reason, error=type(error).__name__)
         return False
 
 

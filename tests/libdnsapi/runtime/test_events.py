@@ -278,3 +278,17 @@ async def test_normal_events_do_not_use_up_the_limit_for_warnings(scene: Scene) 
         await settle(100)
     await scene.emit()
     assert sorted(str(event["type"]) for event in scene.events()) == ["Normal"] * 25 + ["Warning"]
+
+
+async def test_an_event_that_ended_during_a_long_wait_is_not_written() -> None:
+    scene = Scene(EventLimits(burst=1, rate=1 / 6))
+    for note in ("first", "second", "waited briefly", "ended", "ended too"):
+        scene.recorder.emit(Event(ZONE, "Warning", "Broken", note, "Program", applies=lambda: False))
+    scene.recorder.emit(Event(ZONE, "Warning", "Broken", "still true", "Program", applies=lambda: True))
+    scene.recorder.emit(Event(ZONE, "Normal", "Created", "a past fact", "Program"))
+    await settle(100)
+    await scene.clock.advance(timedelta(seconds=24))
+
+    notes = {event["note"] for event in scene.events()}
+    assert notes == {"first", "second", "waited briefly", "still true", "a past fact"}
+    await scene.end()
