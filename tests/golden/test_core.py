@@ -103,7 +103,7 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name in SCENES if name.startswith("1ac4775a/")])
+@pytest.mark.parametrize("name", repeated_scenes(name for name in SCENES if name.startswith("1ac4775a/")))
 async def test_the_backfill_writes_each_status_of_0_4_0_once_and_adds_only_the_values(name: str) -> None:
     world = await taken_over(SCENES[name]())
     before = {key: world.record_set(key).status for key in world.api.keys(RECORD_SETS)}

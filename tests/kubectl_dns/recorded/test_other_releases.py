@@ -39,12 +39,9 @@ def count_errors(transcript: str) -> int:
     return len(re.findall(r"^(?:exit 2|status [45]\d\d)$", transcript, re.MULTILINE))
 
 
-def list_later_cases() -> list[object]:
-    return [(change, name) for change in CHANGES for name in CASES if name not in WITHOUT_OBJECTS]
-
-
 @pytest.mark.parametrize("user", repeated(list(HOMES), first=[OWNER]))
-@pytest.mark.parametrize(("change", "name"), list_later_cases())
+@pytest.mark.parametrize("change", repeated(CHANGES, first=["values"]))
+@pytest.mark.parametrize("name", [name for name in CASES if name not in WITHOUT_OBJECTS])
 def test_no_command_ends_at_objects_of_a_later_release(
     *, change: str, name: str, user: str, recording: Recording, webhook: Webhook, folder: Path
 ) -> None:

@@ -34,8 +34,8 @@ PROMISES = {
     "contents, one name at a time": Traits(guard=Guard.CONTENT, creates_zones=True),
     "nothing": Traits(),
 }
-FIRST = ("all", "nothing")
-"""The built-in providers lie between these two, and `.ci/run` runs the same scenarios with each of them."""
+FIRST = ("nothing",)
+"""The built-in providers promise more, and `.ci/run` runs the same scenarios with each of them."""
 
 
 def setup_of(traits: Traits) -> ProviderSetup:

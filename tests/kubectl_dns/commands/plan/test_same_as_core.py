@@ -193,6 +193,15 @@ def play(seed: int, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[s
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("seed", range(len(KINDS)))
+def test_a_plan_agrees_with_core_in_each_kind_of_zone(
+    seed: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert list(play(seed, tmp_path, monkeypatch))
+
+
+@pytest.mark.slow
+@pytest.mark.repetition
 def test_a_plan_gives_the_verdicts_and_reasons_of_core(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     reached = {one for seed in range(SEED, SEED + CLUSTERS) for one in play(seed, tmp_path, monkeypatch)}
     assert reached == PLAN_SAYS.keys()

@@ -26,6 +26,7 @@ EVENTS = (
     "lose record",
     "add name",
 )
+IN_CI = ("toggle blue", "activate green")
 
 
 @dataclass
@@ -121,11 +122,12 @@ async def find_faults(events: tuple[str, ...], order: tuple[str, ...], *, blue_h
 
 def list_cases() -> Iterator:
     """Each case has all orders that begin with its event."""
-    for length, marks in ((2, [pytest.mark.slow]), (3, [pytest.mark.slow, pytest.mark.repetition])):
-        for first in EVENTS:
-            yield pytest.param(first, length, marks=marks)
+    for length, first in product((2, 3), EVENTS):
+        is_in_ci = length == 2 and first in IN_CI
+        yield pytest.param(first, length, marks=[] if is_in_ci else [pytest.mark.repetition])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("first", "length"), list(list_cases()))
 async def test_no_order_ends_in_a_fight_or_in_silence(first: str, length: int) -> None:
     orders = (("blue", "green", "red"), ("red", "green", "blue"))

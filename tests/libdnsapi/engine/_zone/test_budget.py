@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -76,9 +77,10 @@ async def test_a_zone_of_10_000_record_sets_keeps_its_promises() -> None:
 
 
 @pytest.mark.spec("R53-WR-014")
-@pytest.mark.parametrize(("seconds", "calls"), [(0, 30), (10, 30), (25, 30), (60, 40)])
-async def test_a_thousand_records_that_arrive_one_by_one_cost_at_most_30_calls(seconds: int, calls: int) -> None:
+@pytest.mark.parametrize("seconds", repeated([0, 10, 25, 60], first=[25]))
+async def test_a_thousand_records_that_arrive_one_by_one_cost_at_most_30_calls(seconds: int) -> None:
     """But for those that take a minute: to collect them for longer would have them wait."""
+    calls = 40 if seconds == 60 else 30
     world = World()
     await world.run()
     world.quiet()
