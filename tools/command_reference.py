@@ -13,6 +13,7 @@ from kubectl_dns.start.main import program
 from kubectl_dns.start.program import COMMANDS, KUBECTL, PRINTING, SECTIONS
 from tools.completion import walk_commands
 from tools.generated import ROOT, run
+from tools.kinds import KINDS
 
 PAGE = ROOT / "docs" / "reference" / "commands.md"
 HEAD = """\
@@ -36,8 +37,8 @@ Write them after the command.
 """
 SHARED = {"--color", "--as-group", *(name for name, _ in KUBECTL)}
 """The options that the page lists only once."""
-PRINTED = {"crds": manifests.crds, "providers": manifests.providers}
-"""The files of each command that needs no click."""
+PRINTED = {"crds": sorted(kind.resource.plural for kind in KINDS), "providers": list(manifests.providers())}
+"""The names for each command that needs no click. The kinds name the CRDs, whose files are generated later."""
 _CODE = re.compile(
     r"""
     `[^`]+`                        # code already
@@ -95,7 +96,7 @@ def _render_command(path: str, context: click.Context) -> Iterator[str]:
 
 
 def _render_printing_command(name: str) -> Iterator[str]:
-    known = ", ".join(f"`{file}`" for file in PRINTED[name]())
+    known = ", ".join(f"`{file}`" for file in PRINTED[name])
     yield f"### {name}\n"
     yield f"{PRINTING[name]}\n"
     yield _render_usage(name, "[NAME]...")
