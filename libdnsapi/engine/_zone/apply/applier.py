@@ -108,8 +108,16 @@ class Applier:
         memory.state_stored(plan.status.state, snapshot.items)
         state, notices = await self._act(snapshot, plan, memory, service)
         self._post(snapshot, (*plan.notices, *notices))
-        if state != plan.status.state:
-            await self._writer.write_unit(snapshot, replace(plan.status, state=state))
+        if state == plan.status.state:
+            return wrote
+
+        answered = replace(plan.status, state=state)
+        if any(isinstance(action, DeleteProviderZone) for action in plan.actions):
+            # Only this answer tells our own deletion from a zone that is hidden for a while.
+            await self._store_answer(snapshot, plan.status, answered, memory)
+        else:
+            # Other answers may take an intent back. In memory, they would hide that intent when it is stored again.
+            await self._writer.write_unit(snapshot, answered)
         return wrote
 
     async def _write_status(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
@@ -181,13 +189,13 @@ class Applier:
             await self._store_answer(snapshot, with_intent, replace(plan.status, state=state), memory)
 
     async def _store_answer(
-        self, snapshot: ZoneSnapshot, with_intent: StatusPlan, answered: StatusPlan, memory: ZoneMemory
+        self, snapshot: ZoneSnapshot, stored: StatusPlan, answered: StatusPlan, memory: ZoneMemory
     ) -> None:
         """Store the provider's answer. If that fails, the next round has it from memory."""
         try:
             await self._writer.write_unit(snapshot, answered)
         except KubernetesError:
-            memory.ledger_cache.answer_deferred(with_intent.state, answered.state)
+            memory.ledger_cache.answer_deferred(stored.state, answered.state)
             raise
 
     def _post(self, snapshot: ZoneSnapshot, notices: Iterable[Notice]) -> None:

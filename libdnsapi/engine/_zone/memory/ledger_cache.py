@@ -115,7 +115,7 @@ class LedgerCache:
         return stored
 
     def answer_deferred(self, stored: UnitState, after: UnitState) -> None:
-        """Keep the provider's answer to a batch in memory until the next status write saves it."""
+        """Keep the provider's answer in memory until the next status write saves it."""
         self.unsaved = stored, after
 
     def batch_imminent(self, since: datetime) -> None:

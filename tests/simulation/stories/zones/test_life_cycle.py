@@ -62,6 +62,18 @@ def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> 
         assert not s.world.zone.id
 
 
+@pytest.mark.parametrize("provider", ["route53", "cloudflare"])
+@pytest.mark.parametrize("earlier_writes", range(6))
+def test_a_failed_ledger_write_does_not_delay_the_deletion_of_a_zone(provider: str, earlier_writes: int) -> None:
+    with Simulation(provider, deletes_zones=True) as s:
+        s.time.wait(90)
+        s.machine.fail_write("engine", skip=earlier_writes, applied=False)
+        s.owner.delete_zone()
+        s.time.wait(90)
+        assert not s.world.zone.id
+        assert not s.world.judge.objects.zone
+
+
 def test_core_keeps_a_deleted_ledger_that_has_lost_the_providers_finalizer() -> None:
     with Simulation("rfc2136") as s:
         publish(s, "www")
