@@ -7,7 +7,7 @@ import json
 import os
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
@@ -104,11 +104,12 @@ def install_today(stack: Stack) -> charts.Rendered:
     return _install(replace(stack, runner=replace(stack.runner, source=ROOT)), {})
 
 
-def hand_over(stack: Stack) -> Stack:
+def hand_over(stack: Stack, before_core: Callable[[], object] | None = None) -> Stack:
     """Have today's services go on with a stack, by its own values and command lines, and return it.
 
-    In the order of an upgrade: definitions, rights and the Providers, then the services. Core starts last: it then
-    writes new fields and the providers' new messages together, so that the number of writes does not depend on timing.
+    In the order of an upgrade: definitions, rights and the Providers, then the services. Core starts last. A test
+    that counts its writes waits in `before_core` until the providers' controllers have reported on all zones. Core then
+    writes new fields and the new reports together, so that the number of writes does not depend on timing.
     As in an upgrade with Helm, it is the earlier webhook that admits today's Providers.
     """
     stop_services(stack)
@@ -119,6 +120,8 @@ def hand_over(stack: Stack) -> Stack:
         rendered = install_today(stack)
         stop_services(stack)
         start_services(today, but=CORE)
+        if before_core is not None:
+            before_core()
         start_services(today)
         installation.admission(kube, rendered.webhooks(f"127.0.0.1:{stack.runner.ports.webhook}"))
     return today

@@ -190,7 +190,7 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     releases.stop_services(released.stack)
     changes, reads, written = released.changes(), released.reads(), writes(kube)
 
-    today = releases.hand_over(released.stack)
+    today = releases.hand_over(released.stack, before_core=lambda: released.looked_at(reads))
     eventually(lambda: all("shortValues" in one["status"] for one in kube.list(DNS, "RecordSet")), what="the backfill")
     after = released.looked_at(reads)
 
