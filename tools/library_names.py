@@ -32,6 +32,7 @@ FILES = {
     "1ac4775a": FOLDER / "names-1ac4775a.json",
     "dc81bcef": FOLDER / "names-dc81bcef.json",
     "191826bc": FOLDER / "names-191826bc.json",
+    "35d221d0": FOLDER / "names-35d221d0.json",
 }
 """The names of each release, by its commit, oldest first."""
 LIBRARY = "libdnsapi"
