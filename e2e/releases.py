@@ -36,7 +36,17 @@ FIFTH = "dc81bcef22105322e461d1fa07c281ad55debf89"
 """0.5.0, the first version with signed Zones and followers, and with ZoneGrants on by default."""
 SIXTH = "191826bc0f6d03aeda1f268ef081612c946cb1d2"
 """0.6.0, the first version with quotas, active and passive clusters, and inventories."""
-BY_VERSION = {"0.1.0": FIRST, "0.2.0": SECOND, "0.3.0": THIRD, "0.4.0": FOURTH, "0.5.0": FIFTH, "0.6.0": SIXTH}
+SEVENTH = "35d221d0dd72f7f3b5ee9b898e6999a3857b8fda"
+"""0.7.0, the first version with pipelines of level 3 and small ledger objects."""
+BY_VERSION = {
+    "0.1.0": FIRST,
+    "0.2.0": SECOND,
+    "0.3.0": THIRD,
+    "0.4.0": FOURTH,
+    "0.5.0": FIFTH,
+    "0.6.0": SIXTH,
+    "0.7.0": SEVENTH,
+}
 """Tests have the version in their id, so that `pytest -k 0.5.0` chooses those of one release."""
 OPTIONAL = {one.name: Service(one.name, one.package) for one in BUILT_IN if one.name != ROUTE53.component}
 """The providers' controllers that a stack starts without."""

@@ -10,10 +10,10 @@ spec:
   sources:
     - repoURL: registry.example/dns/charts
       chart: dnsapi-crds
-      targetRevision: 0.7.0
+      targetRevision: 0.8.0
     - repoURL: registry.example/dns/charts
       chart: dnsapi
-      targetRevision: 0.7.0
+      targetRevision: 0.8.0
       helm:
         valuesObject:
           global:

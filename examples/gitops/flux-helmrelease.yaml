@@ -22,7 +22,7 @@ spec:
   chart:
     spec:
       chart: dnsapi-crds
-      version: 0.7.0
+      version: 0.8.0
       sourceRef: {kind: HelmRepository, name: dnsapi}
 ---
 apiVersion: helm.toolkit.fluxcd.io/v2
@@ -38,7 +38,7 @@ spec:
   chart:
     spec:
       chart: dnsapi
-      version: 0.7.0
+      version: 0.8.0
       sourceRef: {kind: HelmRepository, name: dnsapi}
   dependsOn: [{name: dnsapi-crds}]
   values:

@@ -1073,7 +1073,7 @@ Options:
   --wait TIME                     Repeat until nothing fails, for up to this
                                   time, such as 5m.
   --pre                           Check whether dnsapi can be installed here.
-  --rollback-to [0.3.0|0.4.0|0.5.0|0.6.0]
+  --rollback-to [0.3.0|0.4.0|0.5.0|0.6.0|0.7.0]
                                   Find the objects that a rollback to this
                                   version of dnsapi would harm.
   --dns / --no-dns                Check the Zones' delegations and DS records

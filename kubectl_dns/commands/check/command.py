@@ -30,7 +30,7 @@ SIGNS = {"ok": "ok", "wait": "warn", "fail": "FAIL", "info": "info", "unknown": 
 @click.option("--pre", is_flag=True, help="Check whether dnsapi can be installed here.")
 @click.option(
     "--rollback-to",
-    type=click.Choice(["0.3.0", "0.4.0", "0.5.0", "0.6.0"]),
+    type=click.Choice(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]),
     help="Find the objects that a rollback to this version of dnsapi would harm.",
 )
 @click.option(

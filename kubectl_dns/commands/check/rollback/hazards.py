@@ -143,5 +143,6 @@ OF_RELEASE = {
         Hazard.RETIRED_KEYS,
     ),
     "0.6.0": _OF_THIRD_LEVEL,
+    "0.7.0": (),
 }
 """The hazards of a rollback to each release."""

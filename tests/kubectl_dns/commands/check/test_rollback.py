@@ -240,12 +240,13 @@ def read_findings(release: str) -> list[str]:
     return [f"{finding['result']} {finding['id']}" for finding in found]
 
 
-def test_no_older_hazard_concerns_a_rollback_to_0_6_0(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("release", ["0.6.0", "0.7.0"])
+def test_no_hazard_of_0_5_0_or_older_concerns_a_later_release(monkeypatch: pytest.MonkeyPatch, release: str) -> None:
     cases = (MANY_RULES, PLACEHOLDER, QUOTAS, WAITS_FOR_QUOTA, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *SINCE_FOURTH)
     for _, objects in (*cases, ("fail passive", [GROUPED])):
         ReadOnly(monkeypatch, *objects)
 
-        assert read_findings("0.6.0") == []
+        assert read_findings(release) == []
 
 
 @pytest.mark.parametrize("namespace", ["", "app"])
@@ -285,6 +286,12 @@ def test_a_generated_record_beside_a_cname_blocks_each_rollback(monkeypatch: pyt
 
     assert read_findings(release) == ["fail beside-cname"]
     assert "RecordSet team-a/mail: " in check(f"--rollback-to={release}").out
+
+
+def test_level_3_and_its_records_block_no_rollback_to_0_7_0(monkeypatch: pytest.MonkeyPatch) -> None:
+    ReadOnly(monkeypatch, pipeline(compatibility={"level": 3}), CNAME, MX)
+
+    assert read_findings("0.7.0") == []
 
 
 HARMLESS_BESIDE_A_CNAME = {
