@@ -60,7 +60,8 @@ def follow_guide(site: Site, lines: Sequence[str]) -> None:
     for line in lines:
         cluster = next(cluster for cluster in site.pair if line.endswith(f"--context {cluster.name}"))
         command = line.replace("--namespace shop", f"--namespace {site.name}")
-        done = cluster.shell.answering(command, "y", "y")  # few names are not routine, so they have a second question
+        # The equal rows, each name that differs, and the switch have a question.
+        done = cluster.shell.answering(command, *"y" * (2 * len(site.hosts) + 2))
         assert done.returncode == 0, f"{line}\n{done.stdout}"
         if " activate " in line:
             site.await_role(cluster, cluster)

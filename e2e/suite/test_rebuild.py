@@ -63,7 +63,7 @@ def test_ten_zones_follow_their_new_load_balancers_after_two_commands_and_a_stra
     eventually(lambda: len(cluster.kube.list(DNS, "RecordSet", team)) == 2 * ZONES + 1, what="all RecordSets")
     assert [zone.writes() for zone in zones.values()] == before
 
-    done = reader.answering(restore, "y", "y", "n")
+    done = reader.answering(restore, "y", "y", "y", "n")  # zones, equal rows, the fold, the stranger
 
     assert f"Took over {2 * ZONES} of {2 * ZONES}." in done.stdout, done.stdout
     assert (done.returncode, OLD in done.stdout, NEW in done.stdout, "'green'" in done.stdout) == (1, True, True, True)

@@ -57,9 +57,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
     Without ZONE, it switches all Zones that have spec.activePassive. It first lists what would change, and asks.
 
-    The first question covers the switch and the routine rows of the list: records that are equal, and changes that are
-    the same at several names. The other rows come last in the list, and have a second question. Without a terminal, run
-    --dry-run, and give the confirmation code that it prints to --confirm.
+    Equal records share one question. Each change that is the same at several names has its own, which names the old
+    value. So has each other row. The last question is about the switch. Without a terminal, run --dry-run, and give the
+    confirmation codes that it prints to --confirm.
 
     Exit status: 0 active and live; 1 something was left out, or the answer was no; 4 timed out.
     """

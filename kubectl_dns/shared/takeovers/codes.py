@@ -2,7 +2,7 @@
 
 A code such as 6844821ba79c-0f3a9c6b39d2e01c22b7 has two halves. The first is a hash of its rows, and is enough while
 the list stays the same. The second says which rows are still covered after teams have added, edited or deleted others.
-It has a checksum, the time of the newest routine row, and a short digest of each fold and of each other row.
+It has a checksum, the time of the newest folded row, and a short digest of each fold and of each other row.
 """
 
 from collections.abc import Collection, Iterable, Sequence
@@ -25,7 +25,7 @@ class Coverage(NamedTuple):
     unknown: list[str]
     """The codes that confirm nothing."""
     has_list_code: bool
-    """True if one of them stands for a list. Only such a code confirms a switch."""
+    """True if one of them stands for a list or a fold. Only such a code confirms a switch."""
     is_exact: bool
     """True if all are known, and their rows are all there."""
 
@@ -41,20 +41,36 @@ class Codes:
     """True with --replace-other-types."""
 
     def spell(self, chosen: Sequence[Takeover]) -> str:
-        """Return the code for all of `ordinary`, for all routine rows, or for no row."""
-        routine = set(folding.fold_takeovers(self.listed).routine)
+        """Return the code for all of `ordinary`, for all folded rows, or for no row."""
+        folded = set(folding.fold_takeovers(self.listed).folded_rows)
         covered = set(chosen)
         digests = set()
         for takeover in self.listed:
-            if takeover not in routine:
+            if takeover not in folded:
                 digests.add(_digest_owner(takeover))
             if takeover in covered:
-                digests.add(_digest_pattern(takeover) if takeover in routine else _digest_row(takeover))
+                digests.add(_digest_pattern(takeover) if takeover in folded else _digest_row(takeover))
+        return self._join(chosen, digests, _find_newest(covered & folded))
 
+    def spell_group(self, rows: Sequence[Takeover]) -> str:
+        """Return the code for rows that share their old value, or for equal rows. It covers no other listed row."""
+        covered = set(rows)
+        old_value = folding.describe_old_value(rows[0])
+        by_pattern = {_digest_pattern(takeover) for takeover in rows}
+        for takeover in self.listed:
+            # An edit of its RecordSet can make a row equal, or give it the new value of this fold.
+            could_join = not old_value or takeover.found == rows[0].found
+            if could_join and takeover not in covered:
+                by_pattern.add(_digest_owner(takeover))
+
+        # A few equal rows beside a thousand others are shorter if the code names each.
+        by_row = {*map(_digest_owner, rows), *map(_digest_row, rows)}
+        return self._join(rows, min(by_pattern, by_row, key=len), _find_newest(rows))
+
+    def _join(self, chosen: Sequence[Takeover], digests: Collection[str], newest: int) -> str:
         first = self._hash_rows(chosen)
         if len(digests) > MOST_DIGESTS:
             return first
-        newest = max((takeover.since for takeover in covered & routine), default=0)
         body = f"{newest:0{TIME_DIGITS}x}{''.join(sorted(digests))}"
         return f"{first}-{self._sum_up(first, body)}{body}"
 
@@ -66,7 +82,8 @@ class Codes:
     def cover(self, typed: Collection[str]) -> Coverage:
         """Return what these codes of rows and of earlier lists confirm now."""
         single = {takeover.code: [takeover] for takeover in self.listed}
-        choices = [self.ordinary, folding.fold_takeovers(self.listed).routine, []]
+        folded = folding.fold_takeovers(self.listed)
+        choices = [self.ordinary, folded.folded_rows, *folded.groups, []]
         exact = {self._hash_rows(rows): rows for rows in choices}
 
         covered: set[Takeover] = set()
@@ -98,7 +115,7 @@ class Codes:
         unchanged = []
         for takeover in self.ordinary:
             if _digest_owner(takeover) in digests:
-                # It was not routine. An edit that makes it equal to a stranger's record must not move it into a fold.
+                # No pattern stood for it. An edit that makes it equal to a stranger's record must not change that.
                 is_covered = _digest_row(takeover) in digests
             else:
                 has_pattern = folding.find_pattern(takeover) is not None
@@ -113,6 +130,10 @@ class Codes:
     def _sum_up(self, first: str, body: str) -> str:
         """Return the checksum. It fails for a mistyped code, after another switch, and with other options."""
         return _digest(first, body, str(self.replaces), *self.turns)
+
+
+def _find_newest(rows: Iterable[Takeover]) -> int:
+    return max((takeover.since for takeover in rows), default=0)
 
 
 def _digest(*parts: str) -> str:

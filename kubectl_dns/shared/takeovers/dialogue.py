@@ -15,6 +15,7 @@ from kubectl_dns.terminal.errors import ExitCode
 MOST_ROUNDS = 5
 """A restore needs one for zones, one for their records and one for followers. Teams must not keep it from ending."""
 LEFT_OUT_SHOWN = 10
+OLD_VALUES_SHOWN = 10
 
 
 class Outcome(NamedTuple):
@@ -115,21 +116,28 @@ class Dialogue(ABC):
         """
         codes = self.make_codes(listed)
         folded = folding.fold_takeovers(listed)
-        self._say_partial_codes(codes, folded.routine)
+        self._say_partial_codes(codes, folded)
         if listed:
             self._say_row_codes(folded)
         if codes.ordinary or even_if_empty:
-            self._say_command(codes, len(listed), len(folded.routine))
+            self._say_command(codes, folded)
 
-    def _say_partial_codes(self, codes: Codes, routine: Sequence[Takeover]) -> None:
+    def _say_partial_codes(self, codes: Codes, folded: folding.Folded) -> None:
         """Name the codes that confirm less than the whole list."""
-        is_partly_routine = 0 < len(routine) < len(codes.ordinary)
-        if is_partly_routine:
-            output.say(f"The code for the {output.count(len(routine), 'routine row')} alone: {codes.spell(routine)}")
+        folded_rows = folded.folded_rows
+        is_partly_folded = 0 < len(folded_rows) < len(codes.ordinary)
+        if len(folded.groups) > 1:
+            if is_partly_folded:
+                what = f"the {len(folded_rows)} folded rows alone{_name_old_values(folded_rows, [])}"
+                output.say(f"The code for {what}: {codes.spell(folded_rows)}")
+            for rows in folded.groups:
+                output.say(f"The code for {lines.name_group(rows)}: {codes.spell_group(rows)}")
+        elif is_partly_folded:
+            output.say(f"The code for {lines.name_group(folded_rows)}: {codes.spell(folded_rows)}")
 
         switches_with_rows = bool(codes.turns) and bool(codes.ordinary)
-        # A switch without its routine rows is rarely meant, so that code needs --all.
-        shows_bare_switch = self.everything or not routine
+        # A switch without its folded rows is rarely meant, so that code needs --all.
+        shows_bare_switch = self.everything or not folded_rows
         if switches_with_rows and shows_bare_switch:
             output.say(f"The code for the switch alone: {codes.spell([])}")
 
@@ -139,19 +147,29 @@ class Dialogue(ABC):
         unfold = " --all shows each row." if hides_rows else ""
         output.say(f"A row's code confirms that row, and you can give several codes.{unfold}")
 
-    def _say_command(self, codes: Codes, listed_count: int, routine_count: int) -> None:
+    def _say_command(self, codes: Codes, folded: folding.Folded) -> None:
         """Print the command that confirms the whole list, except its doubtful rows."""
-        what = f"take over {len(codes.ordinary)} of {listed_count} as listed"
+        what = f"take over {len(codes.ordinary)} of {len(codes.listed)} as listed"
         if codes.turns:
-            what = f"activate this cluster and {what}" if listed_count else "activate this cluster"
+            what = f"activate this cluster and {what}" if codes.listed else "activate this cluster"
 
-        surprising_count = len(codes.ordinary) - routine_count
-        if surprising_count:
+        if lines.list_old_values(codes.ordinary):
             output.say(questions.WARNING)
-        if surprising_count and routine_count:
-            what += f", including the {surprising_count} not routine"
-        output.say(f"To {what}, run")
+        single = [takeover for takeover in folded.others if not takeover.is_doubtful]
+        output.say(f"To {what}{_name_old_values(folded.folded_rows, single)}, run")
         output.say(f"  {self.spell_command(codes.spell(codes.ordinary))}")
+
+
+def _name_old_values(folded_rows: Sequence[Takeover], single: Sequence[Takeover]) -> str:
+    """Return the clause for a code that covers several old values, or "". Those of folds are never cut."""
+    values = lines.list_old_values([*folded_rows, *single])
+    if len(values) <= 1:
+        return ""
+    most = len(lines.list_old_values(folded_rows)) + OLD_VALUES_SHOWN
+    shown = values[:most]
+    if len(values) > most:
+        shown.append(f"and {len(values) - most} more in the list above")
+    return f", replacing {len(values)} different old values ({'; '.join(shown)})"
 
 
 def _drop(listed: Sequence[Takeover], dropped: Collection[Takeover]) -> list[Takeover]:

@@ -1,4 +1,4 @@
-"""Decides which takeovers are routine, and shortens lines that repeat. Pure."""
+"""Decides which takeovers are folded, and shortens lines that repeat. Pure."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -7,10 +7,10 @@ from typing import NamedTuple
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 
 SEVERAL = 3
-"""So many rows make a fold. Two records of strangers may agree by chance."""
+"""So many rows make a fold. It saves lines and questions, but does not show whose the records are."""
 NAMES_SHOWN = 2
 ADDRESS_TYPES = {"A", "AAAA", "CNAME"}
-_CUT = "…"
+CUT = "…"
 """Stands in a controller's description for the part of a long value that it leaves out."""
 
 
@@ -29,18 +29,30 @@ class Pattern(NamedTuple):
 
 
 class Folded(NamedTuple):
-    """A list, split into the routine rows of each pattern and the rows that a person should read."""
+    """A list, split into the rows that share a pattern and the rows that stand alone."""
 
     folds: dict[Pattern, list[Takeover]]
     others: list[Takeover]
 
     @property
-    def routine(self) -> list[Takeover]:
+    def folded_rows(self) -> list[Takeover]:
         """The rows of all folds."""
         rows = []
         for fold in self.folds.values():
             rows += fold
         return rows
+
+    @property
+    def groups(self) -> list[list[Takeover]]:
+        """The rows that share a question and a code: all equal rows, and then each fold that differs."""
+        equal = []
+        differing = []
+        for pattern, rows in self.folds.items():
+            if pattern.changes_nothing:
+                equal += rows
+            else:
+                differing.append(rows)
+        return [equal, *differing] if equal else differing
 
 
 class Note(NamedTuple):
@@ -51,8 +63,15 @@ class Note(NamedTuple):
     text: str
 
 
+def describe_old_value(takeover: Takeover) -> str:
+    """Return what a takeover overwrites or deletes at the provider, or "" if that is nothing."""
+    lost = [takeover.found] if takeover.wanted and takeover.found else []
+    lost += [removal.found for removal in takeover.removals]
+    return " and ".join(lost)
+
+
 def find_pattern(takeover: Takeover) -> Pattern | None:
-    """Return what a row can share with others, or None if it is never routine."""
+    """Return what a row can share with others, or None if it is never folded."""
     if takeover.owner is None or takeover.is_doubtful:
         return None
     removed = tuple(removal.found for removal in takeover.removals)
@@ -60,13 +79,13 @@ def find_pattern(takeover: Takeover) -> Pattern | None:
         return Pattern(is_over_quota=takeover.is_over_quota)
 
     new = takeover.wanted or takeover.found or f"{takeover.type} ({takeover.values})"
-    if any(_CUT in value for value in (takeover.found, new, *removed)):
+    if any(CUT in value for value in (takeover.found, new, *removed)):
         return None  # values that look the same may differ
     return Pattern(takeover.found, new, removed, takeover.is_over_quota)
 
 
 def fold_takeovers(listed: Sequence[Takeover]) -> Folded:
-    """Split a list. Equal rows are routine, and so is a change that several names share."""
+    """Split a list. Equal rows are folded, and so is a change that several names share."""
     names = defaultdict[tuple[Pattern | None, str], set[str]](set)
     for takeover in listed:
         names[_find_peers(takeover)].add(takeover.name)

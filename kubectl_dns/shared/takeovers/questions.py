@@ -1,4 +1,7 @@
-"""Asks which rows of a list to take over. The first yes covers only what is routine."""
+"""Asks which rows of a list to take over. One answer never covers two different old values.
+
+That many names share a value does not show whose it is: hand-made hosts behind a CDN share one, too.
+"""
 
 from collections.abc import Sequence
 
@@ -9,78 +12,43 @@ from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 
 WARNING = "A record that differs is overwritten. Leave out what another cluster, tool or person still uses."
+MANY_QUESTIONS = 10
 
 
 def choose_rows(listed: Sequence[Takeover], *, switches: bool) -> list[Takeover] | None:
     """Return the rows that a person agrees to, or None if nothing may change. `switches`: also ask to activate."""
     folded = folding.fold_takeovers(listed)
-    routine = folded.routine
-    has_first_question = bool(routine) or switches
-    if has_first_question:
-        question = _word_first_question(len(routine), len(folded.others), switches=switches)
-        if not click.confirm(question, err=True):
-            return _choose_after_no(listed, switches=switches)
+    # Taking a zone over overwrites nothing. Somebody else may have a right to a doubtful one.
+    zones = [takeover for takeover in folded.others if takeover.owner is None and not takeover.is_doubtful]
+    single = [takeover for takeover in folded.others if takeover.owner is not None or takeover.is_doubtful]
+    single.sort(key=lambda takeover: takeover.is_doubtful)
 
-    if folded.others:
+    if lines.list_old_values(listed):
         output.say(WARNING)
-    ordinary = [takeover for takeover in folded.others if not takeover.is_doubtful]
-    chosen = routine + _choose_ordinary(ordinary, follows_yes=has_first_question, follows_rows=bool(routine))
-    # Somebody else may have a right to a doubtful row, so no common question covers it.
-    doubtful = [takeover for takeover in folded.others if takeover.is_doubtful]
-    chosen += filter(_is_agreed, doubtful)
-
-    if not chosen and not switches:
-        return None
-    return chosen
-
-
-def _choose_ordinary(ordinary: list[Takeover], *, follows_yes: bool, follows_rows: bool) -> list[Takeover]:
-    """Ask about the rows that are neither routine nor doubtful: first about all, then about each."""
-    if not ordinary:
-        return []
-    verb = "Also take" if follows_yes else "Take"
-    rows = output.count(len(ordinary), "other row" if follows_rows else "row")
-    if click.confirm(f"{verb} over the {rows}?", err=True):
-        return ordinary
-    if not _wants_single_rows(ordinary):
-        return []
-    return [takeover for takeover in ordinary if _is_agreed(takeover)]
-
-
-def _word_first_question(routine: int, others: int, *, switches: bool) -> str:
-    rows = f"the {output.count(routine, 'routine row')}"
-    later = f" (the next question is about {'the rest' if routine else 'the rows'})" if others else ""
-    if not switches:
-        return f"Take over {rows}{later}?"
-    return f"Activate this cluster, and take over {rows}{later}?" if routine else f"Activate this cluster{later}?"
-
-
-def _choose_after_no(listed: Sequence[Takeover], *, switches: bool) -> list[Takeover] | None:
-    """Let a person leave out a fold, or some of its rows."""
-    folded = folding.fold_takeovers(listed)
-    if not folded.folds or not _wants_single_rows(listed):
-        return None
+    if len(folded.groups) + len(single) > MANY_QUESTIONS:
+        output.say("Each old value has its own question. To confirm the list with one code instead, add --dry-run.")
 
     chosen = []
-    for pattern, rows in folded.folds.items():
-        if len(rows) >= folding.SEVERAL:
-            output.say(lines.describe_fold(pattern, rows))
-            if click.confirm(f"Take these {len(rows)} over?", err=True):
-                chosen += rows
-                continue
-            if not _wants_single_rows(rows):
-                continue
-        chosen += filter(_is_agreed, rows)
-    chosen += filter(_is_agreed, folded.others)
+    for rows in folded.groups:
+        chosen += _choose_together(rows, f"Take over {lines.name_group(rows)}?")
+    if zones:
+        chosen += _choose_together(zones, f"Take over the {output.count(len(zones), 'zone')}?")
+    chosen += filter(_is_agreed, single)
 
     if not switches:
         return chosen or None
-    question = f"Activate this cluster, and take over {len(chosen)} of {len(listed)}?"
-    return chosen if click.confirm(question, err=True) else None
+    # The switch comes last, so that a person knows how many names would stay with the old cluster.
+    rows_too = f", and take over {len(chosen)} of {len(listed)}" if listed else ""
+    return chosen if click.confirm(f"Activate this cluster{rows_too}?", err=True) else None
 
 
-def _wants_single_rows(rows: Sequence[Takeover]) -> bool:
-    return len(rows) > 1 and click.confirm("Choose one by one?", err=True)
+def _choose_together(rows: list[Takeover], question: str) -> list[Takeover]:
+    """Ask about all of these rows. After a no, offer to ask about each."""
+    if click.confirm(question, err=True):
+        return rows
+    if len(rows) > 1 and click.confirm("Choose one by one?", err=True):
+        return [takeover for takeover in rows if _is_agreed(takeover)]
+    return []
 
 
 def _is_agreed(takeover: Takeover) -> bool:

@@ -2,6 +2,7 @@
 
 import time
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
@@ -15,6 +16,7 @@ from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.installation import pipelines
 from kubectl_dns.shared.installation.pipelines import PipelineRef
 from kubectl_dns.shared.takeovers import takeovers
+from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.dns._marker_report import MarkerReport
@@ -43,6 +45,8 @@ class Comparison:
     waits: str = ""
     unread: frozenset[ObjectKey] = frozenset()
     """The Zones whose ledgers may not be read, so that unmarked records count as another owner's."""
+    offers: Sequence[Takeover] = ()
+    """All takeovers in the Zones that have unmarked records. A fold's code must leave out those of other pipelines."""
 
     @property
     def is_preview(self) -> bool:
@@ -153,8 +157,10 @@ def _read_comparison(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests)
     answered = {key for key in requests.asked & zones.keys() if requests.is_answered(zones[key])}
     reports = {key: report for key in sorted(answered) if (report := requests.report(zones[key]))}
     record_sets = ref.record_sets(cluster)
-    rows, unread = _with_unmarked(cluster, results.rows(record_sets, domains, zones, reports))
-    found = Comparison(ref, pipeline, zones, reports, with_causes(rows, record_sets, pipeline), unread=unread)
+    rows = results.rows(record_sets, domains, zones, reports)
+    offers, unread = _read_offers(cluster, rows)
+    rows = with_causes(results.with_unmarked(rows, offers), record_sets, pipeline)
+    found = Comparison(ref, pipeline, zones, reports, rows, unread=unread, offers=offers)
 
     problems = tuple(problem for key in domains if (problem := requests.problem(key, zones.get(key))))
     problems += tuple(pipelines.ambiguous_zones(domains, {key: zones[key] for key in answered}))
@@ -173,14 +179,14 @@ def _read_comparison(cluster: Cluster, ref: PipelineRef, requests: ZoneRequests)
     return replace(found, problems=problems, waits=_describe_wait(found, set(domains) - answered - requests.forbidden))
 
 
-def _with_unmarked(cluster: Cluster, rows: list[Row]) -> tuple[list[Row], frozenset[ObjectKey]]:
-    """Look up in the ledgers which records have no marker at all. Also return the Zones whose ledgers are closed."""
+def _read_offers(cluster: Cluster, rows: list[Row]) -> tuple[list[Takeover], frozenset[ObjectKey]]:
+    """Return the takeovers, which show the records without any marker, and the Zones whose ledgers are closed."""
     keys = {row.zone for row in rows if row.result is Result.LEFT}
     reader = ledgers.LedgerReader(cluster)
     found = [ledger for key in sorted(keys) if (ledger := reader.find_readable(key))]
     record_sets = reading.list_visible(cluster, RecordSet, found[0].key.namespace) if found else []
     unread = frozenset(keys - {ledger.key for ledger in found})
-    return results.with_unmarked(rows, takeovers.list_takeovers(found, record_sets)), unread
+    return takeovers.list_takeovers(found, record_sets), unread
 
 
 def _describe_wait(found: Comparison, open_zones: set[ObjectKey]) -> str:

@@ -9,6 +9,8 @@ from kubectl_dns.commands.migrate.progress.comparison import Comparison
 from kubectl_dns.commands.migrate.progress.results import CHANGING, WORDS, Result, Row
 from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.shared.takeovers import folding, lines
+from kubectl_dns.shared.takeovers.codes import Codes
+from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import ExitCode
@@ -24,7 +26,7 @@ VERDICTS = {
 }
 _SWITCH = '{"spec":{"preview":null}}'
 _WITH_DIFFERENCE = frozenset({Result.CORRECTED, Result.OVERWRITTEN, Result.CREATED, Result.LEFT})
-_ROUTINE = frozenset({Result.LIVE, Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN, Result.UNMARKED})
+_FOLDABLE = frozenset({Result.LIVE, Result.ADOPTED, Result.CORRECTED, Result.OVERWRITTEN, Result.UNMARKED})
 _SCREEN_ROWS = 20
 _WITH_CAUSE = frozenset({Result.HELD, Result.BLOCKED, Result.UNKNOWN, Result.PENDING})
 
@@ -65,13 +67,15 @@ def show(found: Comparison, *, everything: bool = False) -> None:
 
 
 def _show_table(found: Comparison, *, folds: bool) -> None:
-    """Print a row for each record. If it `folds`, routine rows that are alike share one, and come first."""
+    """Print a row for each record. If it `folds`, rows that are alike share one, and come first."""
     headings, cells = identities(found)
     alike = defaultdict[tuple[Result, str], list[int]](list)
     for number, row in enumerate(found.rows):
-        if folds and row.result in _ROUTINE:
-            is_equal = row.takeover is not None and not (row.takeover.wanted or row.takeover.rivals)
-            alike[row.result, "Equal." if is_equal else _detail(row)].append(number)
+        is_equal = row.takeover is not None and not (row.takeover.wanted or row.takeover.rivals)
+        detail = "Equal." if is_equal else _detail(row)
+        # Old values that are cut may differ, although they look the same.
+        if folds and row.result in _FOLDABLE and folding.CUT not in detail:
+            alike[row.result, detail].append(number)
 
     table = []
     folded: set[int] = set()
@@ -201,21 +205,28 @@ def _unmarked(found: Comparison, *, everything: bool) -> Iterator[str]:
         yield f"The switch is not complete: dnsapi does not update {records}."
         yield from lines.describe_list(listed, everything=everything)
         yield "If a record is somebody else's, stop publishing its name. If it is yours, the Zone's owner runs"
-        folded = folding.fold_takeovers(listed)
-        single = folded.others
-        namespaces: set[str] = set()
-        for rows in folded.folds.values():
-            if everything or len(rows) < folding.SEVERAL:
-                single = [*rows, *single]
-            else:
-                namespaces.update(takeover.zone.namespace for takeover in rows)
-        # A code for a fold would also cover the rows of other pipelines, which this list does not show.
-        for namespace in sorted(namespaces):
-            yield f"  {spell_dns('restore', namespace=namespace)}   # asks about the routine rows first"
-        for takeover in single:
-            effect = "overwrites" if takeover.wanted else "keeps"
-            command = spell_dns("restore", namespace=takeover.zone.namespace, confirm=takeover.code)
-            yield f"  {command}   # {effect} {takeover.name} {takeover.title}"
+        yield from _spell_takeovers(listed, Codes(found.offers), everything=everything)
+
+
+def _spell_takeovers(listed: list[Takeover], codes: Codes, *, everything: bool) -> Iterator[str]:
+    """Yield a command for each fold, and for each other row."""
+    folded = folding.fold_takeovers(listed)
+    single = []
+    for group in folded.groups:
+        if everything or len(group) < folding.SEVERAL:
+            single += group
+            continue
+        for namespace in sorted({takeover.zone.namespace for takeover in group}):
+            rows = [takeover for takeover in group if takeover.zone.namespace == namespace]
+            command = spell_dns("restore", namespace=namespace, confirm=codes.spell_group(rows))
+            yield f"  {command}   # {_name_effect(rows[0])} {lines.name_group(rows)}"
+    for takeover in [*single, *folded.others]:
+        command = spell_dns("restore", namespace=takeover.zone.namespace, confirm=takeover.code)
+        yield f"  {command}   # {_name_effect(takeover)} {takeover.name} {takeover.title}"
+
+
+def _name_effect(takeover: Takeover) -> str:
+    return "overwrites" if takeover.wanted else "keeps"
 
 
 def _conclusion(found: Comparison, *, everything: bool) -> Iterator[str]:

@@ -54,18 +54,24 @@ class Owner:
         return called(self.command, "--timeout=0", *arguments)
 
     def read_codes(self) -> tuple[str, str]:
-        """Return the code of the routine rows, and that of the whole list."""
-        routine, whole = re.findall(r"\w{12}-\w+", self.run("--dry-run").err)
-        return routine, whole
+        """Return the code of the only fold, and that of the whole list."""
+        fold, whole = re.findall(r"\w{12}-\w+", self.run("--dry-run").err)
+        return fold, whole
 
-    def answer(self, answers: str, meanwhile: Callable[[], None] = lambda: None) -> Ended:
+    def read_code(self, words: str) -> str:
+        """Return the code in the line that begins with these words."""
+        (line,) = [line for line in self.run("--dry-run").err.splitlines() if line.startswith(f"The code for {words}")]
+        return line.split()[-1]
+
+    def answer(self, answers: str, meanwhile: Callable[[], None] = lambda: None, switch: str = "y") -> Ended:
+        """Give these answers about rows, and `switch` to the question whether to activate the cluster."""
         left = list(answers)
 
         def confirm(question: str, **_: object) -> bool:
             if not self.questions:
                 meanwhile()
             self.questions.append(question)
-            return left.pop(0) == "y"
+            return (switch if question.startswith("Activate") else left.pop(0)) == "y"
 
         self.monkeypatch.setattr("sys.stdin.isatty", lambda: True)
         self.monkeypatch.setattr("click.confirm", confirm)
@@ -109,20 +115,88 @@ def test_a_thousand_names_fit_one_screen_and_the_first_yes_leaves_the_strangers_
 
 
 ANSWERS = {
-    "yy": (0, {*HOSTS, "spf", "vpn"}),
-    "ynyny": (1, {*HOSTS, "vpn"}),
-    "nn": (1, set()),
+    "yyy": (0, {*HOSTS, "spf", "vpn"}),
+    "yny": (1, {*HOSTS, "vpn"}),
+    "nnnn": (1, set()),
 }
 
 
 @pytest.mark.parametrize("answers", ANSWERS)
-def test_the_other_rows_share_the_second_question(answers: str, owner: Owner) -> None:
+def test_each_other_row_has_its_own_question(answers: str, owner: Owner) -> None:
     assert (owner.answer(answers).status, owner.taken) == ANSWERS[answers]
-    assert bool(owner.cluster.confirmed) == (answers != "nn")
+
+
+@pytest.mark.parametrize("owner", ["activate"], indirect=True)
+def test_a_no_to_the_switch_withdraws_every_yes(owner: Owner) -> None:
+    assert (owner.answer("yyn", switch="n").status, owner.cluster.confirmed) == (1, [])
+    assert owner.questions[-1] == "Activate this cluster, and take over 5 of 6?"
+
+
+CDN, BALANCER = "A (alias d111abc.cloudfront.net)", "A (alias lb1-12345.us-east-1.elb.amazonaws.com)"
+BEHIND_CDN, OF_CLUSTER, EQUAL = {"www", "shop", "img"}, {"origin", "admin", "grafana", "argo"}, {"mx", "ns"}
+TWO_FOLDS = [
+    *(row(name, found=CDN) for name in sorted(BEHIND_CDN)),
+    *(row(name, found=BALANCER) for name in sorted(OF_CLUSTER)),
+    *(row(name, found=f"A ({name})", wanted=None) for name in sorted(EQUAL)),
+]
+
+
+def test_each_fold_has_a_question_that_names_its_old_value(owner: Owner) -> None:
+    owner.have(*TWO_FOLDS)
+    ended = owner.answer("y" + "nn" + "y")
+
+    assert (ended.status, owner.taken) == (1, EQUAL | OF_CLUSTER)
+    equal, cdn, _, balancer = owner.questions[:4]
+    assert equal == "Take over the 2 equal rows?"
+    assert cdn.startswith(f"Take over the 3 rows with the old value {CDN} at img.example.com, shop.example.com, www")
+    assert balancer.startswith(f"Take over the 4 rows with the old value {BALANCER} at ")
+
+
+def test_each_fold_has_a_code(owner: Owner) -> None:
+    owner.have(*TWO_FOLDS)
+    equal, cdn, balancer = map(owner.read_code, ("the 2 equal", f"the 3 rows with the old value {CDN}", "the 4 rows"))
+    for codes, status, taken in (
+        ([balancer], 1, OF_CLUSTER),
+        ([balancer[:12], equal], 1, OF_CLUSTER | EQUAL),
+        ([equal, cdn, balancer], 0, OF_CLUSTER | EQUAL | BEHIND_CDN),
+    ):
+        owner.have(*TWO_FOLDS)
+        owner.cluster.confirmed.clear()
+        assert (owner.run(*(f"--confirm={code}" for code in codes)).status, owner.taken) == (status, taken)
+
+
+def test_a_folds_code_outlasts_changes_of_the_list(owner: Owner) -> None:
+    owner.have(*TWO_FOLDS)
+    code = owner.read_code("the 4 rows")
+    without_admin = [found for found in TWO_FOLDS if found["recordSetName"] != "admin"]
+    owner.have(*without_admin, row("pr-1", found=BALANCER, at=LATER))
+    owner.run("--confirm", code)
+    assert owner.taken == OF_CLUSTER - {"admin"}
+
+
+@pytest.mark.parametrize("number", [1, 20])
+def test_an_edit_does_not_bring_a_row_of_another_fold_under_the_code_of_equal_rows(number: int, owner: Owner) -> None:
+    names = {f"same{place}" for place in range(number)}
+    equal = [row(name, wanted=None) for name in names]
+    owner.have(*equal, *(row(name, found=CDN) for name in BEHIND_CDN))
+    code = owner.read_code(f"the {number} equal")
+    owner.have(*equal[1:], row("www", found=CDN, wanted=None))
+    owner.run("--confirm", code)
+    assert owner.taken == {found["recordSetName"] for found in equal[1:]}
+
+
+def test_a_code_for_several_old_values_names_them(owner: Owner) -> None:
+    owner.have(*TWO_FOLDS, STRANGERS[0])
+    told = owner.run("--dry-run").err
+    assert f"The code for the 9 folded rows alone, replacing 2 different old values ({CDN}; {BALANCER}): " in told
+    assert f"10 of 10 as listed, replacing 3 different old values ({CDN}; {BALANCER}; {SPF}), run" in told
+
+    owner.run("--confirm", owner.read_code("the 9 folded"))
+    assert owner.taken == OF_CLUSTER | EQUAL | BEHIND_CDN
 
 
 def test_a_folded_row_can_be_left_out(owner: Owner) -> None:
-    ended = owner.answer("ny" + "ny" + "ynyy" + "nn" + "y" * (owner.command == "activate"))
+    ended = owner.answer("ny" + "ynyy" + "nn")
     assert (ended.status, owner.taken) == (1, HOSTS - {"b"})
 
 
@@ -140,28 +214,29 @@ FOLDS = {
 
 
 @pytest.mark.parametrize(("entries", "single"), FOLDS.values(), ids=FOLDS)
-def test_only_what_is_routine_is_folded(entries: list[Document], single: int, owner: Owner) -> None:
+def test_only_equal_rows_and_common_changes_are_folded(entries: list[Document], single: int, owner: Owner) -> None:
     owner.have(*entries)
     for flags, shown in (([], single), (["--all"], len(entries))):
         listed = owner.run("--dry-run", "--replace-other-types", *flags).out
         assert len(re.findall(r"^  \w{12}  ", listed, re.MULTILINE)) == shown
 
 
-def test_a_name_that_keeps_a_ttl_of_its_own_is_routine_too(owner: Owner) -> None:
+def test_a_name_that_keeps_a_ttl_of_its_own_is_folded_too(owner: Owner) -> None:
     hosts = [row(name, valuesDigest="blue to green") for name in sorted(HOSTS)]
     www = row("www", found="A (TTL 1, 192.0.2.10)", wanted="A (TTL 1, 198.51.100.20)", valuesDigest="blue to green")
     other = row("other", found="A (TTL 60, 203.0.113.7)", valuesDigest="another address to green")
     owner.have(*hosts, www, other, *STRANGERS)
-    owner.answer("ynn")
+    owner.answer("yy" + "nnn")
     assert owner.taken == {*HOSTS, "www"}
+    assert owner.questions[0] == "Take over the 1 row with the old value A (TTL 1, 192.0.2.10) at www.example.com?"
 
 
 def test_each_code_covers_its_rows(owner: Owner) -> None:
-    routine, whole = owner.read_codes()
+    fold, whole = owner.read_codes()
     (vpn,) = re.findall(r"(\w{12})  differs  vpn", owner.run("--dry-run").out)
     for codes, status, taken in (
-        ([routine], 1, HOSTS),
-        ([routine, vpn], 1, {*HOSTS, "vpn"}),
+        ([fold], 1, HOSTS),
+        ([fold, vpn], 1, {*HOSTS, "vpn"}),
         ([whole], 0, {*HOSTS, "spf", "vpn"}),
         ([whole[:12]], 0, {*HOSTS, "spf", "vpn"}),
     ):
@@ -193,7 +268,7 @@ MEANWHILE = {
 def test_the_unchanged_rows_go_on_and_the_rest_is_listed(change: str, owner: Owner, *, asks: bool) -> None:
     entries, taken, rest = MEANWHILE[change]
     if asks:
-        ended = owner.answer("yy" + "n" * bool(rest), lambda: owner.have(*entries))
+        ended = owner.answer("yyy" + "n" * bool(rest), lambda: owner.have(*entries))
     else:
         _, whole = owner.read_codes()
         owner.have(*entries)
@@ -204,14 +279,14 @@ def test_the_unchanged_rows_go_on_and_the_rest_is_listed(change: str, owner: Own
 
 
 def test_a_second_yes_takes_a_new_row_over(owner: Owner) -> None:
-    ended = owner.answer("yyy", lambda: owner.have(*ROWS, row("pr-1", at=LATER)))
+    ended = owner.answer("yyyy", lambda: owner.have(*ROWS, row("pr-1", at=LATER)))
     assert (ended.status, owner.taken) == (0, {*EVERY, "pr-1"})
 
 
 def test_a_code_does_not_cover_records_that_were_taken_over_and_lost_again(owner: Owner) -> None:
-    routine, _ = owner.read_codes()
+    fold, _ = owner.read_codes()
     owner.have(*(row(name, at=LATER, token=f"{name}-again") for name in HOSTS))
-    assert (owner.run("--confirm", routine).status, owner.cluster.confirmed) == (1, [])
+    assert (owner.run("--confirm", fold).status, owner.cluster.confirmed) == (1, [])
 
 
 def test_the_waiting_ends_while_teams_keep_applying(owner: Owner) -> None:

@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import sys
 import time
 from collections.abc import Callable
@@ -14,7 +15,10 @@ import pytest
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.commands.migrate.progress.results import Result, rows
 from kubectl_dns.inputs.options import ConnectionOptions
+from kubectl_dns.objects.ledgers import LedgerReader
 from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.takeovers import takeovers
+from kubectl_dns.shared.takeovers.codes import Codes
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.dns._marker_report import MarkerReport
@@ -460,7 +464,32 @@ def test_a_record_without_any_marker_is_named_with_its_step_and_the_switch_is_no
     assert (f"restore --namespace dns --confirm {row.get('code')} " in ended.err) == bool(status)
 
 
-def test_a_long_table_folds_what_is_routine_and_ends_with_the_rest(world: World) -> None:
+def test_each_fold_without_markers_has_a_code_that_covers_no_row_of_another_pipeline(world: World) -> None:
+    world.switch()
+    cdn, balancer = "A (alias d1.cloudfront.net)", "A (192.0.2.1)"
+    old = dict.fromkeys(("www", "shop", "img"), cdn) | dict.fromkeys(("a", "b", "c", "other"), balancer)
+    items, entries = [], []
+    for name, value in old.items():
+        claim = record_set(name, "ExternalResourceNotMarked")
+        if name != "other":
+            world.record_sets.append(claim)
+        key = {"recordSetNamespace": "app", "recordSetName": name}
+        items.append(key | {"name": name, "type": "A", "observedGeneration": 1})
+        entries.append(key | claim["status"] | {"adoptable": {"token": name, "found": value, "wanted": "A (new)"}})
+    zone = {"namespace": "dns", "name": "z"}
+    spec = {"zone": {"ref": zone, "domainName": "example.com"}, "recordSets": items}
+    world.units = [{"kind": "ZoneUnit", "metadata": zone, "spec": spec, "status": {"recordSets": entries}}]
+
+    printed = re.findall(
+        r"--confirm (\S+)   # overwrites the 3 rows with the old value (.+) at ", migrate("status").err
+    )
+
+    codes = Codes(takeovers.list_takeovers([LedgerReader(world).find_readable(ObjectKey("dns", "z"))], []))
+    covered = {value: {row.token for row in codes.cover([code]).rows} for code, value in printed}
+    assert covered == {cdn: {"www", "shop", "img"}, balancer: {"a", "b", "c"}}
+
+
+def test_a_long_table_folds_what_is_alike_and_ends_with_the_rest(world: World) -> None:
     world.record_sets = [record_set(f"h{number}", "WouldAdopt") for number in range(30)]
     world.record_sets.append(record_set("api", "WouldOverwrite"))
 
