@@ -3,6 +3,10 @@ apiVersion: v1
 kind: Namespace
 metadata: {name: team-a}
 ---
+apiVersion: v1
+kind: Namespace
+metadata: {name: team-b}
+---
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata: {namespace: team-a, name: wildcard}
