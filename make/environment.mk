@@ -34,17 +34,21 @@ ifeq ($(realpath $(PY)),)
 .PHONY: $(VENV)# also if its Python was deleted with the cache
 endif
 
-# `make test` gives the environment the images' Python, also if it has another one already. UV_PYTHON takes precedence.
-FIND = $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null \
-  && $(PYTHON3) -m e2e.toolchain.python --uv "$(UV)"
+# The search for a Python is itself written in Python. If this machine's is too old to run it, uv provides one.
+IS_PYTHON3_RECENT = $(shell $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo yes)
+RECENT_PYTHON = $(if $(IS_PYTHON3_RECENT),$(PYTHON3),"$(UV)" run --no-project --python '>=3.11' python)
+FIND = $(RECENT_PYTHON) -m e2e.toolchain.python --uv "$(UV)"
+# Prints the images' Python, or a substitute, or fails with advice. UV_PYTHON takes precedence.
+FIND_PYTHON = $(if $(UV_PYTHON),echo "$$UV_PYTHON",$(FIND))
+
+# Other targets search only when they have to update the environment. The tests also replace its Python if it differs.
 ifneq ($(filter test test-more test-repetitions test-all,$(MAKECMDGOALS)),)
 .PHONY: $(VENV)
-FIND_PYTHON = $(if $(UV_PYTHON),,$(FIND))
 endif
 
 $(VENV): pyproject.toml uv.lock | $(UV)
 	$(call say,Python environment .venv)
-	@python=$$($(FIND_PYTHON)); "$(UV)" sync --frozen --all-extras --quiet $${python:+--python "$$python"}
+	@python=$$($(FIND_PYTHON)) && "$(UV)" sync --frozen --all-extras --quiet --python "$$python"
 	@touch $(VENV)
 
 binaries: programs promtool ## find or get the control plane programs, helm, promtool, DNS servers, Pebble, Traefik and Chromium, fetch the kinds of other projects

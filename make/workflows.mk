@@ -20,7 +20,8 @@ audit: | $(UV) ## known vulnerabilities of the packages in the images; it asks t
 	$(call say,known vulnerabilities)
 	@mkdir -p .local
 	@"$(UV)" export --frozen --all-extras --no-dev --no-emit-project --quiet --output-file .local/shipped.txt
-	@"$(UV)" tool run --quiet $(PIP_AUDIT) --strict --requirement .local/shipped.txt --require-hashes --disable-pip
+	@python=$$($(FIND_PYTHON)) && "$(UV)" tool run --quiet --python "$$python" \
+	  $(PIP_AUDIT) --strict --requirement .local/shipped.txt --require-hashes --disable-pip
 
 licences: $(VENV) ## the licences of the packages in the images
 	$(call say,licences)

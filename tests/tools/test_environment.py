@@ -1,0 +1,59 @@
+"""Which Python make gives to the environment. Scripts stand in for uv and for the search."""
+
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from tools.generated import ROOT
+
+FINDS = 'if [ "$1" = -m ]; then echo searched >> calls; echo /images/python; fi'
+FINDS_NOTHING = '[ "$1" != -m ]'
+SYNC = "uv sync --frozen --all-extras --quiet --python"
+UV = """echo "uv $*" >> calls
+if [ "$1" = run ]; then echo /images/python; else mkdir -p .venv/bin; touch .venv/bin/python; fi"""
+
+
+def make(folder: Path, target: str, python3: str = FINDS, **variables: str) -> tuple[int, list[str]]:
+    """Run a target in a folder that is no checkout. Return the exit code, and the searches and calls of uv."""
+    for name, script in (("uv", UV), ("python3", python3)):
+        (folder / name).write_text(f"#!/bin/sh\n{script}\n")
+        (folder / name).chmod(0o755)
+    (folder / "calls").write_text("")
+    (folder / "Makefile").write_text(f"include {ROOT}/make/environment.mk\ndemo test: $(VENV)\n")
+    for name in ("pyproject.toml", "uv.lock"):
+        (folder / name).touch()
+        os.utime(folder / name, (1, 1))
+
+    environment = {"PATH": f"{folder}:{os.environ['PATH']}", **variables}
+    ended = subprocess.run(["make", target], cwd=folder, env=environment, capture_output=True, check=False)  # noqa: S603, S607 — the user's make
+    return ended.returncode, (folder / "calls").read_text().splitlines()
+
+
+@pytest.mark.parametrize("target", ["env", "demo", "test"])
+def test_each_target_makes_the_environment_with_the_python_that_was_found(tmp_path: Path, target: str) -> None:
+    assert make(tmp_path, target) == (0, ["searched", f"{SYNC} /images/python"])
+
+
+def test_only_the_tests_search_again_once_the_environment_exists(tmp_path: Path) -> None:
+    make(tmp_path, "env")
+
+    assert make(tmp_path, "demo") == (0, [])
+    assert make(tmp_path, "test") == (0, ["searched", f"{SYNC} /images/python"])
+
+
+def test_uv_python_takes_precedence(tmp_path: Path) -> None:
+    assert make(tmp_path, "demo", UV_PYTHON="3.12") == (0, [f"{SYNC} 3.12"])
+
+
+def test_nothing_is_installed_without_a_suitable_python(tmp_path: Path) -> None:
+    assert make(tmp_path, "demo", FINDS_NOTHING) == (2, [])
+
+
+def test_uv_runs_the_search_if_python3_is_too_old_for_it(tmp_path: Path) -> None:
+    status, (search, sync) = make(tmp_path, "demo", "exit 1")
+
+    assert status == 0
+    assert search.startswith("uv run --no-project --python >=3.11 python -m e2e.toolchain.python")
+    assert sync == f"{SYNC} /images/python"
