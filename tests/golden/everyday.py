@@ -1,10 +1,11 @@
 """A cluster as most people have it, and the Zones with quotas and roles that 0.6.0 added.
 
-- `route53` and `cloudflare` are exactly what the release's `init --pipeline` prints. Route 53 has a stranger's record,
-  which the Zone's inventory lists.
-- One Ingress has a wildcard only in `spec.tls`, and the release publishes it. A Service has a name that the release
-  does not publish, because the pipeline lists no Services.
-- At Cloudflare, the apex is the CNAME of an Ingress. The release refuses the MX of a DNSEndpoint beside it.
+- `route53` and `cloudflare` are exactly what the release's `init --pipeline` prints. The pipelines of 0.6.0 have
+  level 2 and list no Services. Those of 0.7.0 have level 3 and list them.
+- Route 53 has a stranger's record, which the Zone's inventory lists. Since 0.7.0 it has a second one, `by-hand`, beside
+  which the release has published a team's AAAA.
+- One Ingress has a wildcard only in `spec.tls`, which only level 2 publishes. A Service asks for a name.
+- At Cloudflare, the apex is the CNAME of an Ingress. Only level 3 publishes the MX of a DNSEndpoint beside it.
 - `route53-teams` has a full quota of disposable records, with a waiting deletion and a RecordSet that waits for room.
 - This cluster is active for `route53-active`, and passive for `route53-passive`.
 """
@@ -39,15 +40,21 @@ KINDS = (
     ("v1", "Service"),
 )
 LIVE = "True/Programmed"
-PUBLISHED = {
+_PUBLISHED_AT_EACH_LEVEL = {
     "app/shop A": ["192.0.2.1"],
     "app/balanced A": ["alias lb-1.us-east-1.elb.amazonaws.com."],
     "app/secure A": ["192.0.2.1"],
-    "app/* A": ["192.0.2.1"],
     "app/@ CNAME": ["0a1b.cfargotunnel.com"],
     "app/mail A": ["192.0.2.25"],
 }
+PUBLISHED_AT_LEVEL_2 = _PUBLISHED_AT_EACH_LEVEL | {"app/* A": ["192.0.2.1"]}
+PUBLISHED_AT_LEVEL_3 = _PUBLISHED_AT_EACH_LEVEL | {
+    "app/db A": ["192.0.2.5"],
+    "app/@ MX": [{"preference": 10, "exchange": "mail.example.org"}],
+}
 """The RecordSets of the two pipelines."""
+BESIDE_STRANGER = "by-hand"
+"""The name at which a stranger has the A, and a team's RecordSet has the AAAA."""
 
 
 class CloudflareOfInit(Cloudflare):
@@ -111,6 +118,7 @@ def settle(stack: Stack, kube: Kube, sites: Sequence[NamedSite]) -> None:
     """Bring about the whole cluster."""
     route53, cloudflare, teams, active, passive = sites
     _publish_ingresses(stack, kube, route53, cloudflare)
+    _publish_beside_stranger(kube, route53)
     _fill_quota(kube, teams)
     create_zones(kube, [active])
     await_word(kube, kube.apply(active.own(claim("www"))), LIVE)
@@ -130,7 +138,7 @@ def _publish_ingresses(stack: Stack, kube: Kube, route53: NamedSite, cloudflare:
     kube.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": {"token": TOKEN}})
     _apply_init(stack, kube, route53, f"--aws-account-id={ACCOUNT_ID}")
     _apply_init(stack, kube, cloudflare, "--secret=token")
-    _leave_unmanaged_record(kube, route53)
+    _leave_unmanaged_record(kube, route53, "legacy")
     releases.start_services(releases.with_services(stack, {releases.SOURCES: {}}))
 
     balanced = _make_ingress("balanced", "balanced.example.com")
@@ -140,15 +148,19 @@ def _publish_ingresses(stack: Stack, kube: Kube, route53: NamedSite, cloudflare:
     Implementer(kube, ("lb-1.us-east-1.elb.amazonaws.com",)).implement(kube.apply(balanced))
     ports = {"ports": [{"port": 5432}]}
     kube.apply(document("v1", "Service", "app", "db", ports, hostname="db.example.com", target="192.0.2.5"))
-    eventually(lambda: _count_live(kube) == len(PUBLISHED) - 1, what="the records of the Ingresses")
 
-    # The address of `mail` shows that the release has read the DNSEndpoint.
     entries = [
         {"dnsName": "example.org", "recordType": "MX", "targets": ["10 mail.example.org"]},
         {"dnsName": "mail.example.org", "recordType": "A", "targets": ["192.0.2.25"]},
     ]
     kube.apply(document(EXTERNAL_DNS, "DNSEndpoint", "app", "mail", {"endpoints": entries}))
-    eventually(lambda: _count_live(kube) == len(PUBLISHED), what="the record of the DNSEndpoint")
+    eventually(lambda: _count_live(kube) == len(PUBLISHED_AT_LEVEL_3), what="the records of the pipelines")
+
+
+def _publish_beside_stranger(kube: Kube, site: NamedSite) -> None:
+    _leave_unmanaged_record(kube, site, BESIDE_STRANGER)
+    record_set = site.own(claim(BESIDE_STRANGER, "AAAA", aaaa={"addresses": ["2001:db8::1"]}))
+    await_word(kube, kube.apply(record_set), LIVE)
 
 
 def _apply_init(stack: Stack, kube: Kube, site: NamedSite, account: str) -> None:
@@ -160,11 +172,11 @@ def _apply_init(stack: Stack, kube: Kube, site: NamedSite, account: str) -> None
     await_word(kube, site.zone, LIVE)
 
 
-def _leave_unmanaged_record(kube: Kube, site: NamedSite) -> None:
-    site.backend.put("legacy", "203.0.113.1")
-    request = {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: "1"}}}
+def _leave_unmanaged_record(kube: Kube, site: NamedSite, name: str) -> None:
+    site.backend.put(name, "203.0.113.1")
+    request = {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: name}}}
     kube.merge_patch(DNS, "Zone", "dns", site.name, request)
-    eventually(lambda: "legacy" in str(kube.list(*INVENTORIES)), what="the stranger's record in the inventory")
+    eventually(lambda: name in str(kube.list(*INVENTORIES)), what="the stranger's record in the inventory")
 
 
 def _count_live(kube: Kube) -> int:

@@ -29,7 +29,7 @@ from tests.golden.cluster import GRANTS, HISTORIES, Kinds, at_rest, await_word, 
 from tests.golden.relay import GARBLED, Relay
 from tests.golden.scenes import ANSWERED, GUARD, HELD, HERE, RECORDED, TOKEN, UNANSWERED, WAITING, Call
 
-RELEASE, FOLDER = releases.SIXTH, "191826bc"
+RELEASE, FOLDER = releases.SEVENTH, "35d221d0"
 ZONE = (DNS, "Zone", "dns", "example-com")
 
 

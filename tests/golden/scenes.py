@@ -58,9 +58,11 @@ RELATED = tuple(f"dc81bcef/related/{moment}" for moment in (*SIGNED_MOMENTS, "fo
 WAITING, TOKEN = "late", "token"
 _SITES = ("route53", "cloudflare", "rfc2136", "google", "azure", "bridge", "route53-shared")
 _PRIVATE_SITES = ("route53-private", "google-private", "azure-private")
-EVERYDAY = "191826bc/everyday"
-"""The cluster of `everyday.py`."""
-LAST = "191826bc"
+EVERYDAY_AT_LEVEL_2 = "191826bc/everyday"
+EVERYDAY_AT_LEVEL_3 = "35d221d0/everyday"
+EVERYDAY = (EVERYDAY_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3)
+"""The cluster of `everyday.py`, as 0.6.0 and 0.7.0 stored it."""
+LAST = "35d221d0"
 """The last release. Today's controllers have nothing to add to what it stored."""
 WITH_PIPELINES = ("9310aacc", "1ac4775a", "dc81bcef")
 """The releases whose folder has a cluster with pipelines, and private zones."""
@@ -69,11 +71,11 @@ RECORDED = {
     **{f"9310aacc/{site}": MOMENTS for site in _SITES},
     **{f"{release}/{site}": (*MOMENTS, *PROTECTED_MOMENTS) for release in ("1ac4775a", "dc81bcef") for site in _SITES},
     **{f"{release}/{site}": ("settled",) for release in WITH_PIPELINES for site in _PRIVATE_SITES},
-    "191826bc/route53": (*MOMENTS, *PROTECTED_MOMENTS),
+    **{f"{release}/route53": (*MOMENTS, *PROTECTED_MOMENTS) for release in ("191826bc", LAST)},
 }
 """The moments in each folder. A folder is named after a release's commit and a site.
 
-0.6.0 has these moments only at Route 53, to keep its files small. tests/upgrade runs it with all providers.
+Since 0.6.0, only Route 53 has these moments, to keep the files small. tests/upgrade runs all providers.
 """
 LACKING = {
     "bridge": ("apex-txt", "caa"),
@@ -107,10 +109,12 @@ def repeated_scenes(names: Iterable[str]) -> list[object]:
     """Return folders or scenes as parameters.
 
     Between the oldest and the last release of a provider, only Route 53's unsettled moments reach lines of their own.
-    At Route 53, the last release stands in for 0.5.0.
+    At Route 53, the last release stands in for 0.5.0 and 0.6.0.
     """
     every = list(names)
-    between = re.compile(r"((9310aacc|1ac4775a)/(?!route53(/|$))|dc81bcef/route53(/|$))(?!(.*/)?settled$)")
+    at_other_providers = r"(9310aacc|1ac4775a)/(?!route53(/|$))"
+    at_route53 = r"(dc81bcef|191826bc)/route53(/|$)"
+    between = re.compile(rf"({at_other_providers}|{at_route53})(?!(.*/)?settled$)")
     return repeated(every, first=[name for name in every if not between.match(name)])
 
 
@@ -170,7 +174,7 @@ def pipeline_scene(release: str) -> Scene:
 
 
 def related_scenes(name: str) -> dict[str, Scene]:
-    """Read a moment of `RELATED`, or `EVERYDAY`. Each site's scene has all objects, and the zone at its provider."""
+    """Read a moment of `RELATED` or `EVERYDAY`. Each site's scene has all objects, and the zone at its provider."""
     document = json.loads((HERE / f"{name}.json").read_text())
     objects = [(_KINDS[one["kind"]], one) for one in document["objects"]]
     recorded_at = datetime.fromisoformat(document["recordedAt"])

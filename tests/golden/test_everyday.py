@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import verdict
+from e2e.repetitions import repeated
 from e2e.suite.sources import balanced
 from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -15,7 +16,7 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from tests.golden import everyday
 from tests.golden.installation import Installation, installation
-from tests.golden.scenes import EVERYDAY, GUARD, LEDGER_KINDS, WAITING
+from tests.golden.scenes import EVERYDAY, EVERYDAY_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3, GUARD, LEDGER_KINDS, WAITING
 from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES
 from tests.sources_controller.world import World as Sources
 
@@ -24,6 +25,10 @@ pytestmark = pytest.mark.slow
 TEAMS = everyday.Teams.name()
 ACTIVE = everyday.Active.name()
 PASSIVE = everyday.Passive.name()
+PUBLISHED = {EVERYDAY_AT_LEVEL_2: everyday.PUBLISHED_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3: everyday.PUBLISHED_AT_LEVEL_3}
+
+at_level_2 = pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_2], first=[]))
+at_level_3 = pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_3])
 
 
 @dataclass(frozen=True)
@@ -58,10 +63,15 @@ class Cluster:
         return {name: sorted(site.sent) for name, site in self.world.sites.items() if site.sent}
 
 
+@pytest.fixture(params=repeated(EVERYDAY, first=[EVERYDAY_AT_LEVEL_3]))
+def scene(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
 @pytest.fixture
-async def cluster(tmp_path: Path) -> AsyncIterator[Cluster]:
+async def cluster(scene: str, tmp_path: Path) -> AsyncIterator[Cluster]:
     """No controller has looked at anything yet."""
-    async with installation(EVERYDAY, tmp_path, everyday.SPECS) as world:
+    async with installation(scene, tmp_path, everyday.SPECS) as world:
         sources = Sources(source="service,ingress,crd")
         sources.api = world.api
         sources.use(world.clock)
@@ -71,11 +81,11 @@ async def cluster(tmp_path: Path) -> AsyncIterator[Cluster]:
         await sources.stop()
 
 
-async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster) -> None:
+async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster, scene: str) -> None:
     kinds = (RECORD_SETS, *LEDGER_KINDS, CLUSTER_DNS_PROVIDERS)
     specs = cluster.read_specs(*kinds)
     verdicts = cluster.read_verdicts()
-    assert everyday.PUBLISHED.items() <= cluster.sources.records().items()
+    assert PUBLISHED[scene].items() <= cluster.sources.records().items()
 
     await cluster.work_after()
     await cluster.work_after(timedelta(minutes=21))  # longer than each grace time, and than the time to a comparison
@@ -84,10 +94,12 @@ async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sen
     assert all(site.calls.calls["page"] >= 2 for site in cluster.world.sites.values())
     assert cluster.read_specs(*kinds) == specs
     assert cluster.read_verdicts() == verdicts
-    assert ("DNSEndpoint/mail", "RecordTypesConflict") in cluster.sources.events()
+    refuses_mx = ("DNSEndpoint/mail", "RecordTypesConflict") in cluster.sources.events()
+    assert refuses_mx is (scene == EVERYDAY_AT_LEVEL_2)
     assert not [plural for _, plural in cluster.world.api.writes() if plural == ZONE_INVENTORIES.plural]
 
 
+@at_level_2
 async def test_the_wildcard_of_a_certificate_still_follows_its_ingress(cluster: Cluster) -> None:
     await cluster.work_after()
 
@@ -100,6 +112,7 @@ async def test_the_wildcard_of_a_certificate_still_follows_its_ingress(cluster: 
     assert cluster.sources.records()["app/* A"] == ["192.0.2.2"]
 
 
+@at_level_2
 async def test_a_stored_pipeline_still_publishes_the_wildcard_of_a_new_certificate(cluster: Cluster) -> None:
     await cluster.work_after()
 
@@ -110,6 +123,18 @@ async def test_a_stored_pipeline_still_publishes_the_wildcard_of_a_new_certifica
 
     assert cluster.list_sent() == {"route53": ["*", "secure"]}
     assert cluster.sources.records()["app/*.eu A"] == ["192.0.2.3"]
+
+
+@at_level_3
+async def test_a_record_that_was_published_beside_a_strangers_still_takes_edits(cluster: Cluster) -> None:
+    await cluster.work_after()
+
+    key = ObjectKey("app", f"route53-{everyday.BESIDE_STRANGER}")
+    await cluster.world.edit(RECORD_SETS, key, {"spec": {"aaaa": {"addresses": ["2001:db8::2"]}}})
+    await cluster.work_after()
+
+    assert cluster.list_sent() == {"route53": [everyday.BESIDE_STRANGER]}
+    assert cluster.read_verdicts()[key.name] == ("True/Accepted", everyday.LIVE)
 
 
 async def test_a_waiting_deletion_fills_the_quota_until_its_stored_deadline(cluster: Cluster) -> None:
@@ -151,7 +176,8 @@ async def test_a_stored_inventory_loses_a_record_that_is_adopted(cluster: Cluste
         pages = cluster.read_specs(ZONE_INVENTORIES).values()
         return [record["name"] for page in pages for record in page["recordSets"]]
 
-    assert list_unmanaged() == ["legacy.example.com"]
+    others = list_unmanaged()
+    others.remove("legacy.example.com")
     spec = {
         "zoneRef": {"name": "route53"},
         "provider": {"name": "route53.dns.appthrust.io", "version": "v1alpha1"},
@@ -165,10 +191,11 @@ async def test_a_stored_inventory_loses_a_record_that_is_adopted(cluster: Cluste
     await cluster.world.api.create(RECORD_SETS, "dns", {"metadata": {"name": "legacy"}, "spec": spec})
     await cluster.work_after()
 
-    assert list_unmanaged() == []
+    assert list_unmanaged() == others
     assert cluster.world.changes() == {}
 
 
+@at_level_2
 async def test_level_3_adds_the_mx_beside_the_cname_and_keeps_the_published_wildcard(cluster: Cluster) -> None:
     await cluster.work_after()
 
@@ -178,4 +205,4 @@ async def test_level_3_adds_the_mx_beside_the_cname_and_keeps_the_published_wild
     await cluster.work_after(timedelta(minutes=21))
 
     assert cluster.list_sent() == {"cloudflare": ["example"]}
-    assert cluster.sources.records().keys() >= {*everyday.PUBLISHED, "app/@ MX"}
+    assert cluster.sources.records().keys() >= {*everyday.PUBLISHED_AT_LEVEL_2, "app/@ MX"}

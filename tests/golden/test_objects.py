@@ -34,7 +34,7 @@ def scenes_of(release: str) -> list[Scene]:
     return [
         *(pipeline_scene(name) for name in WITH_PIPELINES if name == release),
         *(read() for name, read in SCENES.items() if name.startswith(release)),
-        *(next(iter(related_scenes(name).values())) for name in (*RELATED, EVERYDAY) if name.startswith(release)),
+        *(next(iter(related_scenes(name).values())) for name in (*RELATED, *EVERYDAY) if name.startswith(release)),
     ]
 
 
@@ -57,6 +57,6 @@ def test_no_field_of_the_last_release_is_refused_or_lost(kind: str, stored: list
 @pytest.fixture(scope="module")
 def stored() -> list[JsonObject]:
     """Each version of each object. Signed Zones, followers and most providers are recorded only from 0.5.0."""
-    scenes = [*scenes_of("dc81bcef"), *scenes_of(LAST)]
+    scenes = [*scenes_of("dc81bcef"), *scenes_of("191826bc"), *scenes_of(LAST)]
     objects = (one for recorded in scenes for _, one in recorded.objects)
     return list({(one["metadata"]["uid"], one["metadata"]["resourceVersion"]): one for one in objects}.values())

@@ -184,7 +184,7 @@ EARLIER_SCENES = [
     *(f"{folder}/{moment}" for folder, moments in scenes.RECORDED.items() for moment in moments),
     *(f"{release}/pipelines" for release in scenes.WITH_PIPELINES),
     *scenes.RELATED,
-    scenes.EVERYDAY,
+    *scenes.EVERYDAY,
 ]
 ONE_OF_EACH_RELEASE = [
     "65311bd/in-flight",
@@ -192,7 +192,7 @@ ONE_OF_EACH_RELEASE = [
     "9310aacc/route53/held",
     "1ac4775a/route53/waiting",
     "dc81bcef/related/following",
-    scenes.EVERYDAY,
+    *scenes.EVERYDAY,
 ]
 
 
