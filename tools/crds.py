@@ -33,6 +33,8 @@ def definition(kind: Kind) -> JsonObject:
         "schema": {"openAPIV3Schema": object_schema(kind.model, ledger=kind.ledger)},
         "additionalPrinterColumns": [_column(column) for column in kind.columns],
     }
+    if kind.selectable:
+        version["selectableFields"] = [{"jsonPath": path} for path in kind.selectable]
     if kind.has_status:
         version["subresources"] = {"status": {}}
     else:

@@ -50,6 +50,8 @@ class Kind:
     """Whether those who may only view a namespace may read it."""
     optional: bool = False
     """True if it is in no category: the chart can leave out the right to read it, or it is too large to list."""
+    selectable: tuple[str, ...] = ()
+    """The paths that `--field-selector` accepts. An absent field equals "". Kubernetes has this on since 1.31."""
 
     @property
     def categories(self) -> tuple[str, ...]:
@@ -207,6 +209,7 @@ KINDS = (
             Column("Values", ".status.shortValues", description="The values of the spec, shortened."),
         ),
         tenants=True,
+        selectable=(".spec.zoneRef.name", ".spec.zoneRef.namespace"),
     ),
     Kind(
         ZONE_UNITS,

@@ -10,6 +10,7 @@ TITLES = {
     "how-to/many-teams.md": "Many teams in one Zone",
     "how-to/restore.md": "Back up and restore",
     "how-to/rollback.md": "Roll back",
+    "how-to/rules.md": "Write safe rules",
     "how-to/sources.md": "Routes, Services and Ingresses",
     "how-to/team-recipes.md": "Recipes for many teams",
     "how-to/migrate.md": "Migrate",

@@ -14,6 +14,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
 from libdnsapi.dns._full_names import admits_namespace
+from libdnsapi.dns._open_rules import selects_all
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import target_name_problem
@@ -219,9 +220,15 @@ def _why_missing(record: ChallengeRecord, better: Zone | None) -> str:
 
 def _not_allowed(place: PlacedRecord) -> Unsolvable:
     namespace, pattern = place.record.namespace, place.name.replace(".", r"\.")
+    request = "Ask the Zone's owner for this rule in spec.allowedRecordSets"
+    if any(selects_all(rule.namespaces) for rule in place.zone.spec.allowed_record_sets or ()):
+        request = (
+            "Its rule for all namespaces must not allow that, or every team could get this certificate. Use an issuer "
+            "with HTTP-01. Or ask the Zone's owner for your own subdomain (kubectl dns init --subdomains), or for this "
+            "separate rule in spec.allowedRecordSets"
+        )
     return Unsolvable(
-        f"Zone {place.zone.key} does not allow namespace {namespace} the TXT record {place.record.fqdn}. "
-        "Ask the Zone's owner for this rule in spec.allowedRecordSets: "
+        f"Zone {place.zone.key} does not allow namespace {namespace} the TXT record {place.record.fqdn}. {request}: "
         f"{{namespaces: {{selector: {{matchLabels: {{kubernetes.io/metadata.name: '{namespace}'}}}}}}, "
         f"records: [{{name: {{pattern: '{pattern}'}}, types: [TXT]}}]}}",
         place,

@@ -30,7 +30,8 @@ SOURCES: dict[str, Advice] = {
     ),
     "RecordSetExists": Advice(
         "Somebody else created a RecordSet with the name that the sources need.",
-        "Delete that RecordSet, or create it again under another name. The sources try again every five minutes.",
+        "Delete that RecordSet, which deletes its record. To keep the record, first create the RecordSet again under "
+        "another name. The sources try again every five minutes.",
     ),
     "PipelineNotFound": Advice(
         f"An annotation names a pipeline that does not exist. {_KEPT}", "Correct the annotation."
@@ -76,7 +77,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "KeptByPolicy": Advice(
         "The set identifier changed, and the pipeline's policy never deletes the old RecordSet.",
-        "Delete the RecordSet that the message names.",
+        "Delete the RecordSet that the message names. The new record then replaces its record.",
     ),
     "KeptForSuccessor": Advice(
         "The object that published the name is gone, and this one cannot publish it yet. The old record stays.",
@@ -88,7 +89,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "LeftInFormerZone": Advice(
         "The pipeline no longer uses the Zone of one of the object's RecordSets. That record stays, without updates.",
-        "Delete the RecordSet that the message names.",
+        "To delete that record, delete the RecordSet that the message names.",
     ),
     "RecordTypeNotSupported": Advice(
         "The record type is unknown, or the pipeline does not list it in spec.rdataTypes.",
@@ -139,7 +140,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "OutsidePinnedZone": Advice(
         "A record is published in a Zone that `aws-hosted-zone-id` excludes. It stays, and gets no updates.",
-        "Delete the RecordSet that the message names, or correct the annotation.",
+        "Correct the annotation. Or, to delete that record, delete the RecordSet that the message names.",
     ),
     "InvalidRecord": Advice(f"The value is not valid for the record type. {_KEPT}", "Correct what the message names."),
     "AnnotationsDisagree": Advice(

@@ -118,8 +118,9 @@ ADVICE: dict[Reason, Advice] = {
             "`spec.adoption` does not name the record or zone that the object already manages. Nothing is changed at "
             "the provider."
         ),
-        "Restore the old value. Or delete the object (first check `zoneDeletionPolicy`) and create a new one. A Zone "
-        "accepts a new id once its old zone is gone.",
+        "Restore the old value. Or delete the object and create a new one. That deletes a RecordSet's record unless "
+        "you retain it, and a Zone's zone under `zoneDeletionPolicy: Delete`. A Zone accepts a new id once its old "
+        "zone is gone.",
     ),
     _R.DENIED_BY_POLICY: Advice(
         "A policy of the class, the provider or the platform forbids this.",
@@ -151,8 +152,8 @@ ADVICE: dict[Reason, Advice] = {
             "The name is reserved for an object that does not exist: it is not restored yet, or was removed without "
             "its cleanup."
         ),
-        "Restore that object. If it is no longer needed, create it again and delete it. For a RecordSet, "
-        "`kubectl dns restore` releases the name and keeps the record.",
+        "Restore that object. If it is no longer needed, create it again and delete it, which deletes its record. For "
+        "a RecordSet, `kubectl dns restore` releases the name and keeps the record.",
     ),
     _R.PROVIDER_CHANGE_PENDING: Advice(
         "The provider is publishing the change, or the Zone is paused.",

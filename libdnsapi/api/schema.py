@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pydantic.config import JsonDict
 
 CLAIM_RULES = "x-claim-validations"
-_IMMUTABLE = "is immutable: create another object and delete this one"
+_REPLACE = "create another object and delete this one"
 OPEN_OBJECT: JsonDict = {"x-kubernetes-preserve-unknown-fields": True}
 
 
@@ -41,17 +41,17 @@ def rule(expression: str, message: str, field: str = "", *, words: str = "") -> 
     return {"rule": expression, "message": message, **spoken, **path}
 
 
-def immutable(*fields: str) -> list[JsonDict]:
+def immutable(*fields: str, advice: str = _REPLACE) -> list[JsonDict]:
     """Return rules that forbid changes of these required JSON fields."""
-    return [rule(f"self.{field} == oldSelf.{field}", f"{field} {_IMMUTABLE}", field) for field in fields]
+    return [rule(f"self.{field} == oldSelf.{field}", f"{field} is immutable: {advice}", field) for field in fields]
 
 
-def immutable_field(name: str) -> JsonDict:
+def immutable_field(name: str, *, advice: str = _REPLACE) -> JsonDict:
     """Return the CRD schema extension for a field whose value cannot change.
 
     Use it in objects that are written often: for each `self.field`, the API server copies the schemas of all fields.
     """
-    return validations(rule("self == oldSelf", f"{name} {_IMMUTABLE}"))
+    return validations(rule("self == oldSelf", f"{name} is immutable: {advice}"))
 
 
 def validations(*rules: JsonDict) -> JsonDict:

@@ -1,6 +1,7 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
 from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
+from libdnsapi.api._retain_advice import ZONE_RECIPE
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
@@ -12,7 +13,8 @@ def deletion_notice(source: PipelineObject) -> Event:
     """Return the event about a pipeline that is gone."""
     label = f"{PIPELINE_LABEL}={hashed(pipeline_name(source.key))}"
     note = (
-        "the pipeline was deleted, but its RecordSets stay. To delete those that no other pipeline inherits:"
+        "the pipeline was deleted, but its RecordSets stay. Deleting them deletes their records, unless you retain them"
+        f" ({ZONE_RECIPE}). To delete those that no other pipeline inherits:"
         f" kubectl delete recordsets --all-namespaces --selector {label}"
     )
     if source.spec.protection is not None:

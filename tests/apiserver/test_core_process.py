@@ -241,7 +241,7 @@ def test_who_follows_the_page_on_letting_go_keeps_the_record(running: Running, k
         pytest.skip("kubectl is not installed")
     running.kube.apply(running.claim("www"))
     eventually(lambda: running.reasons("RecordSet", "www"), lambda found: found == PROGRAMMED)
-    for line in commands(RETAIN):
+    for line in commands(RETAIN, "Keep a record"):
         own = words(line.replace(" example.com ", " example-com "))
         command = [*own, "--namespace", running.namespace, "--kubeconfig", str(kubeconfig)]
         subprocess.run(command, check=True, timeout=WITHIN_SECONDS)  # noqa: S603 - a line of our own page

@@ -37,6 +37,7 @@ ON_THE_STACK |= frozenset(commands(first_zone.PAGE, "Check it as the team"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "many-teams.md", "Keep teams from hurting each other"))
 ON_THE_STACK |= frozenset(pasted(HOW_TO / "replace-a-cluster.md"))
+ON_THE_STACK |= frozenset(commands(HOW_TO / "retain.md", "Delete a Zone and keep all its records"))
 ON_THE_STACK |= frozenset(pasted(HOW_TO / "team-recipes.md"))
 """The end-to-end suite and the tests of the tutorial, of many teams, their recipes and of two clusters type these."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}

@@ -10,6 +10,7 @@ from tests.docs.test_links import ROOT
 
 HOW_TO = ROOT / "docs" / "how-to"
 PAGES = [ROOT / "README.md", ROOT / "docs" / "providers" / "route53.md", *sorted(HOW_TO.glob("*.md"))]
+_JOINS = {"|", "&&"}
 SAID = ("-n", "--namespace", "-A", "--all-namespaces")
 CLUSTER_WIDE = {("kubectl", "auth"), ("kubectl", "delete", "crd"), ("kubectl", "delete", "apiservice")}
 CLUSTER_WIDE |= {("kubectl", "dns", "import"), ("kubectl", "dns", "export")}  # with NAMESPACE/ZONE
@@ -22,14 +23,14 @@ CLUSTER_WIDE |= {("kubectl", "wait", "--for=delete", "namespace/team-a")}
 CLUSTER_WIDE |= {("kubectl", verb, "clusterdnsprovider") for verb in ("patch", "delete")}
 CLUSTER_WIDE |= {("kubectl", "dns", "init")}  # its default is dns-platform in every context
 NAME_THEIR_OWN = {"charts/dnsapi-crds/templates/", "recordsets.yaml", "finished.yaml", "manifests/", "-"}
-NAME_THEIR_OWN |= {"pipeline.yaml", "leaving.yaml", "undo.yaml", "kept.yaml", "old.json"}
+NAME_THEIR_OWN |= {"pipeline.yaml", "leaving.yaml", "leaving.json", "undo.yaml", "kept.yaml", "old.json"}
 NAME_THEIR_OWN |= {"dnsapi-crds.yaml", "dnsapi.yaml"}
 """Files whose objects lie in several namespaces, or in none."""
 
 
 def is_placed(command: str) -> bool:
     """Whether every kubectl and helm in a line says its namespace or is about something of the whole cluster."""
-    parts = [[*part] for pipe, part in itertools.groupby(words(command), lambda word: word == "|") if not pipe]
+    parts = [[*part] for pipe, part in itertools.groupby(words(command), _JOINS.__contains__) if not pipe]
     return all(_is_placed(part) for part in parts if part[0] in {"kubectl", "helm"})
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import IMMEDIATE, REVERT_TIME, delay_for, is_acme_challenge, is_token_set
 from libdnsapi.api._followers import COPY_LABEL, TOGETHER, FollowerState
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS, ZONE_RECIPE
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns._history_pages import history_label
@@ -39,7 +40,7 @@ def check_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if not obstacle:
         return preview_zone_delete(review, snapshot)
     way_back = _WAY_BACK if _lacks_its_zone(review) else ""
-    return in_use(f"{way_back}Zone {review.key} is protected, and {obstacle}.")
+    return in_use(f"{way_back}Zone {review.key} is protected, and {obstacle}")
 
 
 def _lacks_its_zone(review: Review) -> bool:
@@ -71,21 +72,24 @@ def _obstacle(review: Review, snapshot: Snapshot) -> str:
     """
     holders = [record_set for record_set in snapshot.record_sets if record_set.held]
     has_waiting = value_at(review.old, "status", "waitingDeletions", "count")
+    confirm = f"`kubectl dns confirm {review.key}`"
+    keep = f"To keep them, follow {ZONE_RECIPE}."
     if users := [record_set for record_set in holders if not record_set.leaving]:
+        usage = f"in use by {counted(users)}: {named(users)}."
         steps = "remove spec.protection, then the RecordSets"
         if has_waiting:  # these need the confirmation even without protection
-            steps = f"delete the RecordSets, then run `kubectl dns confirm {review.key}`"
+            steps = f"delete the RecordSets, then run {confirm}"
         if value_at(review.old, "spec", "follows") is not None:
             steps = _follower_steps(review)
-        return f"in use by {counted(users)}: {named(users)}. To delete it, {steps}"
+        return f"{usage} {KEEP_ZONE_RECORDS} To delete it and all its records, {steps}."
     if value_at(review.old, "status", "heldDeletions", "count"):
-        return f"its deletions are held. To delete the records, run `kubectl dns confirm {review.key}`"
+        return f"its deletions are held. To delete the records, run {confirm}. {keep}"
     if holders or has_waiting:
-        return f"records still wait for their deletion. Try again later, or run `kubectl dns confirm {review.key}`"
+        return f"records still wait for their deletion. Try again later, or run {confirm} to delete them now. {keep}"
     if WarningReason.RECORDS_KEPT in _reasons(review, "warnings"):
         return (
             "has kept records. To delete it, remove spec.protection. The records become unmanaged, or are deleted if "
-            "its ZoneClass has zoneDeletionPolicy: Delete"
+            "its ZoneClass has zoneDeletionPolicy: Delete."
         )
     return ""
 

@@ -15,6 +15,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
 from libdnsapi.api.reasons import ReasonTable
 from libdnsapi.contract._pipeline_config import idle_settings
 from libdnsapi.contract._specs.pipelines import OWNER, pipeline_problems
+from libdnsapi.dns._open_rules import warn_of_open_pipeline
 from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns._quota_advice import warn_of_idle_limits, warn_of_kept_records
 from libdnsapi.dns.problems import Problem
@@ -94,6 +95,7 @@ def _list_grant_advice(spec: ClusterDNSProviderSpec) -> Iterator[str]:
     if spec.is_managed:
         if spec.allowed_records is not None and (names := spec.allowed_records.name) is not None:
             yield from (f"spec.allowedRecords.name.pattern {text}" for text in parse_pattern(names.pattern).advice)
+        yield from warn_of_open_pipeline(spec)
         yield from warn_of_idle_limits(spec.quotas, [spec.allowed_namespaces] if spec.allowed_namespaces else [])
         if spec.never_deletes:
             yield from (f"spec.policy: {text}" for text in warn_of_kept_records(spec.quotas))

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from libdnsapi.api._active_passive import Role
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.admission_warnings import BELONGS_TO, NOT_ACCEPTED_NOW
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
@@ -59,6 +60,8 @@ def preview_zone_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     if waiting:
         verb = "is" if len(waiting) == 1 else "are"
         warnings.append(f"The Zone stays until {counted(waiting)} {verb} deleted: {named(waiting)}")
+        if read_role(review) is not Role.PASSIVE:  # a passive cluster deletes no record
+            warnings.append(KEEP_ZONE_RECORDS)
     if others:
         warnings.append(f"{counted(others)} without an accepted record will have no Zone: {named(others)}")
     if value_at(review.old, "status", "waitingDeletions") and value_at(review.old, "spec", "protection") is None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
@@ -59,7 +60,8 @@ def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         users = users.plus(usage)
     if not users.count:
         return ALLOWED
-    return in_use(f"Provider {review.name} is still used by {_described(users)}; delete or move them first")
+    refusal = f"Provider {review.name} is still used by {_described(users)}"
+    return in_use(f"{refusal}; delete or move them first. {KEEP_ZONE_RECORDS}")
 
 
 def _version_problems(review: Review, snapshot: Snapshot) -> Iterator[Problem]:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 
 from libdnsapi.api._references import OTHER_ZONE, ZONE_FIELDS
+from libdnsapi.api._retain_advice import REPLACE_RECORD_SET
 from libdnsapi.api.cloudflare._advice import proxy_advice
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RECORDSET_FINALIZER
@@ -25,6 +26,8 @@ from webhook.validators.providers import declared_version
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 from webhook.validators.writers import newest_generation
 
+_RECORD_FIELDS = tuple(name for name in IMMUTABLE["RecordSet"] if name not in ZONE_FIELDS)
+
 
 def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Check a new or edited RecordSet. Core checks it against its Zone, except for a reserved or too long name."""
@@ -36,7 +39,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     own = record_set_problems(record_set, review.object, review.old, declared, snapshot.deadline)
     problems = (
         *immutable_problems(review, *ZONE_FIELDS, advice=OTHER_ZONE),
-        *immutable_problems(review, *(name for name in IMMUTABLE["RecordSet"] if name not in ZONE_FIELDS)),
+        *immutable_problems(review, *_RECORD_FIELDS, advice=REPLACE_RECORD_SET),
         *_in_zone(own, review, record_set, snapshot),
         *_name_problems(review, record_set, snapshot),
     )

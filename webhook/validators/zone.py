@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from libdnsapi.api._followers import TOGETHER, FollowerState
+from libdnsapi.api._retain_advice import REPLACE_ZONE
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
@@ -10,6 +11,7 @@ from libdnsapi.contract._specs.immutable import IMMUTABLE
 from libdnsapi.contract._specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._followers import follows_problems, missing_leader, relation_problems
+from libdnsapi.dns._open_rules import warn_of_open_rules
 from libdnsapi.dns._quota_advice import warn_of_zone_quotas
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.zone_advice import zone_advice
@@ -31,19 +33,25 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(zone)
     declared = declared_version(zone.spec.provider, Target.ZONE, snapshot)
     problems = (
-        *immutable_problems(review, *IMMUTABLE["Zone"]),
+        *immutable_problems(review, *IMMUTABLE["Zone"], advice=REPLACE_ZONE),
         *zone_problems(zone, review.object, declared, snapshot.deadline, review.old),
         *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )
     stored = _stored_problems(review, snapshot) if problems else ()
     has_wrong_rules = any(problem.path.startswith("spec.allowedRecordSets") for problem in problems)
     # Refused rules may be too many to read in time.
-    about_rules = () if has_wrong_rules else (*zone_advice(zone.spec), *warn_of_zone_quotas(zone.spec))
+    about_rules = () if has_wrong_rules else tuple(_warn_of_rules(zone))
     advice = (*about_rules, *_lost_protection(review, zone), *_lost_leader(review, zone), *warn_of_removal(review))
     missing = () if problems else missing_leader(zone, snapshot.relatives)
     remaining = (str(problem) for problem in problems if problem in stored)
     refused = tuple(problem for problem in problems if problem not in stored)
     return AdmissionAnswer(refused, (*declared.warnings, *advice, *missing, *remaining))
+
+
+def _warn_of_rules(zone: Zone) -> Iterator[str]:
+    yield from warn_of_open_rules(zone.spec)
+    yield from zone_advice(zone.spec)
+    yield from warn_of_zone_quotas(zone.spec)
 
 
 def _stored_problems(review: Review, snapshot: Snapshot) -> tuple[Problem, ...]:

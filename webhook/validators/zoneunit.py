@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.zoneunit import ZoneUnit, ZoneUnitStatus
 from libdnsapi.api.reasons import ZONE_REASONS, ZONE_UNIT_REASONS
 from libdnsapi.contract._specs.references import reference_problems
@@ -62,7 +63,8 @@ def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
     If the Zone is protected or a delegation follows it, only core deletes the ZoneUnit, even with its namespace.
     """
-    answer = ledger_deletion(review, snapshot, "ZoneUnit", "Zone", "delete the Zone instead")
+    instead = f"delete the Zone instead, after its RecordSets. {KEEP_ZONE_RECORDS}"
+    answer = ledger_deletion(review, snapshot, "ZoneUnit", "Zone", instead)
     if answer != ALLOWED or snapshot.owner is None or is_controller(review.user, snapshot):
         return answer
     if value_at(review.old, "spec", "zone", "protection") is not None:

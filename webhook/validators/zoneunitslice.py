@@ -1,5 +1,6 @@
 """Rules for ZoneUnitSlices: who may write them, and their content."""
 
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.contract._specs.references import reference_problems
 from webhook.answer import ALLOWED, AdmissionAnswer
@@ -48,5 +49,5 @@ def validate_status(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
 
 def validate_delete(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
     """Refuse to delete a slice while its ZoneUnit exists and is not being deleted."""
-    instead = "delete the RecordSets instead"
+    instead = f"delete the RecordSets instead. {KEEP_ZONE_RECORDS}"
     return ledger_deletion(review, snapshot, "ZoneUnitSlice", "ZoneUnit", instead)

@@ -337,7 +337,7 @@ spec:
                 - URI
                 type: string
                 x-kubernetes-validations:
-                - message: 'type is immutable: create another object and delete this one'
+                - message: 'type is immutable: create another object and delete this one, which deletes its record'
                   rule: self == oldSelf
               name:
                 description: 'The DNS name without the zone''s domain: "www", "@" for the apex, "*" or "*.name"
@@ -346,7 +346,7 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'name is immutable: create another object and delete this one'
+                - message: 'name is immutable: create another object and delete this one, which deletes its record'
                   rule: self == oldSelf
               setIdentifier:
                 maxLength: 128
@@ -355,7 +355,8 @@ spec:
                 description: Tells apart record sets of one name and type, such as weighted ones. The Provider must
                   support it. Immutable.
                 x-kubernetes-validations:
-                - message: 'setIdentifier is immutable: create another object and delete this one'
+                - message: 'setIdentifier is immutable: create another object and delete this one, which deletes
+                    its record'
                   rule: self == oldSelf
             required:
             - zoneRef
@@ -413,7 +414,8 @@ spec:
                 wildcard'
               rule: self.type != 'DS' || !(self.name == '@' || self.name.startsWith('*'))
             - fieldPath: .setIdentifier
-              message: 'setIdentifier cannot be added or removed: create another object and delete this one'
+              message: 'setIdentifier cannot be added or removed: create another object and delete this one, which
+                deletes its record'
               rule: has(self.setIdentifier) == has(oldSelf.setIdentifier)
           status:
             description: The observed state of the record set.
@@ -661,5 +663,8 @@ spec:
       type: string
       jsonPath: .status.shortValues
       description: The values of the spec, shortened.
+    selectableFields:
+    - jsonPath: .spec.zoneRef.name
+    - jsonPath: .spec.zoneRef.namespace
     subresources:
       status: {}

@@ -14,6 +14,7 @@ from core_controller.zoneunit.plan.actions import Action, CreateUnit, DeleteLedg
 from core_controller.zoneunit.plan.deletion.withdrawals import find_awaited_delegation, waiting_message
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import canonical
 from libdnsapi.api.dns.references import ProviderRef
@@ -159,8 +160,9 @@ def _deleted_ledger(snapshot: UnitSnapshot) -> Verdict:
     if not snapshot.holders:
         return pending(f"{message} A new one is created once it is gone.")
     return pending(
-        f"{message} Existing records stay published, new ones wait. To recover, delete and recreate the Zone and its "
-        "RecordSets. Retain the records and the zone first: docs/reference/missing.md#a-zone-is-deleted-by-mistake."
+        f"{message} Existing records stay published, new ones wait. To recover, first retain the records and the zone, "
+        "or they are deleted. Then delete and recreate the Zone and its RecordSets: "
+        "docs/reference/missing.md#a-zone-is-deleted-by-mistake."
     )
 
 
@@ -172,7 +174,7 @@ def _remaining(snapshot: UnitSnapshot) -> str:
         )
     named = ", ".join(str(key) for key in snapshot.holders[:NAMED])
     more = f" and {len(snapshot.holders) - NAMED} more" if len(snapshot.holders) > NAMED else ""
-    return f"The Zone waits for its RecordSets. Delete or move them first: {named}{more}."
+    return f"The Zone waits for its RecordSets. Delete or move them first: {named}{more}. {KEEP_ZONE_RECORDS}"
 
 
 def deletion_actions(snapshot: UnitSnapshot) -> tuple[Action, ...]:

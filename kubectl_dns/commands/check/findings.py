@@ -47,6 +47,7 @@ def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator
     yield from following(cluster, namespace)
     yield from protection(cluster, namespace)
     yield from names_in_use(cluster, namespace)
+    yield from open_rules(cluster, namespace)
     yield from records(cluster, namespace, ask=ask)
 
 
@@ -182,6 +183,18 @@ def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     for zone in reading.list_visible(cluster, Zone, namespace):
         if message := zone_facts.warnings(zone).get(WarningReason.NAMES_IN_USE):
             yield Finding("team-names", ExplanationResult.WAIT, f"{zone_facts.title(zone)}: {message}")
+
+
+def open_rules(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a warning for each Zone whose rules give all namespaces power over each other's names."""
+    from libdnsapi.dns._open_rules import warn_of_open_rules  # noqa: PLC0415 — slow imports that --pre does not need
+
+    for zone in reading.list_visible(cluster, Zone, namespace):
+        for warning in warn_of_open_rules(zone.spec):
+            message = f"{zone_facts.title(zone)}: {warning}"
+            if zone_facts.is_managed(zone):
+                message += " This rule comes from its pipeline's spec.allowedNamespaces and spec.allowedRecords."
+            yield Finding("team-rules", ExplanationResult.WAIT, message, "how-to/rules.md")
 
 
 def _held(found: Sequence[Zone]) -> Finding | None:

@@ -53,7 +53,7 @@ def _check_name(cluster: Cluster, zone: Zone, olds: Sequence[RecordSet], target:
         is_of_third_party = owner.metadata.namespace not in {source, target}
         if is_of_third_party and {owner.spec.type, first.spec.type} <= ADDRESS_TYPES:
             message = f"RecordSet {owner.key} has {owner.spec.type} at this name, and {ONE_NAMESPACE}"
-            raise CommandError(message, f"First delete that RecordSet, or move it to {source}.")
+            raise CommandError(message, f"First move that RecordSet to {source}, or delete it and with it its record.")
     _check_ledger(cluster, olds, target)
 
 

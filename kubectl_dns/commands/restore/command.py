@@ -22,6 +22,7 @@ from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._retain_advice import LEDGER_TAKES_ZONE
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
@@ -257,7 +258,9 @@ def _show_reviews(found: list[Review], *, adopts: bool, can_choose: bool) -> Exi
     for review in found:
         called = f"Zone {review.ledger.key}"
         if review.lacks_zone:
-            output.say(f"{called} is left out: it does not exist. Apply it, or delete its ZoneUnit.")
+            output.say(
+                f"{called} is left out: it does not exist. Apply it, or delete its ZoneUnit. {LEDGER_TAKES_ZONE}"
+            )
             code = max(code, ExitCode.NO)
         elif review.obstacle:
             output.say(f"{called} is left out: {review.obstacle}")

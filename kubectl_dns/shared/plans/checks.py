@@ -8,6 +8,7 @@ from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.shared.plans.spelling import closest
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._references import OTHER_ZONE, ZONE_FIELDS
+from libdnsapi.api._retain_advice import REPLACE_ZONE
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
@@ -54,6 +55,8 @@ def _advice(kind: str, name: str, old: object, new: object, namespace: str) -> s
     if kind == "RecordSet" and name in ZONE_FIELDS:
         return f"; {OTHER_ZONE}"
     was = f" (it is {old})" if isinstance(old, str) else ""
+    if kind == "Zone":
+        return f"{was}; {REPLACE_ZONE}"
     return f"{was}; give the manifest another metadata.name to replace the object"
 
 

@@ -29,7 +29,8 @@ def held(zones: Sequence[Zone]) -> Iterator[str]:
     """Yield the protected Zones that hold deletions. No RecordSet is left to say so."""
     holding = [zone for zone in zones if zone.status.held_deletions and zone.spec.protection is not None]
     for zone in holding[:ZONES_SHOWN]:
-        yield f"Zone {zone.key} holds deletions: check the filters, or run kubectl dns confirm {zone.key}"
+        confirm = f"kubectl dns confirm {zone.key}"
+        yield f"Zone {zone.key} holds deletions: check the filters, or delete the records with {confirm}"
 
 
 def without_address(names: Sequence[str]) -> Iterator[str]:
@@ -39,7 +40,7 @@ def without_address(names: Sequence[str]) -> Iterator[str]:
         yield (
             "WARNING: these names keep their last address, which may now be somebody else's, because their load"
             f" balancers report none: {', '.join(names[:ZONES_SHOWN])}{more}. Repair the load balancers' controller, or"
-            " delete the RecordSets of these names"
+            " delete the RecordSets of these names, and with them the records"
         )
 
 

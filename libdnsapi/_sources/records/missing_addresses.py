@@ -73,7 +73,7 @@ def warnings(
     note = (
         f"{hostname} keeps its last address, because its Zone is protected and the load balancer reports none. That"
         " address may now be somebody else's. Repair the load balancer's controller, or delete RecordSet"
-        f" {old.key.name}"
+        f" {old.key.name} and with it the record"
     )
     for source in sorted(sources, key=str):
         yield source, SourceFinding(KEPT_WITHOUT_ADDRESS, note, quiet=str(source) in within_grace)

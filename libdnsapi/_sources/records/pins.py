@@ -26,6 +26,7 @@ def outside_of_pins(
             if is_own and not is_preview(old.spec.adoption):
                 note = (
                     f"{endpoint.name}: RecordSet {old.key.name} stays published in Zone {old.zone_key} without updates,"
-                    " although the object is pinned to another hosted zone. Delete the RecordSet, or correct the pin"
+                    " although the object is pinned to another hosted zone. Correct the pin, or delete the RecordSet"
+                    " and with it the record"
                 )
                 yield endpoint, old, SourceFinding("OutsidePinnedZone", note, pipelines=placement.pipeline.full_name)

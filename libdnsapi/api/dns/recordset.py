@@ -4,6 +4,7 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api._references import OTHER_ZONE, immutable_reference
+from libdnsapi.api._retain_advice import REPLACE_RECORD_SET
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
 from libdnsapi.api.dns._last_edit import LastEdit
@@ -56,7 +57,7 @@ _DELEGATION = [
 ]
 _KEEPS_SET_IDENTIFIER = rule(
     "has(self.setIdentifier) == has(oldSelf.setIdentifier)",
-    "setIdentifier cannot be added or removed: create another object and delete this one",
+    f"setIdentifier cannot be added or removed: {REPLACE_RECORD_SET}",
     "setIdentifier",
 )
 """The rule of an optional field runs only if the old and the new object both have the field."""
@@ -75,12 +76,17 @@ class RecordSetSpec(RecordContent):
         json_schema_extra=validations(rule("self == oldSelf", f"provider is immutable: {OTHER_ZONE}"))
     )
     """The Zone's Provider, and a version of it. The version defines the fields in options and adoption. Immutable."""
-    type: RecordType = Field(json_schema_extra=immutable_field("type"))
+    type: RecordType = Field(json_schema_extra=immutable_field("type", advice=REPLACE_RECORD_SET))
     """The record type. Immutable."""
-    name: str = Field(min_length=1, max_length=253, json_schema_extra=immutable_field("name"))
+    name: str = Field(
+        min_length=1, max_length=253, json_schema_extra=immutable_field("name", advice=REPLACE_RECORD_SET)
+    )
     """The DNS name without the zone's domain: "www", "@" for the apex, "*" or "*.name" for wildcards. Immutable."""
     set_identifier: str | None = Field(
-        default=None, min_length=1, max_length=128, json_schema_extra=immutable_field("setIdentifier")
+        default=None,
+        min_length=1,
+        max_length=128,
+        json_schema_extra=immutable_field("setIdentifier", advice=REPLACE_RECORD_SET),
     )
     """Tells apart record sets of one name and type, such as weighted ones. The Provider must support it. Immutable."""
 

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from kubectl_dns.commands.init.teams import build_open_rule
 from libdnsapi._acme.challenge import Challenge
 from libdnsapi._acme.placement import PlacedRecord, Unsolvable, place_record, record_of
 from libdnsapi.api.dns.references import is_object_name
@@ -101,6 +102,16 @@ def test_each_mistake_in_zone_ref_has_its_message_and_a_correction_that_works(re
 
 def test_no_zone_is_proposed_to_a_namespace_that_it_does_not_admit() -> None:
     assert "main" not in placed([zone()], team="team-b", config={"zoneRef": {"name": "guess"}}).message
+
+
+def test_beside_a_rule_for_all_namespaces_a_refusal_names_the_safe_ways() -> None:
+    message = placed([zone(rules=[build_open_rule()])]).message
+    widened = [zone(rules=[build_open_rule(), yaml.safe_load(message.partition("allowedRecordSets: ")[2])])]
+
+    assert "HTTP-01" in message
+    assert "--subdomains" in message
+    assert placed(widened).name == "_acme-challenge.team-a"
+    assert isinstance(placed(widened, team="team-b"), Unsolvable)
 
 
 @pytest.mark.parametrize("team", ["team-b", "123", "true"])

@@ -73,6 +73,24 @@ async def test_a_protected_zone_stays_while_it_has_records(deleted: JsonObject, 
     assert ("remove spec.protection" in found) is ("in use" in told or "kept" in told), "that ends no wait"
 
 
+@pytest.mark.parametrize(
+    ("deleted", "claim", "deletion_step"),
+    [
+        (PROTECTED, USER, "To delete it and all its records, remove spec.protection"),
+        (WAITING, USER, "To delete it and all its records, delete the RecordSets"),
+        (changed(PROTECTED, spec__follows={"name": "leader"}), USER, "To delete it and all its records, remove spec.f"),
+        (WAITING, STRANGER, "to delete them now"),
+        (HOLDING, STRANGER, "To delete the records"),
+    ],
+)
+async def test_a_refusal_says_that_its_steps_delete_records_and_how_to_keep_them(
+    deleted: JsonObject, claim: JsonObject, deletion_step: str
+) -> None:
+    found = await refusal(cluster(claim, zones=(deleted,)), deleted)
+    assert deletion_step in found
+    assert "follow docs/how-to/retain.md#delete-a-zone-and-keep-all-its-records." in found
+
+
 async def test_who_deletes_a_zone_that_the_provider_has_lost_learns_the_way_back_first() -> None:
     lost = changed(PROTECTED, status={"conditions": [condition("Programmed", "False", "ExternalResourceNotFound")]})
     found = await refusal(cluster(USER, zones=(lost,)), lost)

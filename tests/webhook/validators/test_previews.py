@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey
@@ -90,21 +91,25 @@ def test_a_policy_is_held_against_claims_only_as_long_as_there_is_time() -> None
     ("record_sets", "told"),
     [
         ([], []),
-        ([known("app", "www")], ["The Zone stays until 1 RecordSet is deleted: app/r-www"]),
+        ([known("app", "www")], ["The Zone stays until 1 RecordSet is deleted: app/r-www", KEEP_ZONE_RECORDS]),
         (
             [known("app", "www"), known("tenant", "api")],
-            ["The Zone stays until 2 RecordSets are deleted: app/r-www, tenant/r-api"],
+            ["The Zone stays until 2 RecordSets are deleted: app/r-www, tenant/r-api", KEEP_ZONE_RECORDS],
         ),
         (
             [known("app", "www"), known("tenant", "api", held=False)],
             [
                 "The Zone stays until 1 RecordSet is deleted: app/r-www",
+                KEEP_ZONE_RECORDS,
                 "1 RecordSet without an accepted record will have no Zone: tenant/r-api",
             ],
         ),
         (
             [known("app", f"{letter}") for letter in "abcdefg"],
-            ["The Zone stays until 7 RecordSets are deleted: app/r-a, app/r-b, app/r-c, app/r-d, app/r-e and 2 more"],
+            [
+                "The Zone stays until 7 RecordSets are deleted: app/r-a, app/r-b, app/r-c, app/r-d, app/r-e and 2 more",
+                KEEP_ZONE_RECORDS,
+            ],
         ),
     ],
 )

@@ -135,7 +135,7 @@ def test_identity_never_changes(changes: dict[str, JsonValue], path: str, snapsh
 def test_what_never_changes_is_told_with_what_it_is(snapshot: Snapshot) -> None:
     answer = recordset.validate_spec(update(record_set(), record_set(spec__name="api")), snapshot)
     assert message(answer.problems) == (
-        "spec.name: is immutable (it is www); create another object and delete this one"
+        "spec.name: is immutable (it is www); create another object and delete this one, which deletes its record"
     )
 
 

@@ -158,7 +158,7 @@ def _explain_conflict(snapshot: UnitSnapshot, item: RecordSetItem, found: NameCo
     elif owner.item.reserved:
         message = (
             f"The Zone's owner has kept this record for the namespace {owner.key.namespace}. To release the name, "
-            "create its RecordSet there and delete it."
+            "create its RecordSet there and delete it, which deletes the record."
         )
         return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     elif owner.item.kept:
@@ -170,7 +170,8 @@ def _explain_conflict(snapshot: UnitSnapshot, item: RecordSetItem, found: NameCo
     elif owner.state is OwnerState.MISSING:
         message = (
             f"The name is reserved for RecordSet {owner.key}, which does not exist. Restore that RecordSet, or create "
-            "and delete it to release the name. An operator can also release it with `kubectl dns restore`."
+            "and delete it to release the name, which deletes the record. An operator can release the name and keep "
+            "the record with `kubectl dns restore`."
         )
         return LostName(undecided(Reason.OWNER_STATE_NOT_RESOLVED, message), owner.key)
     else:

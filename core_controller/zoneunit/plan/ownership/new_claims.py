@@ -241,5 +241,5 @@ def _over_the_limit(name: NameState, item: RecordSetItem) -> Verdict | None:
     return undecided(
         Reason.OWNER_STATE_NOT_RESOLVED,
         f"At least {MAX_WAITING} deleted records of this namespace wait in Zone {snapshot.key}. New names are "
-        "published when there are fewer. The Zone's owner can end the wait with `kubectl dns confirm`.",
+        "published when there are fewer. The Zone's owner can delete the waiting records with `kubectl dns confirm`.",
     )

@@ -2,6 +2,7 @@
 
 from enum import Enum
 
+from libdnsapi.api._retain_advice import KEEP_RECORD
 from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 
 _DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
@@ -44,7 +45,7 @@ class Hazard(Enum):
     LEVEL = "0.4.0 cannot read a pipeline with this spec.compatibility.level. Set it to 1."
     KEPT_ADDRESS = (
         "0.4.0 would delete this record, because its load balancer has no address. Repair the load balancer's "
-        "controller, or delete the RecordSet."
+        f"controller, or delete the RecordSet and with it the record. {KEEP_RECORD}"
     )
     WILDCARD_COPY = "0.4.0 would never remove this copy of a wildcard. Wait until its Challenge is over."
     FOLLOWING_DS = (
@@ -70,8 +71,14 @@ class Hazard(Enum):
         "0.3.0 could overwrite somebody else's record. Wait until the RecordSet is Programmed, or retain and delete it."
     )
     REPLACED_RECORDS = "0.3.0 would not put back a record whose replacement fails. Wait until the change is complete."
-    WAITING_DELETION = "0.3.0 could delete the record early. Apply the RecordSet again, or run `kubectl dns confirm`."
-    HELD_DELETIONS = "0.3.0 could send the held deletions. Run `kubectl dns confirm` or `kubectl dns keep`."
+    WAITING_DELETION = (
+        "0.3.0 could delete the record early. Apply the RecordSet again, or delete the record with "
+        "`kubectl dns confirm`."
+    )
+    HELD_DELETIONS = (
+        "0.3.0 could send the held deletions. Delete the records with `kubectl dns confirm`, or keep them with "
+        "`kubectl dns keep`."
+    )
     DELETION = "0.3.0 could complete this deletion without waiting. Resolve what its status says."
     PARENT_ZONE = "0.3.0 would delete this record, because a child Zone has the name too. Delegate the child Zone."
     ALIAS = "0.3.0 refuses this alias. Retain and delete the RecordSet."
