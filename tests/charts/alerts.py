@@ -501,7 +501,8 @@ CASES: dict[str, Case] = {
         10,
         {"namespace": "dns-system"},
         "Records keep an address that their load balancer no longer reports, and that may now be somebody else's. "
-        "Repair the load balancer's controller, or delete the RecordSets that the Events KeptWithoutAddress name.",
+        "Repair the load balancer's controller, or delete the RecordSets that the Events KeptWithoutAddress name, "
+        "and with them the records.",
         {f'dnsapi_sources_findings{{{HERE},reason="KeptWithoutAddress"}}': "0x6 2x3 0x90"},
     ),
     "DnsapiSourcesHeld": Case(

@@ -639,7 +639,8 @@ groups:
         annotations:
           summary: >-
             Records keep an address that their load balancer no longer reports, and that may now be somebody else's.
-            Repair the load balancer's controller, or delete the RecordSets that the Events KeptWithoutAddress name.
+            Repair the load balancer's controller, or delete the RecordSets that the Events KeptWithoutAddress name,
+            and with them the records.
           runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiloadbalanceraddressmissing
   - name: dnsapi.acme
     rules:
