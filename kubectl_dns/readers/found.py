@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, NamedTuple, Self, TypeVar
 
@@ -128,6 +128,10 @@ class Read:
     """Notes about skipped parts that may have records of this zone."""
     from_record_sets: bool = False
     """True for manifests of RecordSets and for their backups."""
+    has_unmanaged: bool = False
+    """True for a backup that may also have records without a RecordSet."""
+    managed_cnames: Mapping[str, str] = field(default_factory=dict)
+    """The names and targets of the zone's CNAMEs that the input lacks, because RecordSets own them."""
 
 
 def convert_entries(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:

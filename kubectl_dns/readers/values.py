@@ -54,9 +54,12 @@ def record_set(
         return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
     imported = ImportedRecordSet(full, type_, empty.ttl, body)
     joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _quoting.has_own_strings(value)]
-    if not joined:
-        return imported
-    means_the_same = "._domainkey." in full or all(map(_JOINED_BY_READERS.match, joined))
+    return note_joined_strings(imported, joined) if joined else imported
+
+
+def note_joined_strings(imported: ImportedRecordSet, joined: Iterable[str]) -> ImportedRecordSet:
+    """Note that these texts had several strings. That is a loss, unless their readers join the strings too."""
+    means_the_same = "._domainkey." in imported.name or all(map(_JOINED_BY_READERS.match, joined))
     return imported.changed(JOINED) if means_the_same else imported.reduced(JOINED)
 
 

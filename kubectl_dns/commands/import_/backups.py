@@ -12,7 +12,7 @@ from kubectl_dns.objects.zone_facts import PRIVATE
 from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet, Read, convert_entries, own_identifier, seconds
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.shared.exports import manifests
-from kubectl_dns.shared.exports.files import INVALID, RECORD_MARK, UNKNOWN_TYPE, ZONE_MARK
+from kubectl_dns.shared.exports.files import INVALID, RECORD_MARK, UNKNOWN_TYPE, WHOLE_HEAD, ZONE_MARK
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._rdata import body_field
@@ -36,7 +36,8 @@ def read(document: Mapping[str, Any], domain: str) -> Read:
     found = list(convert_entries(document["items"], _found))
     domain = domain or canonical(document["domain"])
     private = document.get("visibility") == PRIVATE
-    return Read(KIND, found, domain, provider=provider_of(document), private=private, from_record_sets=True)
+    provider = provider_of(document)
+    return Read(KIND, found, domain, provider=provider, private=private, from_record_sets=True, has_unmanaged=True)
 
 
 def is_marked(text: str) -> bool:
@@ -67,7 +68,8 @@ def with_comments(made: Read, text: str) -> Read:
         raise CommandError("it has the backups of a public and of a private Zone", ONE_ZONE)
     if f"# {manifests.PRIVATE}" in text and text.count("\nkind: Zone\n") == 1:  # among several, it may mean another
         visibilities.add(True)
-    return replace(made, found=found, private=made.private or True in visibilities)
+    has_unmanaged = made.has_unmanaged or WHOLE_HEAD.partition("{domain}")[2] in text
+    return replace(made, found=found, private=made.private or True in visibilities, has_unmanaged=has_unmanaged)
 
 
 def _found(item: Mapping[str, Any]) -> ImportedRecordSet:

@@ -152,8 +152,8 @@ def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Zone, Rea
     with connection.open() as cluster:
         key = typed_names.find_zone(cluster, text, namespace_of(connection))
         zone = reading.get_object(cluster, Zone, key)
-        owned = claims.describe_records(reading.list_visible(cluster, RecordSet, key.namespace), {})
-        return zone, unmanaged.read(zone, inventory.read_inventory(cluster, zone).without(owned))
+        record_sets = reading.list_visible(cluster, RecordSet, key.namespace)
+        return zone, unmanaged.read(zone, inventory.read_inventory(cluster, zone), record_sets)
 
 
 def _drop_failed_adoption(claim: RecordSet) -> RecordSet:

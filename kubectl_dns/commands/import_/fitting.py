@@ -8,6 +8,7 @@ from kubectl_dns.commands.import_.recordsets import provider_of
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import ImportedRecordSet, Provider
 from kubectl_dns.readers.target import ImportTarget, short
+from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 CLOUDFLARE_TTLS = (60, 86_400)
@@ -31,13 +32,14 @@ def fit_to_provider(found: Sequence[ImportedRecordSet], target: ImportTarget) ->
         elif imported.set_identifier and not target.takes_members:
             yield replace(imported, left=_NO_MEMBERS.format(short(target.provider)))
         elif _is_written_for(imported, target.provider):
-            yield imported
+            yield _without_ttl_zero(imported, target)
         elif imported.only_at or aliases.is_to_resource(imported):
             yield replace(imported, left=_NOT_HERE.format(short(target.provider)))
         elif target.provider.name == CLOUDFLARE_PROVIDER:
             yield _at_cloudflare(aliases.as_cname(imported))
         else:
-            yield from map(_without_ttl_zero, aliases.without_cname(_without_cloudflare(imported), target, addresses))
+            for converted in aliases.without_cname(_without_cloudflare(imported), target, addresses):
+                yield _without_ttl_zero(converted, target)
 
 
 def _is_written_for(imported: ImportedRecordSet, provider: Provider) -> bool:
@@ -46,15 +48,17 @@ def _is_written_for(imported: ImportedRecordSet, provider: Provider) -> bool:
         return True
     if imported.manifest and provider_of(imported.manifest["spec"]) in (None, provider):
         return True
+    if aliases.is_to_resource(imported):
+        return provider.name == AZURE_GROUP
     return bool(imported.only_at) and imported.only_at == provider.name
 
 
-def _without_ttl_zero(imported: ImportedRecordSet) -> ImportedRecordSet:
-    return (
-        imported.changed("its TTL 0 becomes 1, the lowest that a RecordSet can have", ttl=1)
-        if imported.ttl == 0
-        else imported
-    )
+def _without_ttl_zero(imported: ImportedRecordSet, target: ImportTarget) -> ImportedRecordSet:
+    if imported.ttl != 0:
+        return imported
+    if target.provider.name == CLOUDFLARE_PROVIDER:
+        return _at_cloudflare(imported)
+    return imported.changed("its TTL 0 becomes 1, the lowest that a RecordSet can have", ttl=1)
 
 
 def _at_cloudflare(imported: ImportedRecordSet) -> ImportedRecordSet:

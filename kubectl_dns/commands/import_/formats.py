@@ -8,7 +8,6 @@ from typing import Any
 
 from kubectl_dns.commands.import_ import (
     FORMATS,
-    acme_tokens,
     backups,
     bind,
     dnsendpoint,
@@ -89,7 +88,7 @@ def read(content: bytes | Path, name: str, options: ReadOptions, form: str | Non
     made = texts.check_names(made, options.domain, refuses=options.strict)
     if not made.found:
         raise CommandError(f"{name} has no records (read as {made.format})")
-    return replace(acme_tokens.without_tokens(made), zone_id=options.zone_id or made.zone_id)
+    return replace(made, zone_id=options.zone_id or made.zone_id)
 
 
 def find_table(text: str, form: str | None) -> table_cells.TableHeader | None:
@@ -190,7 +189,7 @@ def _check_octodns(document: Mapping[str, Any], name: str) -> None:
     if "providers" in document and "zones" in document:
         raise CommandError(f"{name} is octoDNS's configuration: import the file of a zone, such as example.com.yaml")
     has_only_records = all(isinstance(value, dict | list | None) for value in document.values())
-    if not has_only_records or "apiVersion" in document:
+    if not has_only_records or "apiVersion" in document or octodns.has_only_foreign_entries(document):
         raise CommandError(f"{name} has no records in a known format", _known(document))
 
 

@@ -1,10 +1,13 @@
 """octoDNS's zone files in YAML: a mapping from names to records."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import PurePath
 from typing import Any
+
+from dns.rdatatype import RdataType
 
 from kubectl_dns.commands.import_.octodns_values import VALUE_FIELDS, value_text
 from kubectl_dns.objects.names import canonical
@@ -29,6 +32,7 @@ _FIELDS = KnownFields(
     "octodns.healthcheck octodns.route53.healthcheck"  # only for dynamic records, which are left out
 )
 _ALIAS_FIELDS = KnownFields("name type hosted-zone-id evaluate-target-health")
+_OWN_NAME = re.compile("name|host|domain|fqdn", re.IGNORECASE)
 Record = Mapping[str, Any]
 
 
@@ -41,6 +45,25 @@ def read(document: Mapping[str, Any], options: ReadOptions, file: str) -> Read:
         )
     reader = _Reader(replace(options, domain=domain))
     return _result(reader, list(reader.file(document)), options, "file")
+
+
+def has_only_foreign_entries(document: Mapping[str, Any]) -> bool:
+    """Return True if a document has entries, and none is like a record of octoDNS."""
+    entries = []
+    for records in document.values():
+        entries += _list(records)
+    return bool(entries) and not any(map(_is_record, entries))
+
+
+def _is_record(entry: object) -> bool:
+    if not isinstance(entry, dict):
+        return False
+    # Other tools list their records under one key, such as `records`. That key must not become a record's name.
+    if any(_OWN_NAME.search(str(field)) for field in entry):
+        return False
+    type_ = str(entry.get("type") or "").strip().upper()
+    is_of_plugin = "PROVIDER/" in type_
+    return is_of_plugin or type_ in {ALIAS, "URLFWD", *RdataType.__members__}
 
 
 def read_parts(parts: Iterable[tuple[str, Mapping[str, Any]]], options: ReadOptions, domain: str) -> Read:

@@ -92,6 +92,8 @@ def _namespace(claim: Document, options: ReadOptions) -> str:
 
 
 def _zone_key(claim: Document, options: ReadOptions) -> ObjectKey:
+    if not isinstance(claim["metadata"], dict):
+        raise FieldError("a `metadata` that is not an object with fields")
     reference = claim["spec"].get("zoneRef") or {}
     namespace = reference.get("namespace") or _namespace(claim, options)
     return ObjectKey(str(namespace), str(reference.get("name", "")))

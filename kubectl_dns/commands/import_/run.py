@@ -8,6 +8,7 @@ from pathlib import Path
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.import_ import dnssec_records, formats, protection, summary, terraform
+from kubectl_dns.commands.import_.common_rules import apply_common_rules
 from kubectl_dns.commands.import_.manifests import ImportResult, make
 from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.models import RecordSet, Zone
@@ -70,6 +71,7 @@ def run(  # noqa: PLR0913 — one argument an option
     else:
         zone_domain = stored_zone.spec.domain_name if stored_zone else ""
         read = _read(content or read_content(file), name, options, form, zone_domain)
+    read = apply_common_rules(read, name)
     _check_domain(read.domain, name)
 
     chosen, notes = chosen_provider(given, read)
@@ -84,7 +86,7 @@ def run(  # noqa: PLR0913 — one argument an option
         name_suffix=_suffix(name_suffix),
     )
     with files.named(name):
-        result = make(dnssec_records.left_out(read), target)
+        result = make(read.found, target)
 
     notes += _list_notes(read, result, target, stored_zone)
     protected = None

@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from kubectl_dns.commands.import_.table_cells import TableHeader, split_table
 from kubectl_dns.commands.import_.table_rows import TableRow
+from kubectl_dns.commands.import_.unmanaged import index_cnames
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.found import ImportedRecordSet, ImportKey, Read, ReadOptions
@@ -59,6 +60,8 @@ def read(text: str, header: TableHeader, options: ReadOptions) -> Read:
         unread=table.unread,
         from_cloudflare="proxied" in header.roles,
         from_record_sets=header.is_export,
+        has_unmanaged=True,
+        managed_cnames=index_cnames(options.record_sets, options.domain),
     )
 
 
