@@ -78,3 +78,20 @@ def test_the_recipe_deletes_only_its_zone_and_no_record(cluster: Cluster, team: 
         cluster.delete(pipeline)
         demo.remove(cluster.kube, [*others, neighbour, waiting, *leaving, *staying], print)
     cluster.emulator.delete_zone(zone_ids[0])
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("is_spelt_out", [True, False])
+def test_the_recipe_works_if_one_of_its_lists_is_empty(
+    cluster: Cluster, team: str, domain: str, tmp_path: Path, is_spelt_out: bool
+) -> None:
+    reader = Reader(cluster.kube.kubeconfig, tmp_path, {"example.com": "zone", "dns-platform": team}, PAGE)
+    zone = manifests.zone(team, "zone", domain, class_name=manifests.RETAIN)
+    cluster.programmed(*cluster.apply(zone, a_record(team, "www", "zone", team if is_spelt_out else "")))
+    zone_id = cluster.hosted_zone_id(zone)
+
+    reader.run(*(line for line in reader.commands(RECIPE) if "clusterdnsprovider" not in line))
+
+    assert cluster.is_gone(zone)
+    assert (f"www.{domain}.", "A") in cluster.route53.records(zone_id)
+    cluster.emulator.delete_zone(zone_id)
