@@ -28,6 +28,7 @@ from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES, ONE_OB
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import ours
@@ -325,6 +326,7 @@ def _record_sets_see_the_same(old: Zone, new: Zone) -> bool:
         ALLOW_RETAIN_ANNOTATION,
         KEEP_RECORDS_ANNOTATION,
         ALLOW_ADOPTION_ANNOTATION,
+        ALLOW_MARKER_ADOPTION_ANNOTATION,
         CHOSEN_DELETIONS_ANNOTATION,
     )
     return (

@@ -207,6 +207,10 @@ class Assembly:
         self._publications.pipelines_differ(keys)
         self._remarks.pipelines_changed()
         self._sources.pipelines_changed()
+        # The Zones of a pipeline with takeOver also permit the takeovers of the other pipelines that use them.
+        for pipeline in self._tables.current.pipelines.values():
+            if pipeline.take_over is not None:
+                self._pipeline_queue.add(pipeline.key)
 
     def _has_compatible_pipeline(self, namespace: str) -> bool:
         return any(pipeline.reading.is_compatible for pipeline in self._tables.table().candidates(namespace))

@@ -7,6 +7,7 @@ from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTAT
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
 
 
@@ -128,6 +129,12 @@ ANNOTATIONS: dict[str, Marking] = {
         "RecordSets of other namespaces may take over records with `whenDifferent: Overwrite` or by `marker`, within "
         "the names and types that the Zone allows them. In a protected Zone they need it for every adoption. "
         "They keep adopted records after you remove it.",
+    ),
+    ALLOW_MARKER_ADOPTION_ANNOTATION: Marking(
+        "Zone",
+        'a pipeline\'s `takeOver` as JSON, such as `{"txtOwnerId":"prod"}`, or a list of them',
+        "Like `allow-adoption`, but only for RecordSets whose `adoption.marker` has exactly these settings. So only "
+        "the records that this ExternalDNS has marked are taken over. A pipeline sets and removes it on its own Zones.",
     ),
     names.CONFIRM_ADOPTIONS_ANNOTATION: Marking(
         "Zone",

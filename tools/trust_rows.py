@@ -87,7 +87,8 @@ _OF_RECORD_SETS = (
         Form.FIELD,
         ("spec.adoption",),
         Writer.TEAM,
-        "In protected and shared zones, and for a record that differs, it needs the Zone's `allow-adoption`.",
+        "In protected and shared zones, and for a record that differs, it needs the Zone's `allow-adoption`. "
+        "`allow-marker-adoption` permits only the marker settings that the Zone's owner wrote, never a team's choice.",
         "In other Zones, a team can take the unmanaged records among its names.",
     ),
     TrustRow(
@@ -285,7 +286,7 @@ _OF_THE_PLATFORM = (
             DNS,
             "allow-retain allow-adoption confirm-adoptions confirm-deletions chosen-deletions end-deletion-delay "
             "keep-records paused preview reconcile-request recreate-zone ignore-delegations ds-removed list-markers "
-            "remove-markers list-unmanaged keep-wildcard-answers remove-tokens",
+            "remove-markers allow-marker-adoption list-unmanaged keep-wildcard-answers remove-tokens",
         ),
         Writer.OWNER,
         f"{_BY_RBAC_OF_ZONES} On a team's other objects, these annotations have no effect.",

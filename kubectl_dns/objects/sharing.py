@@ -3,8 +3,10 @@
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Zone, ZoneClass
-from kubectl_dns.objects.zone_facts import allows, is_protected
+from kubectl_dns.objects.zone_facts import is_protected
+from libdnsapi.api.dns._permitted_markers import permits_adoption
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._adoption_rule import may_adopt_in_protected_zone
 
@@ -23,9 +25,9 @@ def has_shared_tag(parameters: Document) -> bool:
     return isinstance(tags, dict) and is_true(str(tags.get(SHARED_TAG)))
 
 
-def needs_permission(zone: Zone, namespace: str) -> bool:
-    """Return True if the Zone's protection keeps a RecordSet of this namespace from adopting a record."""
+def needs_permission(zone: Zone, namespace: str, adoption: JsonObject | None = None) -> bool:
+    """Return True if the Zone's protection keeps a RecordSet of this namespace from adopting a record in this way."""
     if not is_protected(zone):
         return False
-    allows_adoption = allows(zone, ALLOW_ADOPTION_ANNOTATION)
+    allows_adoption = permits_adoption(zone.metadata.annotations, adoption)
     return not may_adopt_in_protected_zone(namespace, zone.metadata.namespace, allows_adoption=allows_adoption)

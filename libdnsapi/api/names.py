@@ -1,6 +1,6 @@
 """Group, annotations, labels, finalizers and tag keys of the API, exactly as they are written."""
 
-from libdnsapi.api import _acme, _chosen_deletions, _inventory
+from libdnsapi.api import _acme, _chosen_deletions, _inventory, _marker_adoption
 
 GROUP = "dns.appthrust.io"
 VERSION = "v1alpha1"
@@ -73,6 +73,7 @@ COPIED_ANNOTATIONS = (
     _acme.REMOVE_TOKENS_ANNOTATION,
     _inventory.LIST_UNMANAGED_ANNOTATION,
     _chosen_deletions.CHOSEN_DELETIONS_ANNOTATION,
+    _marker_adoption.ALLOW_MARKER_ADOPTION_ANNOTATION,
 )
 """The annotations that core copies from a Zone to its ZoneUnit. Core also copies their removal."""
 

@@ -27,7 +27,7 @@ class AdoptionFacts:
     is_shared: bool = False
     """True if other clusters write to the zone too."""
     may_adopt_in_shared_zone: bool = True
-    """False if the zone is shared, or about to be, and the Zone lacks the annotation allow-adoption."""
+    """False if the zone is shared, or about to be, and the Zone does not permit this adoption."""
     may_adopt_in_protected_zone: bool = True
     is_empty: bool = False
     """True for a record set without values, which some providers have."""
@@ -65,7 +65,7 @@ def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
 
 
 def may_adopt_in_protected_zone(namespace: str, zone_namespace: str, *, allows_adoption: bool) -> bool:
-    """Return True for the Zone's own namespace, and for all others while the Zone has allow-adoption."""
+    """Return True for the Zone's own namespace, and for all others while the Zone permits their adoption."""
     return allows_adoption or namespace == zone_namespace
 
 

@@ -6,11 +6,10 @@ Core decides with these rules, and `kubectl dns plan` predicts with them.
 from collections.abc import Mapping
 
 from libdnsapi.api.dns._adoption import needs_permission
-from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns._permitted_markers import permits_adoption
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns.names import is_subdomain
 
 
@@ -33,7 +32,7 @@ def lacks_adoption_permission(zone: Zone, namespace: str, adoption: JsonObject |
     """Return True if an adoption from this namespace needs the permission of the Zone's owner, and does not have it."""
     if namespace == zone.metadata.namespace:
         return False
-    return needs_permission(adoption) and not is_true(zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+    return needs_permission(adoption) and not permits_adoption(zone.metadata.annotations, adoption)
 
 
 def may_override(namespace: str, original_namespace: str, follower_namespace: str) -> bool:

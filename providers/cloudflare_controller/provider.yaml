@@ -132,7 +132,7 @@ spec:
                   description: >-
                     Adopt only a record set whose TXT marker of ExternalDNS names this owner. The members are that
                     deployment's flags. Outside the Zone's namespace, this needs the Zone's annotation
-                    dns.appthrust.io/allow-adoption.
+                    dns.appthrust.io/allow-marker-adoption, which then covers Overwrite too, or allow-adoption.
                   additionalProperties: false
                   required: [txtOwnerId]
                   properties:

@@ -14,6 +14,7 @@ from libdnsapi._sources.pipelines.managed import (
     found_zones,
     inherited_objects,
     managed_objects,
+    permit_other_users,
     spec_problem,
     zone_name,
 )
@@ -23,6 +24,7 @@ from libdnsapi._sources.pipelines.odd_zones import stopped_zones
 from libdnsapi._sources.pipelines.status import PipelineState, status_of
 from libdnsapi._sources.pipelines.tables import PipelineStores, PipelineTables
 from libdnsapi._sources.pipelines.zone_filter import matching_zones, private_zones, skipped_zones
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
@@ -90,7 +92,7 @@ class PipelineReconciler:
         self._clock = clock
         self._home = home
         self._permitted: dict[ObjectKey, set[ObjectKey]] = {}
-        """For each pipeline with takeOver, the Zones on which it has set `allow-adoption`."""
+        """For each pipeline with takeOver, the Zones on which it has set `allow-marker-adoption`."""
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Rebuild the table, or bring one pipeline's objects and status up to date."""
@@ -202,7 +204,9 @@ class PipelineReconciler:
         for zone, found in own:
             objects += corrections(zone, pipeline, found)
         labelled = [zone.key for zone in home_zones if zone.metadata.labels.get(PIPELINE_LABEL) == pipeline.label]
-        objects += managed_objects(source, pipeline, home, free, labelled)
+        for managed in managed_objects(source, pipeline, home, free, labelled):
+            users = [self._stores.get(user) for user in self._tables.users(managed.key)]
+            objects.append(permit_other_users(managed, [user for user in users if user is not None]))
 
         own_ids = {found.id for _, found in own}
         taken = next((key for zone_id, key in under_other_name.items() if zone_id not in own_ids), None)
@@ -227,13 +231,14 @@ class PipelineReconciler:
                     return f"{shown} exists and was not made for this pipeline; it is left alone"
             except (ForbiddenError, InvalidError, NotFoundError) as error:
                 return f"{shown} cannot be made: {error.message}"
-            if wanted.annotations.get(ALLOW_ADOPTION_ANNOTATION):
+            if wanted.annotations.get(ALLOW_MARKER_ADOPTION_ANNOTATION):
                 self._permitted.setdefault(source.key, set()).add(wanted.key)
         return None
 
     async def _end_take_over(self, pipeline: ObjectKey) -> None:
-        """Remove `allow-adoption`, also from Zones whose pipeline is gone or no longer manages them."""
-        patch: JsonObject = {"metadata": {"annotations": {ALLOW_ADOPTION_ANNOTATION: None}}}
+        """Remove the permissions to adopt, also from Zones whose pipeline is gone or no longer manages them."""
+        annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: None, ALLOW_MARKER_ADOPTION_ANNOTATION: None}
+        patch: JsonObject = {"metadata": {"annotations": annotations}}
         for zone in sorted(self._permitted.get(pipeline, ())):
             with contextlib.suppress(NotFoundError):
                 await self._client.merge_patch(ZONES, zone, patch)

@@ -177,7 +177,7 @@ def test_a_domain_that_has_a_zone_gets_no_second_one(kube: Kube, kubeconfig: Pat
 
     assert (refused.status, refused.out) == (1, "")
     assert f"Add --zone {ZONE_KEY}" in " ".join(refused.err.split())
-    assert (named.status, "allow-adoption=true" in named.err) == (0, True)
+    assert (named.status, "allow-marker-adoption=" in named.err) == (0, True)
     assert [migrate(kubeconfig, *more).status for more in (["--create-zones"], ["--zone", f"{HOME}/typo"])] == [0, 1]
 
 

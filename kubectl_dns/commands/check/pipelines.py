@@ -1,14 +1,19 @@
-"""Finds the pipelines that let teams read other namespaces' objects, or that fill a disposable quota for good."""
+"""Finds the pipelines that give teams more than they need, or that fill a disposable quota for good."""
 
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
-from kubectl_dns.shared.installation.pipelines import list_if_served, list_readable_pipelines
+from kubectl_dns.shared.installation.pipelines import list_if_served, list_readable_pipelines, zone_keys
+from kubectl_dns.terminal.commands import spell_kubectl
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
+from libdnsapi.api.dns._permitted_markers import read_permitted_markers
 from libdnsapi.api.externaldns._compatibility import PRIVATE_FIELDS_LEVEL, spell_level
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
@@ -19,6 +24,10 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     keeping = [pipeline for pipeline in pipelines if pipeline.spec.policy not in (None, "sync")]
     if keeping:
         yield from _find_filling_quotas(keeping, list_if_served(cluster, Zone))
+
+    migrating = [pipeline for pipeline in pipelines if pipeline.spec.take_over is not None]
+    if migrating:
+        yield from _find_wide_permissions(migrating, list_if_served(cluster, Zone))
 
 
 def _find_low_levels(pipelines: Sequence[Pipeline]) -> Iterator[Finding]:
@@ -49,6 +58,34 @@ def _find_filling_quotas(pipelines: Sequence[Pipeline], zones: Sequence[Zone]) -
             for advice in warn_of_kept_records(zone.spec.quotas):
                 message = f"{_make_title(pipeline)} never deletes in Zone {zone.key}. {advice}"
                 yield Finding("pipelines", ExplanationResult.WAIT, message, "how-to/team-recipes.md")
+
+
+def _find_wide_permissions(migrating: Sequence[Pipeline], zones: Sequence[Zone]) -> Iterator[Finding]:
+    """Yield a warning for each Zone that permits every adoption, where a pipeline needs only that by its markers."""
+    from libdnsapi._sources.pipelines.chosen_zones import list_trusted_take_overs  # noqa: PLC0415 — a slow import
+
+    for zone in zones:
+        users = [pipeline for pipeline in migrating if zone.key in zone_keys(pipeline)]
+        trusted = list_trusted_take_overs(users, zone.key)
+        if not trusted or not zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION):
+            continue
+
+        permitted = read_permitted_markers(zone.metadata.annotations)
+        needed = permitted.extend(trusted)
+        changes = [f"{ALLOW_ADOPTION_ANNOTATION}-"]
+        if needed != permitted:
+            changes += [f"{ALLOW_MARKER_ADOPTION_ANNOTATION}={needed.spell()}", "--overwrite"]
+        named = ["zones.dns.appthrust.io", zone.key.name, "--namespace", zone.key.namespace]
+        command = spell_kubectl("annotate", *named, *changes, "--field-manager=dnsapi")
+
+        message = (
+            f"Zone {zone.key} has allow-adoption, so teams can overwrite any unmanaged record among their names. "
+            "A migration needs only the records with its markers"
+        )
+        if left_out := [_make_title(user) for user in users if not needed.covers(user.spec.take_over)]:
+            message += f". The step below also ends the takeover of {join_first(left_out)}"
+        page = "how-to/take-over.md#when-the-zone-must-allow-it"
+        yield Finding("pipelines", ExplanationResult.WAIT, message, page, command)
 
 
 def _make_title(pipeline: Pipeline) -> str:

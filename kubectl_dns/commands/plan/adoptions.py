@@ -4,12 +4,14 @@ from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import FIELD_MANAGER
 from kubectl_dns.commands.plan.existing_content import Mismatch, compare_content
-from kubectl_dns.objects import sharing, zone_facts
+from kubectl_dns.objects import sharing
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
+from libdnsapi.api.dns._permitted_markers import permits_adoption
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record
 
@@ -43,20 +45,20 @@ class ZoneTerms:
     zone: Zone
     is_shared: bool
 
-    @property
-    def is_closed(self) -> bool:
-        """True if the zone is shared and lacks the permission. Not even its owner can then take a record over."""
-        return self.is_shared and not zone_facts.allows(self.zone, ALLOW_ADOPTION_ANNOTATION)
+    def is_closed_to(self, change: PlannedChange) -> bool:
+        """Return True if the zone is shared and lacks the permission. Not even its owner can then take over."""
+        return self.is_shared and not permits_adoption(self.zone.metadata.annotations, _read_adoption(change))
 
     def collect_facts(self, change: PlannedChange) -> AdoptionFacts:
         """Return the facts of an adoption that do not depend on the existing record."""
         wish = read_wish(change.new_record_set)
+        needs_permission = sharing.needs_permission(self.zone, change.key.namespace, _read_adoption(change))
         return AdoptionFacts(
             is_asked=wish.is_asked,
             overwrites=wish.overwrites,
             is_shared=self.is_shared,
-            may_adopt_in_shared_zone=not self.is_closed,
-            may_adopt_in_protected_zone=not sharing.needs_permission(self.zone, change.key.namespace),
+            may_adopt_in_shared_zone=not self.is_closed_to(change),
+            may_adopt_in_protected_zone=not needs_permission,
         )
 
     def advise_permission(self) -> str:
@@ -70,18 +72,23 @@ class ZoneTerms:
 
     def advise_consent(self, change: PlannedChange) -> list[str]:
         """Return the ways to the owner's consent, the narrowest first. A shared zone needs the permission anyway."""
-        if self.is_closed:
+        if self.is_closed_to(change):
             return [self.advise_permission()]
         return [self.advise_takeover(change), self.advise_permission()]
 
     def advise_takeover(self, change: PlannedChange, *, replaces_other_types: bool = False) -> str:
         """Return the step that works for any object and any content, also for an Ingress."""
-        if self.is_closed:
+        if self.is_closed_to(change):
             return self.advise_permission()
         namespace = self.zone.metadata.namespace
         command = spell_dns("restore", namespace=namespace, replace_other_types=replaces_other_types)
         who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
         return f"{who} can take the name over: {command}"
+
+
+def _read_adoption(change: PlannedChange) -> JsonObject | None:
+    claim = change.new_record_set
+    return None if claim is None else claim.spec.adoption
 
 
 def read_wish(claim: RecordSet | None) -> AdoptionWish:

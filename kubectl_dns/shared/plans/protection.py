@@ -116,7 +116,7 @@ class _ProtectedZone:
         return [old for old in own if pairs.exclude(self.zone.key, make_keyed_spec(old), make_keyed_spec(new))]
 
     def _note_adoption(self, key: ManifestKey, claim: RecordSet) -> None:
-        if claim.spec.adoption and sharing.needs_permission(self.zone, key.namespace):
+        if claim.spec.adoption and sharing.needs_permission(self.zone, key.namespace, claim.spec.adoption):
             self.draft.warn(key, NEEDS_PERMISSION)
 
     def _describe_delay(self, old: RecordSet) -> str:

@@ -10,6 +10,7 @@ from kubectl_dns.shared.plans.context import Absent, NamespaceLabels, PlanContex
 from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.references import References
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSetSpec
@@ -31,9 +32,13 @@ from libdnsapi.dns.zone_advice import zone_advice
 
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 NO_ADOPTION = (
-    "spec.adoption: Zone {zone} does not let other namespaces take over records that differ or have an ExternalDNS "
-    "marker. Remove whenDifferent and marker; its owner can then confirm a takeover with `kubectl dns restore`. "
+    "spec.adoption: Zone {zone} does not let other namespaces take over records that differ. Remove whenDifferent; "
+    "its owner can then confirm a takeover with `kubectl dns restore`. "
     f"Or the owner permits all of them with the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
+)
+NO_MARKER_ADOPTION = (
+    "spec.adoption: Zone {zone} does not let other namespaces take over records with this marker of ExternalDNS. "
+    f"Its owner can add spec.adoption.marker to the Zone's annotation {ALLOW_MARKER_ADOPTION_ANNOTATION}."
 )
 
 
@@ -118,14 +123,19 @@ def _check_record_set(
         return _check_policy(change, place, references, context)
 
     if change.preview and change.preview.refusals:  # the same plan may give the permission
-        others = tuple(refusal for refusal in change.preview.refusals if ALLOW_ADOPTION_ANNOTATION not in refusal)
+        others = tuple(refusal for refusal in change.preview.refusals if not _names_permission(refusal))
         change = replace(change, preview=replace(change.preview, refusals=others) if others else None)
     change = _check_policy(change, place, references, context)
     if change.is_refused or not lacks_adoption_permission(zone, change.key.namespace, adoption):
         return change
     if _has_adopted(change, place, context):
         return change
-    return replace(change, lacks_permission=True).refused(NO_ADOPTION.format(zone=zone.key))
+    refusal = NO_MARKER_ADOPTION if "marker" in (adoption or {}) else NO_ADOPTION
+    return replace(change, lacks_permission=True).refused(refusal.format(zone=zone.key))
+
+
+def _names_permission(message: str) -> bool:
+    return ALLOW_ADOPTION_ANNOTATION in message or ALLOW_MARKER_ADOPTION_ANNOTATION in message
 
 
 def _has_adopted(change: PlannedChange, place: Place, context: PlanContext) -> bool:
@@ -133,7 +143,7 @@ def _has_adopted(change: PlannedChange, place: Place, context: PlanContext) -> b
     stored = change.stored_record_set
     if stored is not None and holds.has_record(change, context):
         accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
-        return accepted is None or ALLOW_ADOPTION_ANNOTATION not in accepted.message
+        return accepted is None or not _names_permission(accepted.message)
     own = (old for old in context.deleted(place.zone) if old.key == change.key.object_key)
     return any(Place(old.zone_key, old.spec.name, old.spec.type) == place for old in own)
 

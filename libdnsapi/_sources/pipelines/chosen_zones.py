@@ -1,6 +1,9 @@
 """Which Zones a pipeline's spec chooses. Core asks this too, before it keeps a record for a pipeline. Pure."""
 
+from collections.abc import Iterable
+
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
@@ -33,6 +36,15 @@ def never_deletes_in(source: PipelineObject, zone: Zone) -> bool:
         return False
     # Only the sources know the namespace of managed Zones. Elsewhere, the label is the choice of the Zone's owner.
     return chooses_zone(source, zone, home=zone.metadata.namespace)
+
+
+def list_trusted_take_overs(users: Iterable[PipelineObject], zone: ObjectKey) -> list[MarkerSettings]:
+    """Return the `takeOver` of those users of a Zone that its owner or the cluster's administrator wrote.
+
+    A team must gain nothing by the settings that it writes into a DNSProvider of its own.
+    """
+    trusted = [user for user in users if user.metadata.namespace in ("", zone.namespace)]
+    return [user.spec.take_over for user in trusted if user.spec.take_over is not None]
 
 
 def reads_namespace(source: PipelineObject, namespace: str) -> bool:

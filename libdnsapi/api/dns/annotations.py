@@ -13,6 +13,7 @@ from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTAT
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, drop_ids
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
@@ -42,7 +43,11 @@ SHOWN = 64
 """The maximum length of a value that a warning quotes."""
 _SET_BY_CORE = (names.RELEASED_ANNOTATION, ORIGINAL_ANNOTATION, ALIAS_TYPE_ANNOTATION)
 _BOOLEAN = ("true", "false")
-_MARKER_REQUESTS = (names.LIST_MARKERS_ANNOTATION, names.REMOVE_MARKERS_ANNOTATION)
+_WITH_MARKER_SETTINGS = (
+    names.LIST_MARKERS_ANNOTATION,
+    names.REMOVE_MARKERS_ANNOTATION,
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -69,6 +74,7 @@ KNOWN: Mapping[str, Known] = {
     names.RECREATE_ZONE_ANNOTATION: Known(_ZONE),
     names.ALLOW_RETAIN_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.ALLOW_ADOPTION_ANNOTATION: Known(_ZONE, _BOOLEAN),
+    ALLOW_MARKER_ADOPTION_ANNOTATION: Known(_ZONE),
     names.CONFIRM_ADOPTIONS_ANNOTATION: Known(_ZONE),
     names.IGNORE_DELEGATIONS_ANNOTATION: Known(("Zone",), _BOOLEAN),
     names.DS_REMOVED_ANNOTATION: Known(_ZONE),
@@ -141,13 +147,16 @@ def annotation_problems(kind: str, annotations: Mapping[str, str]) -> Iterator[s
             yield f"Annotation {name} has no effect on a {kind}; it works on a {known.kinds[0]}."
         elif known.values and not _works(known, value):
             yield f'Annotation {name} has the value "{value[:SHOWN]}"{_consequence(name)}. {_choice(known)}'
-        elif name in _MARKER_REQUESTS and not _names_markers(value):
+        elif name in _WITH_MARKER_SETTINGS and not _names_markers(name, value):
             yield f'Annotation {name} has no effect. Write the takeOver of a pipeline, such as {{"txtOwnerId":"prod"}}.'
 
 
-def _names_markers(value: str) -> bool:
+def _names_markers(name: str, value: str) -> bool:
     from libdnsapi.api.dns._marker_report import marker_settings  # noqa: PLC0415 — commands start without pydantic
+    from libdnsapi.api.dns._permitted_markers import read_permitted_markers  # noqa: PLC0415 — the same
 
+    if name == ALLOW_MARKER_ADOPTION_ANNOTATION:
+        return bool(read_permitted_markers({name: value}).texts)
     return marker_settings(value) is not None
 
 

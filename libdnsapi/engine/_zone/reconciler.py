@@ -291,7 +291,8 @@ def _waits_for_core(snapshot: ZoneSnapshot) -> bool:
 def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     """Return the data that decides which zone is observed, and with which identity."""
     metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
-    scope = in_scope(snapshot), snapshot.allows_adoption, confirmations(snapshot), _waits_for_core(snapshot)
+    permissions = snapshot.allows_adoption, snapshot.permitted_markers
+    scope = in_scope(snapshot), permissions, confirmations(snapshot), _waits_for_core(snapshot)
     group = snapshot.group and (snapshot.group, snapshot.zone_generation)
     return metadata.uid, metadata.deleting, scope, group, snapshot.state, adoption, circumstances_of(snapshot)
 

@@ -28,6 +28,9 @@ from tools.annotation_advice import ANNOTATIONS
         ("Zone", "allow-retain", "1", "Write true or false"),
         ("Zone", "list-markers", '{"txtOwnerId": "prod", "txtPrefix": "%{record_type}-"}', ""),
         ("Zone", "remove-markers", "true", "has no effect. Write the takeOver of a pipeline"),
+        ("Zone", "allow-marker-adoption", '[{"txtOwnerId": "a"}, {"txtOwnerId": "b"}]', ""),
+        ("Zone", "allow-marker-adoption", '[{"txtOwnerId": "a"}, {"owner": "b"}]', "Write the takeOver of a pipeline"),
+        ("Zone", "allow-marker-adoption", "prod", "Write the takeOver of a pipeline"),
         ("Zone", "description", "anything", ""),
     ],
 )

@@ -4,10 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECORDSET_FINALIZER
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
@@ -52,10 +54,61 @@ async def test_only_the_owner_lets_a_protected_pipeline_adopt_equal_records(mana
     assert ALLOW_ADOPTION_ANNOTATION in every(managed, ZONES)[0]["metadata"]["annotations"]
 
 
-async def test_the_permission_of_a_takeover_ends_with_it(managed: World) -> None:
-    for spec, value in (({"takeOver": {"txtOwnerId": "old"}}, "true"), ({"adoption": "Matching"}, None)):
-        await manage(managed, "main", protection={}, **spec)
-        assert every(managed, ZONES)[0]["metadata"].get("annotations", {}).get(ALLOW_ADOPTION_ANNOTATION) == value
+def read_annotations(world: World) -> dict[str, str]:
+    (zone,) = every(world, ZONES)
+    return zone["metadata"].get("annotations") or {}
+
+
+async def test_the_permission_of_a_takeover_is_only_for_its_markers_and_ends_with_it(managed: World) -> None:
+    await manage(managed, "main", protection={}, takeOver={"txtOwnerId": "old", "txtPrefix": "ed-"})
+    assert read_annotations(managed) == {ALLOW_MARKER_ADOPTION_ANNOTATION: '{"txtOwnerId":"old","txtPrefix":"ed-"}'}
+
+    await manage(managed, "main", protection={}, adoption="Matching")
+    assert read_annotations(managed) == {}
+
+
+@pytest.mark.parametrize("end", ["narrowed", "finished", "deleted"])
+async def test_a_zone_keeps_the_wide_permission_of_an_earlier_release_until_it_is_ended(
+    managed: World, end: str
+) -> None:
+    narrow = {ALLOW_MARKER_ADOPTION_ANNOTATION: '{"txtOwnerId":"old"}'}
+    await manage(managed, "main", takeOver={"txtOwnerId": "old"})
+    edit_zone(managed, metadata__annotations={ALLOW_ADOPTION_ANNOTATION: "true"})
+    await manage(managed, "main", takeOver={"txtOwnerId": "old"}, protection={})
+    assert read_annotations(managed) == narrow | {ALLOW_ADOPTION_ANNOTATION: "true"}
+
+    if end == "narrowed":
+        edit_zone(managed, metadata__annotations=narrow)
+        await manage(managed, "main", takeOver={"txtOwnerId": "old"})
+    elif end == "finished":
+        await manage(managed, "main")
+    else:
+        await remove(managed, "main")
+
+    assert read_annotations(managed) == (narrow if end == "narrowed" else {})
+
+
+@pytest.mark.parametrize(
+    ("namespace", "permitted"),
+    [("", '[{"txtOwnerId":"old"},{"txtOwnerId":"second"}]'), ("apps", '{"txtOwnerId":"old"}')],
+)
+async def test_a_zone_permits_the_takeover_of_a_second_pipeline_unless_a_team_wrote_it(
+    managed: World, namespace: str, permitted: str
+) -> None:
+    await manage(managed, "main", takeOver={"txtOwnerId": "old"})
+    (zone,) = every(managed, ZONES)
+    reference = {"namespace": "infra", "name": zone["metadata"]["name"]}
+    spec = {"type": "aws", "zones": {"refs": [reference]}, "takeOver": {"txtOwnerId": "second"}}
+    resource = DNS_PROVIDERS if namespace else CLUSTER_DNS_PROVIDERS
+
+    managed.put(resource, {"metadata": {"namespace": namespace, "name": "second"}, "spec": spec})
+    await managed.settle()
+    assert len(managed.api.read(resource, ObjectKey(namespace, "second"))["status"]["zones"]) == 1
+    assert read_annotations(managed) == {ALLOW_MARKER_ADOPTION_ANNOTATION: permitted}
+
+    await managed.delete(resource, namespace, "second")
+    await managed.settle()
+    assert read_annotations(managed) == {ALLOW_MARKER_ADOPTION_ANNOTATION: '{"txtOwnerId":"old"}'}
 
 
 async def test_a_pipeline_says_that_its_zone_holds_deletions(world: World) -> None:

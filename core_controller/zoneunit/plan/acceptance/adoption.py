@@ -1,6 +1,7 @@
 """What core decides about a claim's `adoption`: who may take over records that differ, and who may be a preview."""
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -17,12 +18,19 @@ def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSe
         return refused(Reason.DENIED_BY_POLICY, message)
     if not lacks_permission(snapshot, facts, wanted):
         return None
+    if "marker" in (wanted.adoption or {}):
+        return refused(
+            Reason.NOT_ALLOWED_BY_ZONE,
+            f"Zone {snapshot.key} does not let other namespaces take over records with this marker of ExternalDNS. "
+            "Its owner can add the pipeline's takeOver, or spec.adoption.marker, to the Zone's annotation "
+            f"{ALLOW_MARKER_ADOPTION_ANNOTATION}. Or remove that field and whenDifferent; the owner can then confirm "
+            "a takeover with `kubectl dns restore`.",
+        )
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
-        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ or have an "
-        "ExternalDNS marker. Remove whenDifferent and marker from spec.adoption, or takeOver from the pipeline. The "
-        "Zone's owner can then confirm a takeover with `kubectl dns restore`. Or the owner permits all of them with "
-        f'the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".',
+        f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ. Remove "
+        "whenDifferent from spec.adoption. The Zone's owner can then confirm a takeover with `kubectl dns restore`. "
+        f'Or the owner permits all of them with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".',
     )
 
 

@@ -17,10 +17,11 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns.annotations import is_true, listed_uids
+from libdnsapi.api.dns._permitted_markers import permits_adoption
+from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANNOTATION
+from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns._unmanaged_filter import may_meet_record
@@ -111,11 +112,11 @@ def _needs_comparison(name: NameState, facts: ClaimFacts, item: RecordSetItem) -
 def _may_adopt(snapshot: UnitSnapshot, facts: ClaimFacts, item: RecordSetItem) -> bool:
     """Return True if an item may pass without a confirmation.
 
-    A pipeline may ask to adopt each of its records. That counts only while the Zone's owner allows adoption.
+    A pipeline may ask to adopt each of its records. That counts only while the Zone's owner permits that adoption.
     """
     if item.adoption is None or snapshot.zone is None:
         return False
-    return not is_generated(facts.claim) or is_true(snapshot.zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
+    return not is_generated(facts.claim) or permits_adoption(snapshot.zone.metadata.annotations, item.adoption)
 
 
 def _is_confirmed(snapshot: UnitSnapshot, place: PlacedItem) -> bool:

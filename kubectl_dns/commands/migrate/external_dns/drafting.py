@@ -43,7 +43,7 @@ def _choose_zones(drafts: Sequence[Draft], request: Request, installed: Target) 
     earlier: list[Draft] = []
     for draft in sorted(printed(drafts), key=sharing.narrowness):
         if draft.request.zones:
-            zones.use_named_zones(draft, installed)
+            zones.use_named_zones(draft, installed, printed(earlier))
         elif not request.create_zones:
             sharing.share_zones(draft, printed(earlier))
             if "zones" not in draft.spec:

@@ -24,7 +24,6 @@ from kubectl_dns.commands.migrate.external_dns.zones import (
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns.names import is_subdomain
 
 
@@ -48,8 +47,8 @@ def share_zones(draft: Draft, earlier: Sequence[Draft]) -> None:
     draft.rights = []
     draft.values.pop(PIPELINE_PROVIDERS[draft.spec["type"]].name)
     words = (
-        f"this pipeline uses those of {first.name}, so switch that one first, and keep its takeOver: it gives them "
-        f"{ALLOW_ADOPTION_ANNOTATION}. If teams may create Zones, replace spec.zones.selector by refs"
+        f"this pipeline uses those of {first.name}, so switch that one first, and keep its takeOver: only then do "
+        "they permit this takeover. If teams may create Zones, replace spec.zones.selector by refs"
     )
     draft.note(SettingOutcome.REMARK, "Zones", words)
 

@@ -15,14 +15,16 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.bridge._pipeline import zones_of as bridged_zones
+from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns._permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.externaldns._described import SETTINGS
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.patterns import matches_anywhere
 
@@ -41,8 +43,8 @@ _PROTECT = '{"spec":{"protection":{}}}'
 ANYWAY = "If it is another zone of the same name, add --create-zones"
 
 
-def use_named_zones(draft: Draft, target: Target) -> None:
-    """Publish into the Zones of `--zone`."""
+def use_named_zones(draft: Draft, target: Target, earlier: Sequence[Draft]) -> None:
+    """Publish into the Zones of `--zone`. The steps of the `earlier` pipelines are taken first."""
     keys = [_parse_zone_option(option) for option in dict.fromkeys(draft.request.zones)]
     existing = reading.index_by_key(target.zones)
     sees_all_zones = target.is_installed and not target.unchecked
@@ -55,7 +57,7 @@ def use_named_zones(draft: Draft, target: Target) -> None:
     zone_types.check_named(draft, [existing[key] for key in keys if key in existing])
 
     use(draft, {"refs": [{"namespace": key.namespace, "name": key.name} for key in keys]})
-    draft.steps += _list_zone_steps(keys, existing, protects=draft.request.protect)
+    draft.steps += _list_zone_steps(draft, keys, existing, earlier)
     draft.note(
         SettingOutcome.REMARK, "--zone", "the Zones' allowedRecordSets must admit the namespaces, names and types"
     )
@@ -69,7 +71,7 @@ def _parse_zone_option(option: str) -> ObjectKey:
 
 
 def _list_zone_steps(
-    keys: Sequence[ObjectKey], existing: Mapping[ObjectKey, Zone], *, protects: bool
+    draft: Draft, keys: Sequence[ObjectKey], existing: Mapping[ObjectKey, Zone], earlier: Sequence[Draft]
 ) -> Iterator[Step]:
     """Yield the changes that the named Zones need. A Zone that could not be read gets all of them."""
     annotations = []
@@ -77,15 +79,29 @@ def _list_zone_steps(
     for key in keys:
         zone = existing.get(key)
         named = ["--field-manager=dnsapi", "zones.dns.appthrust.io", "--namespace", key.namespace, key.name]
-        if zone is None or zone.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION) != "true":
-            annotations.append(spell_kubectl("annotate", "--overwrite", *named, f"{ALLOW_ADOPTION_ANNOTATION}=true"))
+
+        # The annotation has one value, so it must keep what other migrations into this Zone need.
+        before = NO_MARKERS if zone is None else read_permitted_markers(zone.metadata.annotations)
+        others = [other for other in earlier if key in map(_parse_zone_option, other.request.zones)]
+        before = before.extend(map(_read_take_over, others))
+        after = before.extend([_read_take_over(draft)])
+        if after != before:
+            # Without --overwrite, kubectl refuses to replace a value that could not be read here.
+            overwrite = ["--overwrite"] if zone is not None or others else []
+            permission = f"{ALLOW_MARKER_ADOPTION_ANNOTATION}={after.spell()}"
+            annotations.append(spell_kubectl("annotate", *overwrite, *named, permission))
+
         if zone is None or not zone_facts.is_protected(zone):
             patches.append(spell_kubectl("patch", *named, "--type=merge", "--patch", _PROTECT))
 
     if annotations:
-        yield Step("Allow other namespaces to take over records in the Zones:", tuple(annotations))
-    if protects and patches:
+        yield Step("Allow other namespaces to take over this deployment's records in the Zones:", tuple(annotations))
+    if draft.request.protect and patches:
         yield Step("Protect the Zones, also in their manifests or in the pipeline that made them:", tuple(patches))
+
+
+def _read_take_over(draft: Draft) -> MarkerSettings:
+    return MarkerSettings.model_validate(draft.spec["takeOver"])
 
 
 def refuse_second_zones(draft: Draft, target: Target) -> None:

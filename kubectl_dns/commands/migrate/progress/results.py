@@ -5,15 +5,15 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.objects import claims, zone_facts
+from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
+from libdnsapi.api.dns._permitted_markers import permits_adoption
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
 
@@ -136,7 +136,7 @@ def _describe_claim(claim: RecordSet, domains: Mapping[ObjectKey, str], zones: M
     record = claims.describe_record(claim, domains)
     zone = zones.get(record.zone)
     needs_permission = record.owner.namespace != record.zone.namespace and "marker" in (claim.spec.adoption or {})
-    has_permission = zone is not None and zone_facts.allows(zone, ALLOW_ADOPTION_ANNOTATION)
+    has_permission = zone is not None and permits_adoption(zone.metadata.annotations, claim.spec.adoption)
     return Row(
         name=record.name,
         type=record.type,

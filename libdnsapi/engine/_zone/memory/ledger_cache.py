@@ -4,6 +4,7 @@ from collections.abc import Callable, Container, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from libdnsapi.api.dns._permitted_markers import NO_MARKERS, PermittedMarkers
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
@@ -37,6 +38,8 @@ class LedgerCache:
     """Since when statuses and polling wait for a small change that the budget is about to allow."""
     allows_adoption: bool = False
     """Whether the Zone allowed adoption at the last decision."""
+    permitted_markers: PermittedMarkers = NO_MARKERS
+    """The marker settings that the Zone permitted at the last decision."""
     ended_delays: dict[ObjectKey, object] = field(default_factory=dict)
     """The items whose names were read again because their deletion delay had ended."""
     role: StoredRole | None = None
@@ -129,6 +132,10 @@ class LedgerCache:
     def note_permission(self, *, allows_adoption: bool) -> None:
         """Store whether the Zone allows adoption."""
         self.allows_adoption = allows_adoption
+
+    def note_permitted_markers(self, permitted: PermittedMarkers) -> None:
+        """Store the marker settings that the Zone permits."""
+        self.permitted_markers = permitted
 
     def note_other_active(self, *, has_other_active: bool) -> None:
         """Store whether the state names another cluster as active."""

@@ -8,6 +8,7 @@ from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns._permitted_markers import PermittedMarkers, read_permitted_markers
 from libdnsapi.api.dns.annotations import is_true, listed_uids
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
@@ -18,7 +19,7 @@ from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.state import UnitState
-from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
+from libdnsapi.engine._zone.model.tenancy import Tenancy
 from libdnsapi.engine._zone.model.unsettled import ItemTest, matching
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -142,6 +143,11 @@ class ZoneSnapshot:
         return is_true(self.unit.metadata.annotations.get(ALLOW_ADOPTION_ANNOTATION))
 
     @property
+    def permitted_markers(self) -> PermittedMarkers:
+        """The marker settings by which items may adopt although the zone is shared or protected."""
+        return read_permitted_markers(self.unit.metadata.annotations)
+
+    @property
     def removable_tokens(self) -> frozenset[str]:
         """The codes of the left-over ACME tokens that the Zone's owner lets Challenges replace."""
         return frozenset(self.unit.metadata.annotations.get(REMOVE_TOKENS_ANNOTATION, "").replace(",", " ").split())
@@ -155,7 +161,8 @@ class ZoneSnapshot:
     def tenancy(self) -> Tenancy:
         """Who may see and adopt the records that no RecordSet owns."""
         zone = self.unit.spec.zone
-        return UNPROTECTED if zone.protection is None else Tenancy(zone.ref.namespace, self.allows_adoption)
+        protected_namespace = "" if zone.protection is None else zone.ref.namespace
+        return Tenancy(protected_namespace, self.allows_adoption, self.permitted_markers)
 
     @property
     def reconcile_request(self) -> str:

@@ -1,7 +1,8 @@
-"""What a protected Zone withholds from RecordSets outside its namespace. Pure."""
+"""What a protected Zone withholds from RecordSets outside its namespace, and what its owner permits. Pure."""
 
 from dataclasses import dataclass
 
+from libdnsapi.api.dns._permitted_markers import NO_MARKERS, PermittedMarkers
 from libdnsapi.dns._adoption_rule import may_adopt_in_protected_zone
 from libdnsapi.engine._zone.model.items import Item
 
@@ -13,6 +14,8 @@ class Tenancy:
     zone_namespace: str = ""
     """The namespace of a protected Zone; empty if the Zone is not protected."""
     allows_adoption: bool = False
+    permitted_markers: PermittedMarkers = NO_MARKERS
+    """These also count in a shared zone whose Zone is not protected."""
 
     def hides_from(self, item: Item) -> bool:
         """Return True if an item's conflicts and warnings must not show the values of others."""
@@ -22,8 +25,8 @@ class Tenancy:
         """Return False if an adoption by this item lacks the permission of the Zone's owner."""
         if not self.zone_namespace or item.adoption_permitted:
             return True
-        namespace = item.key.namespace
-        return may_adopt_in_protected_zone(namespace, self.zone_namespace, allows_adoption=self.allows_adoption)
+        is_permitted = self.allows_adoption or self.permitted_markers.covers(item.marker)
+        return may_adopt_in_protected_zone(item.key.namespace, self.zone_namespace, allows_adoption=is_permitted)
 
 
 UNPROTECTED = Tenancy()

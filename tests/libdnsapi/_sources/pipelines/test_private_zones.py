@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from tests.libdnsapi._sources.pipelines.accounts.test_managed import SPEC
 from tests.libdnsapi._sources.pipelines.test_deployments import ready, warnings
@@ -216,7 +216,7 @@ async def test_a_managed_zone_allows_adoption_only_while_its_pipeline_takes_over
 ) -> None:
     def allows() -> list[bool]:
         zones = (world.api.read(ZONES, one) or {} for one in world.api.keys(ZONES) if one.namespace != "dns")
-        return [ALLOW_ADOPTION_ANNOTATION in (one["metadata"].get("annotations") or {}) for one in zones]
+        return [ALLOW_MARKER_ADOPTION_ANNOTATION in (one["metadata"].get("annotations") or {}) for one in zones]
 
     key = ObjectKey("apps" if resource.namespaced else "", "own")
     spec = {**SPEC, "domainFilter": {}, "credentialsRef": {"name": "keys"}, "takeOver": {"txtOwnerId": "old"}}

@@ -38,11 +38,39 @@ async def end_preview(world: World, key: ObjectKey) -> None:
 async def test_another_namespace_needs_the_zones_permission(served: World, adoption: JsonObject) -> None:
     await with_a_team(served, record_set("www", "team", adoption=adoption), record_set("own", adoption=adoption))
     assert words(served, TEAM_WWW)["Accepted"] == ("False", "NotAllowedByZone")
-    assert "allow-adoption" in message(served, TEAM_WWW)
+    assert ("allow-marker-adoption" if "marker" in adoption else "allow-adoption") in message(served, TEAM_WWW)
     assert list(adoptions(served)) == [ObjectKey("platform", "own")]
 
     await annotate(served, ZONE, allow_adoption="true")
     assert adoptions(served)[TEAM_WWW] == adoption
+
+
+@pytest.mark.parametrize(
+    ("value", "marker", "is_permitted"),
+    [
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "prod"}, True),
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "prod", "txtSuffix": ""}, True),
+        ('[{"txtOwnerId": "a"}, {"txtOwnerId": "b", "txtPrefix": "x"}]', {"txtPrefix": "x", "txtOwnerId": "b"}, True),
+        ('[{"txtOwnerId": "a"}, {"txtOwnerId": "b", "txtPrefix": "x"}]', {"txtPrefix": "x", "txtOwnerId": "a"}, False),
+        ('{"txtOwnerId": "prod"}', None, False),
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "Prod"}, False),
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "prod", "txtPrefix": "x-"}, False),
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "prod", "txtSuffix": "-x"}, False),
+        ('{"txtOwnerId": "prod"}', {"txtOwnerId": "prod", "txtWildcardReplacement": "www"}, False),
+        ('{"txtOwnerId": "prod", "txtPrefix": "x-"}', {"txtOwnerId": "prod"}, False),
+        ('{"txtOwnerId": "prod", "txtPrefx": "x-"}', {"txtOwnerId": "prod"}, False),
+        ("true", {"txtOwnerId": "prod"}, False),
+    ],
+)
+async def test_the_permission_for_markers_covers_exactly_its_settings(
+    served: World, value: str, marker: JsonObject | None, *, is_permitted: bool
+) -> None:
+    adoption = OVERWRITE if marker is None else OVERWRITE | {"marker": marker}
+    await with_a_team(served, record_set("www", "team", adoption=adoption))
+
+    await annotate(served, ZONE, allow_marker_adoption=value)
+
+    assert adoptions(served) == ({TEAM_WWW: adoption} if is_permitted else {})
 
 
 async def test_a_record_stays_its_owners_when_the_permission_ends_and_its_item_adopts_no_more(served: World) -> None:

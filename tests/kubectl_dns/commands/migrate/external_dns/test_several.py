@@ -1,5 +1,7 @@
 """Several deployments, and Zones that exist."""
 
+import re
+
 import pytest
 
 from libdnsapi._sources.pipelines.model import Pipeline
@@ -175,7 +177,17 @@ def test_existing_zones_need_no_identity_but_the_permission_to_take_over() -> No
     assert done.spec["zones"] == {"refs": [{"namespace": "dns", "name": "example-com"}]}
     assert done.spec["config"] == {"aws-prefer-cname": "true", "aws-routing-policies": "true", "aws-zone-type": "any"}
     assert "managed" not in done.values["sources"]
-    assert "--namespace dns example-com dns.appthrust.io/allow-adoption=true" in done.report
+    assert """dns example-com 'dns.appthrust.io/allow-marker-adoption={"txtOwnerId":"default"}'""" in done.report
+    assert ("allow-adoption" in done.report, "--overwrite" in done.report) == (False, False)
+
+
+def test_the_step_of_a_second_deployment_keeps_the_permission_of_the_first() -> None:
+    documents = [deployment(*AWS, f"--txt-owner-id={name}", name=name) for name in ("a", "b")]
+
+    done = translated(*documents, options="--zone a:dns/example-com --zone b:dns/example-com")
+
+    values = re.findall(r"allow-marker-adoption=(\S+)'", done.report)
+    assert values == ['{"txtOwnerId":"a"}', '[{"txtOwnerId":"a"},{"txtOwnerId":"b"}]']
 
 
 @pytest.mark.parametrize(

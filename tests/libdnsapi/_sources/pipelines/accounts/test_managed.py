@@ -258,9 +258,9 @@ async def test_only_a_zone_that_a_preview_makes_is_previewed_and_adoption_is_all
         (key,) = (one for one in managed.api.keys(ZONES) if one.namespace == "infra")
         return sorted(name.split("/")[1] for name in managed.api.read(ZONES, key)["metadata"].get("annotations") or ())
 
-    assert await annotations_with(takeOver={"txtOwnerId": "old"}, preview=True) == ["allow-adoption", "preview"]
-    assert await annotations_with(preview=None) == ["allow-adoption"]
-    assert await annotations_with(preview=True) == ["allow-adoption"]
+    assert await annotations_with(takeOver={"txtOwnerId": "old"}, preview=True) == ["allow-marker-adoption", "preview"]
+    assert await annotations_with(preview=None) == ["allow-marker-adoption"]
+    assert await annotations_with(preview=True) == ["allow-marker-adoption"]
     assert await annotations_with(takeOver=None, preview=None) == []
 
 

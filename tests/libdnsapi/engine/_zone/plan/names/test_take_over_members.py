@@ -154,7 +154,7 @@ async def test_in_a_shared_zone_a_preview_needs_the_same_permission_as_the_switc
     world.start()
     await asking(world, member("blue", PREVIEW))
     assert world.programmed("blue") == previewed
-    assert ("allow-adoption" in world.message("blue")) == (previewed == CONFLICT)
+    assert ("allow-marker-adoption" in world.message("blue")) == (previewed == CONFLICT)
 
     await world.annotate(preview=None)
     await asking(world, member("blue", generation=2))
