@@ -17,6 +17,7 @@ from tests.simulation.actors.etcd import Etcd
 from tests.simulation.actors.external_dns import ExternalDns
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.gitops import GitOps
+from tests.simulation.actors.migrations import Migrations
 from tests.simulation.actors.owner import Owner
 from tests.simulation.actors.quotas import Quotas
 from tests.simulation.actors.recoveries import Recoveries
@@ -44,6 +45,7 @@ class Cluster:
         self.account, self.admin = AccountHolder(world), Admin(world)
         self.quotas, self.roles = Quotas(world), Roles(world, self.owner)
         self.recoveries = Recoveries(world)
+        self.migrations = Migrations(world)
 
     @property
     def claims(self) -> list[str]:

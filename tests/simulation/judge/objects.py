@@ -44,6 +44,16 @@ class Version(NamedTuple):
     content: Content
 
 
+class Permission(NamedTuple):
+    """The adoptions that the Zone's owner permits."""
+
+    everything: bool = False
+    marker_owners: tuple[str, ...] = ()
+
+    def covers(self, claim: "Claim") -> bool:
+        return self.everything or claim.marked_by in self.marker_owners
+
+
 @dataclass(eq=False)
 class Claim:
     """The life of one RecordSet. Times are `inf` for what has not happened."""
@@ -197,8 +207,8 @@ class Objects:
         self._teams: dict[str, list[tuple[float, str]]] = {}
         """Since when each namespace has which label `team`."""
         self.pauses = [(-inf, False)]
-        self.permissions = [(-inf, False)]
-        """Since when other namespaces may overwrite, and adopt by marker."""
+        self.permissions = [(-inf, Permission())]
+        """Since when other namespaces may overwrite, and adopt by which markers."""
         self.removals: list[tuple[float, str]] = []
         """Since when the markers of which owner id are to be removed."""
         self.requests: dict[str, float] = {}
@@ -265,7 +275,11 @@ class Objects:
 
     def permits(self, claim: Claim, since: float) -> list[bool]:
         """Return whether the Zone has permitted a claim's kind of adoption since this time."""
-        return self.believable(self.permissions, since) if claim.needs_permission else [True]
+        return self.covers(claim, since) if claim.needs_permission else [True]
+
+    def covers(self, claim: Claim, since: float) -> list[bool]:
+        """Return for each permission since this time whether it is for a claim's kind of adoption."""
+        return [permission.covers(claim) for permission in self.believable(self.permissions, since)]
 
     def retained_since(self, claim: Claim) -> float:
         """Return since when a claim asks for Retain and may do so, or the Zone's owner keeps its record."""
@@ -332,7 +346,7 @@ class Objects:
             (self.policies, pattern),
             (self.delays, deletion_delay(document)),
             (self.pauses, _annotation(document, "paused") == "true"),
-            (self.permissions, _annotation(document, "allow-adoption") == "true"),
+            (self.permissions, _read_permission(document)),
             (self._retain_permissions, _annotation(document, "allow-retain") == "true"),
             (self.removals, json.loads(_annotation(document, "remove-markers") or "{}").get("txtOwnerId", "")),
         ):
@@ -430,6 +444,13 @@ def _values(spec: Document) -> list[str]:
 
 def _routing(spec: Document) -> Routing:
     return routing_of(spec.get("options", {}))
+
+
+def _read_permission(zone: Document) -> Permission:
+    settings = json.loads(_annotation(zone, "allow-marker-adoption") or "[]")
+    listed = settings if isinstance(settings, list) else [settings]
+    owners = tuple(entry["txtOwnerId"] for entry in listed)
+    return Permission(_annotation(zone, "allow-adoption") == "true", owners)
 
 
 def _annotation(document: Document, name: str) -> str:

@@ -215,7 +215,7 @@ class Ownership:
         is_tenants = claim.namespace != "dns" and self._objects.is_protected(time)
         is_moved = self._objects.is_moved_to(claim, self.owners[claim.key])
         is_guarded = self.zone.is_shared(time) or (is_tenants and not is_moved)
-        is_open = not is_guarded or any(self._objects.believable(self._objects.permissions, time))
+        is_open = not is_guarded or any(self._objects.covers(claim, time))
         if not (is_marked and is_open and any(self._objects.permits(claim, time))):
             return False
         is_current = not claim.marked_by or bool(self.markers.places(claim.key, claim.marked_by, self.records))

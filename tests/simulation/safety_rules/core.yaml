@@ -285,6 +285,12 @@
   old: if zone is None
   new: if True
   provider: rfc2136
+- rule: The permission for markers covers no other adoption
+  story: test_a_team_overwrites_only_what_has_a_permitted_marker
+  function: dns._permissions:lacks_adoption_permission
+  old: permits_adoption(zone.metadata.annotations, adoption)
+  new: 'permits_adoption(zone.metadata.annotations, {"marker": {"txtOwnerId": "blue"}})'
+  provider: rfc2136
 - rule: A withdrawn permission stops an overwrite that waits
   story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
   function: core.plan.ownership.live_claims:_restrict_item

@@ -542,6 +542,12 @@
   old: if not facts.may_adopt_in_shared_zone or
   new: if False or
   provider: route53
+- rule: In a shared zone, the permission for markers covers no other adoption
+  story: test_in_a_shared_zone_the_owner_too_overwrites_only_what_has_a_permitted_marker
+  function: engine.plan.names.confirmations:may_adopt_if_shared
+  old: covers(item.marker)
+  new: texts
+  provider: route53
 - rule: The tags of a shared zone stay
   function: engine.plan.zone.tags:work_on_tags
   old: 'if observation.zone.is_shared:'
