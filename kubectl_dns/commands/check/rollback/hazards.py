@@ -11,6 +11,11 @@ _DELETE_PIPELINE = "Delete the pipeline; its RecordSets stay."
 class Hazard(Enum):
     """A risk of rolling back. A member's name is the finding's id, and its value is the advice."""
 
+    MARKER_ADOPTION = (
+        "0.7.0 and older ignore the annotation allow-marker-adoption. A migration then needs allow-adoption, which "
+        "lets teams overwrite any unmanaged record. A pipeline sets it on its own Zones; set it on others yourself."
+    )
+
     LEVEL_3 = (
         "0.5.0 and 0.6.0 cannot read a pipeline of level 3, so its records would get no edit or deletion. Set "
         "spec.compatibility.level to 2. That also publishes the wildcards in the spec.tls of Ingresses."
@@ -102,6 +107,7 @@ class Hazard(Enum):
 
 WARNINGS = frozenset(
     {
+        Hazard.MARKER_ADOPTION,
         Hazard.ROLES,
         Hazard.QUOTAS,
         Hazard.ALIAS_COPIES,
@@ -125,6 +131,7 @@ OF_RELEASE = {
     # Level 2 is still too high for 0.3.0 and 0.4.0, so they get other advice than LEVEL_3.
     "0.3.0": tuple(hazard for hazard in Hazard if hazard is not Hazard.LEVEL_3),
     "0.4.0": (
+        Hazard.MARKER_ADOPTION,
         Hazard.BESIDE_CNAME,
         *_OF_MANY_TEAMS,
         Hazard.PASSIVE,
@@ -142,6 +149,7 @@ OF_RELEASE = {
         Hazard.DNSSEC,
     ),
     "0.5.0": (
+        Hazard.MARKER_ADOPTION,
         *_OF_THIRD_LEVEL,
         Hazard.PASSIVE,
         Hazard.ROLES,
@@ -149,7 +157,7 @@ OF_RELEASE = {
         Hazard.ALIAS_COPIES,
         Hazard.RETIRED_KEYS,
     ),
-    "0.6.0": _OF_THIRD_LEVEL,
-    "0.7.0": (),
+    "0.6.0": (Hazard.MARKER_ADOPTION, *_OF_THIRD_LEVEL),
+    "0.7.0": (Hazard.MARKER_ADOPTION,),
 }
 """The hazards of a rollback to each release."""

@@ -19,6 +19,7 @@ from libdnsapi.api._active_passive import Role
 from libdnsapi.api._domains import is_below
 from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.bodies import RecordType
@@ -57,6 +58,7 @@ def of_zone(zone: Zone) -> Hazards:
     spec = zone.spec
     annotations = zone.metadata.annotations
     return {
+        Hazard.MARKER_ADOPTION: ALLOW_MARKER_ADOPTION_ANNOTATION in annotations,
         Hazard.PASSIVE: _may_be_passive(zone) and annotations.get(names.PAUSED_ANNOTATION) != "true",
         Hazard.ROLES: spec.active_passive is not None,
         Hazard.MANY_RULES: len(spec.allowed_record_sets or ()) > _MOST_RULES,

@@ -20,6 +20,7 @@ from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
 
 TIME = "2026-01-01T00:00:00Z"
 CHILD = zone("child", "www.example.com")
+MIGRATING = changed(CHILD, metadata__annotations={"dns.appthrust.io/allow-marker-adoption": '{"txtOwnerId":"old"}'})
 ALIAS_TYPES = changed(PROVIDER_OBJECT, spec__versions__0__recordSet__aliasTypes=["TXT"])
 
 
@@ -294,6 +295,13 @@ def test_level_3_and_its_records_block_no_rollback_to_0_7_0(monkeypatch: pytest.
     assert read_findings("0.7.0") == []
 
 
+@pytest.mark.parametrize("release", ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])
+def test_no_earlier_release_knows_the_permission_for_markers(monkeypatch: pytest.MonkeyPatch, release: str) -> None:
+    ReadOnly(monkeypatch, MIGRATING)
+
+    assert read_findings(release) == ["warn marker-adoption"]
+
+
 HARMLESS_BESIDE_A_CNAME = {
     "its label is removed": changed(MX, metadata__labels={}),
     "another name": changed(MX, spec__name="shop"),
@@ -321,7 +329,7 @@ def test_the_records_of_a_deleted_pipeline_may_stay_beside_a_cname(monkeypatch: 
 def test_each_hazard_has_a_case() -> None:
     cases = (MANY_RULES, PLACEHOLDER, QUOTAS, WAITS_FOR_QUOTA, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
     named = (said.split()[1].rstrip(",") for said, _ in (*cases, *OF_ROLES) if said)
-    with_own_tests = {Hazard.LEVEL_3, Hazard.BESIDE_CNAME}
+    with_own_tests = {Hazard.MARKER_ADOPTION, Hazard.LEVEL_3, Hazard.BESIDE_CNAME}
     assert {Hazard[name.upper().replace("-", "_")] for name in named} | with_own_tests == set(Hazard)
 
 
