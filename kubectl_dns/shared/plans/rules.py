@@ -21,6 +21,7 @@ from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract._provider_rules import payload_advice
 from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
+from libdnsapi.dns._open_rules import warn_of_open_rules
 from libdnsapi.dns._permissions import find_domain_refusal, find_namespace_refusal, lacks_adoption_permission
 from libdnsapi.dns._placeholders import fill_entry
 from libdnsapi.dns._quota_advice import warn_of_zone_quotas
@@ -79,7 +80,7 @@ def _check_zone(change: PlannedChange, references: References, context: PlanCont
     zone = ZoneSpec.model_validate(change.after)
     namespace = change.key.namespace
     if not context.is_online and change.action is not PlannedAction.NONE:
-        change = change.with_notes(*zone_advice(zone), *warn_of_zone_quotas(zone))
+        change = change.with_notes(*warn_of_open_rules(zone), *zone_advice(zone), *warn_of_zone_quotas(zone))
 
     key = zone.zone_class_ref.key(namespace)
     referent = references.find_class(key, change)

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from kubectl_dns.commands.init.teams import build_open_rule
 from kubectl_dns.shared.plans import replies
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, ZONE_CLASS, Document, changed, record_set
 from tests.kubectl_dns.calls import Ended, called
@@ -19,6 +20,16 @@ def planned(folder: Path, new: Sequence[Document], old: Sequence[Document] = ())
     for name, documents in {"new": new, "old": old}.items():
         (folder / f"{name}.yaml").write_text(yaml.safe_dump_all(documents))
     return called("plan", "--offline", "-f", folder / "new.yaml", "--old", folder / "old.yaml")
+
+
+def test_a_rule_that_lets_every_namespace_delegate_gets_the_webhooks_warning(tmp_path: Path) -> None:
+    widened = build_open_rule()
+    widened["records"][0]["types"].append("NS")
+
+    ended = planned(tmp_path, [changed(ZONE, spec__allowedRecordSets=[widened])])
+
+    assert ended.status == 0
+    assert "lets every namespace delegate" in ended.out
 
 
 def rdata(type_: str, *values: str) -> Document:
