@@ -65,6 +65,14 @@ class OtherZone:
     """The name servers of the domain's further Zones. A delegation may name them as well, or instead."""
 
 
+class _Names(Protocol):
+    """The part of a `ZoneView` that says which names exist."""
+
+    def at(self, name: str) -> Sequence[Published]: ...
+
+    def count_below(self, name: str) -> int: ...
+
+
 class ZoneView(Protocol):
     """The published record sets of one zone. An index provides them. Names are relative to the zone's domain."""
 
@@ -153,9 +161,9 @@ def visibility(mine: Published, zone: ZoneView) -> Visibility:
             delegation=delegation,
             hides=shown,
             hidden=hidden,
-            ends=_ends(mine, zone),
+            ends=find_lost_wildcard(mine, zone),
         )
-    return Visibility(belongs_to=other, ends=_ends(mine, zone))
+    return Visibility(belongs_to=other, ends=find_lost_wildcard(mine, zone))
 
 
 def _delegation_above(mine: Published, zone: ZoneView) -> Published | None:
@@ -225,7 +233,7 @@ def _hidden(mine: Published, zone: ZoneView) -> Iterator[Published]:
         before = name
 
 
-def _ends(mine: Published, zone: ZoneView) -> EndedWildcard | None:
+def find_lost_wildcard(mine: Published, zone: _Names) -> EndedWildcard | None:
     """Return the wildcard that answered for this name before the record set existed."""
     if mine.name == APEX or any(record_set.key != mine.key for record_set in zone.at(mine.name)):
         return None

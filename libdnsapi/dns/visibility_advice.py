@@ -101,6 +101,11 @@ def _named(record: Published, domain: str, reader: Reader) -> str:
 def _ended(mine: Published, ends: EndedWildcard, domain: str, reader: Reader) -> str:
     owner = next((record_set for record_set in ends.records if reader.may_know(record_set)), None)
     whose = f" (RecordSet {owner.key})" if owner is not None else ""
+    return describe_lost_wildcard(mine, ends, domain, whose=whose)
+
+
+def describe_lost_wildcard(mine: Published, ends: EndedWildcard, domain: str, *, whose: str) -> str:
+    """Return the warning for a new record set that ends a wildcard's answer. `whose` follows the wildcard's name."""
     name = fqdn(ends.name, domain)
     types = ends.types or tuple(sorted({record_set.type for record_set in ends.records}))
     return (

@@ -26,6 +26,10 @@ class Parents:
         """Yield all such names."""
         return iter(self._counts)
 
+    def count_below(self, name: str) -> int:
+        """Return how many names below this one have records."""
+        return self._counts[name]
+
     def note_name(self, name: str, *, has_records: bool) -> list[str]:
         """Take a name that has got its first record, or lost its last. Return the parents that come or go with it."""
         changed = []

@@ -43,6 +43,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
 )
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
+from libdnsapi.engine._zone.plan.warnings.unmanaged_wildcards import note_ended_wildcards
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.ledger._restores import is_in_review
 
@@ -117,7 +118,9 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     if batch:
         batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
         size = sum(len(group.record_sets) for group in queue)
-        work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
+        notices = note_ended_wildcards(batch, snapshot, observation)
+        few = small_changes(queue)
+        work.waiting = Waiting(work.state.zone_id, batch, size, few, managed_count(snapshot), notices=notices)
 
 
 def _build_queue(
@@ -174,7 +177,8 @@ def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) ->
     state = state.with_changes((*state.pending_record_set_changes, intent(batch, now)))
     state = state.model_copy(update={"deletion_guard": before_call(state.deletion_guard, batch, now)})
     action = SubmitChanges(waiting.zone_id, batch, waiting.managed)
-    notices = (*plan.notices, *overwrite_notices(batch))
+    about_names = [waiting.notices[group.name] for group in batch if group.name in waiting.notices]
+    notices = (*plan.notices, *overwrite_notices(batch), *about_names)
     return replace(plan, status=replace(plan.status, state=state), actions=(*plan.actions, action), notices=notices)
 
 
