@@ -89,8 +89,8 @@ WARNINGS: dict[str, Advice] = {
         "Create the record in the other zone, or remove the delegation or DNAME.",
     ),
     WarningReason.SHARED_NAME: Advice(
-        "Another namespace has A, AAAA, HTTPS or SVCB at this name, so clients can reach either.",
-        "Delete or move one of the RecordSets. `spec.protection` on the Zone refuses new pairs.",
+        "The name also has another namespace's address, a kept one or an unmanaged one, so clients can reach either.",
+        "Remove one of the two; the message says how. `spec.protection` on the Zone refuses new pairs of namespaces.",
     ),
     WarningReason.BELONGS_TO_OTHER_ZONE: Advice(
         "Another Zone exists for the subdomain that contains this name. A public one needs a delegation.",
@@ -167,7 +167,8 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.ENDS_WILDCARD: Advice(
         "A new record stops a wildcard from answering for a name (RFC 4592). For example, `_verify.shop` stops it for "
-        "`shop`. Both RecordSets get an Event, and they keep the warning while a host has no address for this reason.",
+        "`shop`. The new RecordSet gets an Event, also if the wildcard is unmanaged, and so does the wildcard's. A "
+        "warning stays only while a record without an address, such as that one, leaves its host without an answer.",
         "Create a record of the missing type for the name.",
     ),
 }

@@ -35,6 +35,24 @@ def shared_name(name: str, rival: "NameClaim") -> str:
     )
 
 
+def describe_kept_rival(name: str, rival: "NameClaim", zone: str) -> str:
+    """Return the warning that a deleted namespace has left an address record at the full DNS name `name`."""
+    namespace = rival.key.namespace
+    return (
+        f"{name} also has a kept {rival.type} record of the deleted namespace {namespace}, so its clients can reach "
+        f"either. The Zone's owner can delete that namespace's kept records with `kubectl dns confirm {zone} --only "
+        f"{namespace}`."
+    )
+
+
+def describe_reserved_rival(name: str, rival: "NameClaim") -> str:
+    """Return the warning that the Zone's owner keeps another namespace's address record at `name`."""
+    return (
+        f"{name} also has a kept {rival.type} record of RecordSet {rival.key}, so its clients can reach either. "
+        "To delete that record, create its RecordSet again, and then delete it."
+    )
+
+
 def _namespace(owner: "NameClaim") -> str:
     """Return an owner's namespace, or its successors' namespace while the record is being handed over."""
     return getattr(owner, "successor_namespace", owner.key.namespace)

@@ -21,6 +21,7 @@ _FORMS = {
     "NS": "ns-{}-{}.example.net",
     "DS": "{}{:02} 13 2 " + "01" * 32,
     "SRV": "{} {} 5060 sip.example.net",
+    "HTTPS": "{}{} svc.example.net",
 }
 _FIELDS = {"A": "addresses", "AAAA": "addresses", "TXT": "values", "NS": "nameServers"}
 
@@ -66,7 +67,7 @@ def copy_of(records: list[Record]) -> JsonObject:
 
 def body(type_: str, ttl: int, found: list[str]) -> JsonObject:
     """Return the content of a RecordSet's spec."""
-    if type_ in {"DS", "SRV"}:
+    if type_ in {"DS", "SRV", "HTTPS"}:
         return {"ttl": ttl, "rdata": {"values": found}}
     return {"ttl": ttl, type_.lower(): {"target": found[0]} if type_ == "CNAME" else {_FIELDS[type_]: found}}
 

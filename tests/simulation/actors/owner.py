@@ -26,7 +26,7 @@ from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import World
 
-ALLOWED = sorted({*TYPES, *DELEGATING_TYPES})
+ALLOWED = sorted({*TYPES, *DELEGATING_TYPES, "HTTPS"})
 
 
 class Owner:

@@ -1,7 +1,7 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
 from tests.simulation.acme.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
-from tests.simulation.authors import lists, policies, protection, short
+from tests.simulation.authors import lists, policies, protection, short, unmanaged
 from tests.simulation.authors.active_passive import SwitchesAuthor
 from tests.simulation.authors.author import Author
 from tests.simulation.authors.azure import AzureAuthor
@@ -34,7 +34,12 @@ from tests.simulation.sources.authors import (
     SourcesAuthor,
     SourcesBulksAuthor,
 )
-from tests.simulation.sources.protection import ProtectedPipelinesAuthor, ProtectedRoutingAuthor, ProtectedSourcesAuthor
+from tests.simulation.sources.protection import (
+    ProtectedPipelinesAuthor,
+    ProtectedRoutingAuthor,
+    ProtectedSourcesAuthor,
+    UnmanagedSourcesAuthor,
+)
 from tests.simulation.sources.rebuild_author import RebuildAuthor
 from tests.simulation.world.providers import PROVIDERS
 
@@ -105,6 +110,10 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-restores": (("route53", "rfc2136", "cloudflare", "google", "azure"), protection.ProtectedRestoresAuthor),
     "protected-shared": ("route53", protection.ProtectedSharingAuthor),
     "protected-old": (("route53", "rfc2136", "cloudflare"), protection.OldZoneAuthor),
+    "unmanaged": (("route53", "rfc2136", "google"), unmanaged.UnmanagedAuthor),
+    "unmanaged-stepwise": (("azure", "no-promises"), unmanaged.UnmanagedWithoutHttpsAuthor),
+    "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
+    "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),

@@ -6,6 +6,7 @@ from math import inf
 from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.objects import COMPARISON, PREPARATION, Document, Objects, condition
+from tests.simulation.world.records import Key
 from tests.simulation.world.zone import THEIR_TAG, Write, Zone
 
 DENIAL = 180
@@ -37,6 +38,10 @@ class ZoneJudge:
     def has_refused(self, name: str, *, since: float) -> bool:
         """Return True if the provider has refused new content at a name since this time."""
         return self._zone.refuses.get(name, -inf) >= since
+
+    def find_collision(self, key: Key) -> float:
+        """Return when the provider last refused to create a record set, which existed."""
+        return self._zone.collided_at.get(key, -inf)
 
     def respect_the_pause(self, what: str, sent_at: float, *, ends_zone: bool = False) -> None:
         """Any role but the active one counts as a pause."""

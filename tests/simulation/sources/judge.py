@@ -1,15 +1,17 @@
 """The judge of the stories about the sources. It sees the objects and the logs of both hosted zones."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from itertools import pairwise
 from math import inf
 from typing import Self
 
 from tests.simulation.judge import protection
+from tests.simulation.judge.answers import select_harmed
 from tests.simulation.judge.delays import LATEST_WRITE, ROUNDING
+from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.judge.names import PROMISE
-from tests.simulation.judge.objects import REACTION, Document
+from tests.simulation.judge.objects import PREPARATION, REACTION, Document
 from tests.simulation.judge.resolver import FAMILIES, Served, Service, resolve, service_of
 from tests.simulation.judge.writes import Finding
 from tests.simulation.sources.losses import Loss, serves_only_ipv4
@@ -17,7 +19,7 @@ from tests.simulation.sources.published import Made, Published
 from tests.simulation.sources.results import Results
 from tests.simulation.sources.wishes import GRACE, Moment, Wishes
 from tests.simulation.world.network import Network
-from tests.simulation.world.records import Key, Record, at
+from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write, Zone
 
 INHERITANCE = 90
@@ -29,10 +31,16 @@ SHORTEST_DELAY = 60
 
 
 class ZoneLog:
-    """Passes the writes of records on, and drops all other entries of a provider's log."""
+    """Passes the writes and reads of records on, and drops all other entries of a provider's log."""
 
-    def __init__(self, written: Callable[[Write], None]) -> None:
+    def __init__(self, written: Callable[[Write], None], read: Callable[..., None] | None = None) -> None:
         self.written = written
+        self._read = read
+
+    def read(self, *shown: object) -> None:
+        """A read of the networks has no arguments."""
+        if self._read and shown:
+            self._read(*shown)
 
     def __getattr__(self, _: str) -> Self:
         return self
@@ -53,6 +61,8 @@ class SourcesJudge:
         self.last_write = 0.0
         """When a record, or the spec of a RecordSet, last changed."""
         self.strangers: set[Record] = set()
+        self._first_read: dict[Record, float] = {}
+        """When a read first showed each of these."""
         self._outlived: set[Record] = set()
         self._to_remove: set[Record] = set()
         """The records that have outlived their namespace, and whose deletion the Zone's owner has confirmed."""
@@ -105,6 +115,11 @@ class SourcesJudge:
             self._outlived.update(at(self.zones[made.domain].records, made.key))
             self._to_remove -= self._outlived
 
+    def read(self, shown: Records, names: Container[str] | None) -> None:
+        for record in self.strangers.intersection(shown.values()):
+            if names is None or record.key.name in names:
+                self._first_read.setdefault(record, self.now)
+
     def written(self, zone: Zone, write: Write) -> None:
         before, after = set(write.before.values()), set(write.after.values())
         if not write.ours:
@@ -122,8 +137,19 @@ class SourcesJudge:
         joined = (record for record in after - before if record.key.member and not at(write.before, record.key))
         self._joined_at |= {(record.key.group, record.ttl, record.routing): self.now for record in joined}
         for record in sorted(after - before):
+            self._check_taken_clients(record, zone.domain, write)
             if record.key.type == "AAAA" and not resolve(earlier, record.key.name, "AAAA").service:
                 self._check_first_ipv6(record.key, zone.domain)
+
+    def _check_taken_clients(self, new: Record, domain: str, write: Write) -> None:
+        decided_at = write.sent_at - PREPARATION
+        if not self.published.is_protected(domain):
+            return
+        at_name = [record for record in write.before.values() if record.key.name == new.key.name]
+        for record in select_harmed(new, at_name, self.strangers):
+            was_seen = self._first_read.get(record, inf) < decided_at
+            if record.id in write.after and not Excuse.OTHER_TYPE_AFTER_READ.covers(not was_seen):
+                self.broken("Strangers are safe", f"{new} took the clients of a stranger's record: {record}")
 
     def _check_deletion(self, record: Record, domain: str, sent_at: float) -> None:
         if not self.published.at(record.key.name):

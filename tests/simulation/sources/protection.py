@@ -1,5 +1,7 @@
 """The kinds of story about the sources in protected Zones."""
 
+from collections.abc import Iterator
+
 from tests.simulation.sources.authors import PipelinesAuthor, RoutingAuthor, SourcesAuthor
 from tests.simulation.sources.wishes import Wishes
 from tests.simulation.story import Step, step
@@ -29,3 +31,18 @@ class ProtectedRoutingAuthor(ProtectedSourcesAuthor, RoutingAuthor):
 
 class ProtectedPipelinesAuthor(ProtectedSourcesAuthor, PipelinesAuthor):
     """With pipelines of any policy."""
+
+
+class UnmanagedSourcesAuthor(ProtectedSourcesAuthor):
+    """The zone was in use before. Objects ask for hosts that have a stranger's address or alias."""
+
+    HOSTS = ("www", "api", "shop", "blog", "www api")
+    BALANCERS = ("one", "dual", "dual", "host", "elb", "other-elb", "cdn")
+
+    def _opening(self) -> Iterator[Step]:
+        yield step("stranger.write", "put", "www", "A")
+        yield step("stranger.write", "put", "api", "AAAA")
+        yield step("stranger.write_alias", "shop", "A", self.one("elb", "cdn"))
+        yield step("stranger.write_alias", "blog", "AAAA", self.one("elb", "cdn"))
+        yield step("machine.kill", "engine")
+        yield from super()._opening()

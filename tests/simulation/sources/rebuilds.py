@@ -81,4 +81,4 @@ class Operator:
         new.strangers, self._is_rebuilt = old.strangers, True
         self._stage.judges[:], api.watchers[:] = [new], [new.object_changed]
         for zone in (world.zone, world.child):
-            zone.logs[world.network] = ZoneLog(partial(new.written, zone))
+            zone.logs[world.network] = ZoneLog(partial(new.written, zone), new.read)

@@ -4,10 +4,12 @@ from collections.abc import Container, Iterator, Mapping
 from dataclasses import dataclass
 from math import inf
 
+from tests.simulation.judge.answers import select_harmed
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.resolver import FAMILIES, Served, resolve
 from tests.simulation.judge.writes import Finding
 from tests.simulation.sources.losses import agree
+from tests.simulation.sources.manifests import is_address
 from tests.simulation.sources.published import Made, Published
 from tests.simulation.sources.wishes import Moment, Wish
 from tests.simulation.world.providers import PROVIDERS
@@ -90,8 +92,21 @@ class Results:
         found = {each for each in found if each[0] in keys or each[0] not in {one.key for one in self.outlived}}
         awaiting = {each.key for each in self.published.at(host) if self._awaits_address(each)}
         found = {each for each in found if each[0] in keys or each[0] not in awaiting}
+        found = {each for each in found if each[0] in keys or each[0] not in {one.key for one in self.strangers}}
+        if self._would_take_clients(host, wanted - found):
+            return
         if not _satisfies(found, wanted, policy) and not self._has_obstacle(wishes, keys, policy):
             yield "It ends", f"{host} answers {sorted(found)}, and {wishes[0].source} asks for {sorted(wanted)}"
+
+    def _would_take_clients(self, host: str, missing: set[Entry]) -> bool:
+        """Return True if a record that the host lacks must wait for a stranger's record of another type."""
+        for domain, zone in self.zones.items():
+            at_name = [record for record in zone.records.values() if record.key.name == host]
+            for key, target, routing in missing if self.published.is_protected(domain) else ():
+                value = target if key.type == "CNAME" or is_address(target) else f"alias {target}"
+                if select_harmed(Record("", key, 0, value, routing), at_name, self.strangers):
+                    return True
+        return False
 
     def _has_obstacle(self, wishes: list[Wish], keys: set[Key], policy: str) -> bool:
         host, namespace = wishes[0].host, wishes[0].namespace

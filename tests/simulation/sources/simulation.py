@@ -1,5 +1,6 @@
 """What a story about the sources is written with."""
 
+from tests.simulation.actors.contents import key
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.recoveries import Recoveries
 from tests.simulation.actors.stranger import Stranger
@@ -8,6 +9,7 @@ from tests.simulation.judge.resolver import resolve
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.admins import Pipeline, Platform
 from tests.simulation.sources.kept_records import KeptRecordsOwner
+from tests.simulation.sources.manifests import BALANCERS
 from tests.simulation.sources.rebuilds import Operator
 from tests.simulation.sources.teams import Teams
 from tests.simulation.sources.wishes import GRACE
@@ -15,6 +17,7 @@ from tests.simulation.sources.world import SourcesWorld
 from tests.simulation.world.providers import PROVIDERS
 from tests.simulation.world.records import DOMAIN
 from tests.simulation.world.world import Stage
+from tests.simulation.world.zone import Write
 
 
 class Neighbour(Stranger):
@@ -29,6 +32,12 @@ class Neighbour(Stranger):
         said = (each.document.get("status", {}) for each in self._world.judge.published.at(f"{name}.{DOMAIN}"))
         if all(condition(each, "Programmed")["status"] != "True" for each in said):
             self.write("put", name, "A")
+
+    def write_alias(self, name: str, type_: str, balancer: str) -> None:
+        (target,) = BALANCERS[balancer]
+        zone, records = self._zone, dict(self._zone.records)
+        zone.add(records, key(name, type_), 0, [f"alias {target} Z2FDTNDATAQYW2 False"])
+        zone.store(Write(False, zone.now, zone.records, records))
 
     def delegate_child(self) -> None:
         if self._world.child.id:

@@ -56,7 +56,7 @@ class SourcesWorld(World):
         stage.judges.append(self.judge)
         self.api.watchers.append(self.judge.object_changed)
         for zone in zones:
-            zone.logs[self.network] = ZoneLog(partial(self.judge.written, zone))
+            zone.logs[self.network] = ZoneLog(partial(self.judge.written, zone), self.judge.read)
         self.zone.create()
         self.api.seed(PROVIDERS, self.provider.document)
         engine = partial(_assemble_engine, Account(*(Calls(zone, self.network) for zone in zones)))

@@ -59,6 +59,8 @@ class Calls:
             try:
                 edit(write.after)
             except Exception:
+                existing = {record.key for record in write.before.values()}
+                zone.collided_at |= dict.fromkeys(existing.intersection(creates), zone.now)
                 if not atomic:
                     zone.store(write, self.log)
                 raise

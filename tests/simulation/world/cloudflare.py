@@ -22,7 +22,11 @@ from tests.simulation.world.records import (
     spelled,
 )
 
-_DATA = {"SRV": ("priority", "weight", "port", "target"), "DS": ("key_tag", "algorithm", "digest_type", "digest")}
+_DATA = {
+    "SRV": ("priority", "weight", "port", "target"),
+    "DS": ("key_tag", "algorithm", "digest_type", "digest"),
+    "HTTPS": ("priority", "target"),
+}
 
 
 class RefusedError(Exception):

@@ -104,7 +104,7 @@ def remove(records: Records, going: Iterable[Record]) -> None:
 
 def spelled(record: Record) -> str:
     """Return a value as in a zone file."""
-    if record.key.type in {"CNAME", "NS", "SRV"}:
+    if record.key.type in {"CNAME", "NS", "SRV", "HTTPS"}:
         return f"{record.value}."
     return f'"{record.value}"' if record.key.type == "TXT" else record.value
 

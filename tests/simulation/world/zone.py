@@ -87,6 +87,8 @@ class Zone:
     """For each change: the seconds until it has reached all name servers."""
     refuses: dict[str, float] = field(default_factory=dict)
     """By name: until when new content is refused there."""
+    collided_at: dict[Key, float] = field(default_factory=dict)
+    """When a call of ours was last refused that tried to create a record set which exists."""
     check_size: Callable[[Write], None] | None = None
     """Raises the provider's error if the zone has no room for a write."""
     page_size: int = 300

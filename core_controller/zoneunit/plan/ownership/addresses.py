@@ -9,7 +9,14 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.verdicts import refused
-from libdnsapi.dns._addresses import ONE_NAMESPACE, address_owner, address_rivals, shared_name
+from libdnsapi.dns._addresses import (
+    ONE_NAMESPACE,
+    address_owner,
+    address_rivals,
+    describe_kept_rival,
+    describe_reserved_rival,
+    shared_name,
+)
 from libdnsapi.dns.advice import Advice
 
 
@@ -36,7 +43,16 @@ def shared_name_advice(facts: ClaimFacts, group: NameGroup, name: str) -> Iterat
     items = (place.item for place in group.items if place.item is not None and place.item.key not in deleted)
     staying = (ItemOwner(item) for item in items if not item.is_leaving and not is_preview(item.adoption))
     for rival in address_rivals(ItemOwner(own_item), staying)[:1]:
-        yield Advice(WarningReason.SHARED_NAME, shared_name(name, rival))
+        yield Advice(WarningReason.SHARED_NAME, _describe_rival(name, rival, facts))
+
+
+def _describe_rival(name: str, rival: ItemOwner, facts: ClaimFacts) -> str:
+    """Return the warning with the step that removes the other record, which may have no RecordSet."""
+    if rival.item.reserved or rival.item.orphaned:
+        return describe_reserved_rival(name, rival)
+    if rival.item.kept:
+        return describe_kept_rival(name, rival, str(facts.claim.zone_key))
+    return shared_name(name, rival)
 
 
 def _can_block(owner: RecordSetItem, new: RecordSetItem) -> bool:

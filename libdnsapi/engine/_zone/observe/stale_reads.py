@@ -9,8 +9,10 @@ from collections.abc import Container, Iterable
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns._unmanaged_names import Answer, find_harmed
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine._zone.model.marker_index import MarkerIndex
+from libdnsapi.engine._zone.model.ledger import at_names
+from libdnsapi.engine._zone.model.marker_index import MarkerIndex, has_only_markers
 from libdnsapi.engine._zone.model.record_sets import blocked_by, same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.unsettled import matching, summaries
@@ -101,9 +103,21 @@ def _doubtful_items(snapshot: ZoneSnapshot, records: Records) -> list[Item]:
     doubtful = []
     for item in new:
         is_undecided = item.hash not in stored or _may_adopt(item, stored[item.hash], records, snapshot.dialect)
-        if is_undecided and _meets_records(item, records, owned, snapshot.dialect):
+        if not is_undecided:
+            continue
+        if _meets_records(item, records, owned, snapshot.dialect) or _may_take_clients(item, records, snapshot):
             doubtful.append(item)
     return doubtful
+
+
+def _may_take_clients(item: Item, records: Records, snapshot: ZoneSnapshot) -> bool:
+    """Return True if a team's item may have to wait for a known record of another type, which no item declares."""
+    seen = records.get(item.name, ())
+    if not seen or not snapshot.tenancy.hides_from(item):
+        return False
+    declared = {other.set_key for other in at_names([item.name], snapshot.objects, snapshot.items)[item.name]}
+    present = [Answer(found.key.type, found.key.set_key in declared) for found in seen if not has_only_markers(found)]
+    return bool(find_harmed(Answer(item.type), present))
 
 
 def _owned(items: Iterable[Item]) -> set[tuple[str, RecordSetKey]]:

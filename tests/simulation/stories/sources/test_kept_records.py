@@ -241,3 +241,23 @@ def test_a_team_that_forges_a_host_name_ends_no_record_there() -> None:
         metadata["annotations"] |= {HOSTNAME_ANNOTATION: "www.example.com"}
         s.world.put(RECORD_SETS, ObjectKey("team-b", "copy"), {"metadata": metadata, "spec": model["spec"]})
         assert after(s, 400)[0] == ANSWERS["one"]
+
+
+def test_a_kept_address_of_the_other_family_has_a_warning_whose_step_removes_it() -> None:
+    with published() as s:
+        s.teams.apply(WEB, balancer="dual")
+        s.time.wait(60)
+        s.teams.delete_namespace("team-a")
+        s.time.wait(60)
+        s.pipeline.apply(namespaceHandover=True)
+        s.teams.apply(MOVED, balancer="two")
+        s.time.wait(400)
+        (key,) = s.world.api.keys(RECORD_SETS)
+        (warning,) = s.world.api.read(RECORD_SETS, key)["status"]["warnings"]
+        assert (warning["reason"], s.answer("www", "AAAA")) == ("SharedName", ["2001:db8::4"])
+        assert warning["message"].endswith("`kubectl dns confirm dns/example.com --only team-a`.")
+
+        s.kept_records.remove("team-a")
+        s.time.wait(60)
+        assert (s.answer("www"), s.answer("www", "AAAA")) == (ANSWERS["two"], [])
+        assert "warnings" not in s.world.api.read(RECORD_SETS, key)["status"]

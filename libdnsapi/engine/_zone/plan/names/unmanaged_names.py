@@ -1,0 +1,91 @@
+"""Applies the rules of `libdnsapi.dns._unmanaged_names` to what the provider has at an item's name. Pure."""
+
+from collections.abc import Collection
+
+from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
+from libdnsapi.engine._zone.model.marker_index import has_only_markers
+from libdnsapi.engine._zone.model.record_sets import clash, is_empty
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.plan.evidence.ownership import is_marked, owns
+from libdnsapi.engine._zone.plan.evidence.record import RecordState
+from libdnsapi.engine.adapter import RecordSet
+
+Keys = Collection[RecordSetKey]
+
+
+def list_harmed(state: RecordState, context: ZoneContext, taken: Keys = ()) -> list[RecordSet]:
+    """Return the unmanaged record sets for which an item's write waits. Items get those in `taken` in this plan.
+
+    Those that the provider would refuse beside it are left out, because `refuse_blocked` reports them.
+    """
+    desired = state.item.desired
+    if desired is None or not _is_concerned(state, context) or _is_repair(state):
+        return []
+    answers = _describe_name(state, context, taken)
+    present = [*answers.values(), *_describe_missing(state, context)]
+    harmed = find_harmed(_describe(desired, context, is_managed=True), present)
+    found = [record_set for record_set, answer in answers.items() if answer in harmed]
+    return [record_set for record_set in found if not clash(desired, record_set, state.dialect)]
+
+
+def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[RecordSet]:
+    """Return the unmanaged addresses that answer beside an item's own record."""
+    # The members of a group share their name on purpose, often with another cluster's.
+    if state.observed is None or state.item.set_identifier or not _is_concerned(state, context) or not owns(state):
+        return []
+    answers = _describe_name(state, context, ())
+    rivals = find_rival_addresses(_describe(state.observed, context, is_managed=True), answers.values())
+    return [record_set for record_set, answer in answers.items() if answer in rivals]
+
+
+def _is_concerned(state: RecordState, context: ZoneContext) -> bool:
+    """Return True for a team's item in a protected Zone, at a name that has another type."""
+    item = state.item
+    if not context.adoption.tenancy.hides_from(item) or all(found.key.type == item.type for found in state.seen):
+        return False
+    # ACME records have their own rules, which look at a name's whole change. Beside other items, these rules apply.
+    return not (item.acme_tokens and all(other.acme_tokens for other in context.items.get(item.name, ())))
+
+
+def _is_repair(state: RecordState) -> bool:
+    """Return True if the item only puts back what it has published."""
+    mark = state.item.facts.mark
+    if mark is None or not is_marked(state):
+        return False
+    if not mark.digest:  # an early release did not store it
+        return state.observed is None
+    return mark.digest == state.item.digest
+
+
+def _describe_name(state: RecordState, context: ZoneContext, taken: Keys) -> dict[RecordSet, Answer]:
+    """Return the record sets at an item's name that give an answer which somebody may need."""
+    managed = {*taken, *(owner.item.set_key for owner in _list_owners(state, context))}
+    answers = {}
+    for record_set in state.seen:
+        if not (has_only_markers(record_set) or is_empty(record_set)):
+            answers[record_set] = _describe(record_set, context, is_managed=record_set.key.set_key in managed)
+    return answers
+
+
+def _describe_missing(state: RecordState, context: ZoneContext) -> list[Answer]:
+    """Return the addresses of ours that somebody has deleted. They are repaired, so the name is still ours."""
+    missing = [owner.item for owner in _list_owners(state, context) if owner.observed is None]
+    return [Answer(item.type) for item in missing if item.type != "CNAME"]
+
+
+def _list_owners(state: RecordState, context: ZoneContext) -> list[RecordState]:
+    items = context.items.get(state.item.name, ())
+    others = [context.state_of(item) for item in items if item.key != state.key and not item.preview]
+    return [candidate for candidate in (state, *others) if owns(candidate)]
+
+
+def _describe(record_set: RecordSet, context: ZoneContext, *, is_managed: bool) -> Answer:
+    dialect = context.dialect
+    alias_target = ""
+    if not record_set.values:
+        # An alias of a cloud's resource, as at Azure, has no name as its target.
+        alias_target = " ".join(dialect.targets(record_set)) or dialect.shown(record_set)
+    is_proxied = hasattr(dialect, "is_proxied") and dialect.is_proxied(record_set)
+    is_flattened = is_proxied or record_set.key.name == context.domain
+    return Answer(record_set.key.type, is_managed, alias_target.lower(), is_flattened)

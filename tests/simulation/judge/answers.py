@@ -1,0 +1,78 @@
+"""Promise 1, by answers: a team's record takes no clients from a stranger's record at its name, and hides none."""
+
+from collections.abc import Collection, Container, Iterator
+from math import inf
+
+from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import ADDRESS_TYPES, PREPARATION, Claim, Objects
+from tests.simulation.judge.ownership import Ownership, content
+from tests.simulation.judge.writes import Finding, KeyWrite
+from tests.simulation.world.records import DOMAIN, Record, alias_target
+
+HOST_TYPES = frozenset({"A", "AAAA", "CNAME"})
+
+
+def select_harmed(new: Record, before: Collection[Record], theirs: Container[Record]) -> list[Record]:
+    """Return the strangers' records that lose clients to a new record. `before` are all records at its name."""
+    if _hides_its_name(new) and not any(map(_hides_its_name, before)):
+        strangers = [record for record in before if record in theirs and record.key.type != "CNAME"]
+        return [record for record in strangers if "heritage=external-dns" not in record.value]
+    if new.key.type not in ADDRESS_TYPES:
+        return []
+
+    # An IPv6 alias of ours that leads to the stranger's own target has not made the name ours.
+    their_targets = {alias_target(record) for record in before if record in theirs and record.key.type == "A"} - {""}
+    repeats = [record for record in before if record.key.type == "AAAA" and alias_target(record) in their_targets]
+    answering = [record for record in before if record in theirs or record not in repeats]
+    hosts = [record for record in answering if record.key.type in HOST_TYPES]
+    if any(record.key.type == new.key.type for record in answering) or not all(host in theirs for host in hosts):
+        return []
+    return [host for host in hosts if not alias_target(host) or alias_target(host) != alias_target(new)]
+
+
+def _hides_its_name(record: Record) -> bool:
+    """A resolver that sees a CNAME follows it for every type. Cloudflare shows none at the apex or behind its proxy."""
+    return record.key.type == "CNAME" and record.key.name != DOMAIN and ("proxied", True) not in record.routing
+
+
+def find_taken_clients(part: KeyWrite, given_up: Container[Record]) -> Iterator[Finding]:
+    """Judge a write in a protected Zone. The Zone's owner has confirmed the end of the records in `given_up`."""
+    write, ownership, objects = part.write, part.ownership, part.objects
+    decided_at = write.sent_at - PREPARATION
+    is_of_team = bool(part.writers) and all(claim.namespace != "dns" for claim in part.writers)
+    if not part.added or not is_of_team or not objects.is_protected(decided_at):
+        return
+    is_repair = content(part.added) in ownership.own_contents[part.key]
+    if is_repair or (part.key.type != "CNAME" and _has_own_host(part, decided_at)):
+        return
+
+    def list_harmed(records: Collection[Record]) -> list[Record]:
+        at_name = [record for record in records if record.key.name == part.key.name]
+        theirs = {record for record in at_name if not ownership.owners[record.key] and record not in given_up}
+        return [record for record in select_harmed(part.added[0], at_name, theirs) if record.id in write.after]
+
+    for record in list_harmed(write.before.values()):
+        was_seen = all(record in list_harmed(shown.values()) for shown in ownership.shown_since(decided_at))
+        collided_at = ownership.zone.find_collision(record.key)
+        was_told = decided_at < collided_at <= write.sent_at and not ownership.was_read(part.key.name, collided_at, inf)
+        if not Excuse.OTHER_TYPE_AFTER_READ.covers(not was_seen and not was_told):
+            yield "Strangers are safe", f"{part.writers[0]} took the clients of a stranger's record: {record}"
+
+
+def _has_own_host(part: KeyWrite, decided_at: float) -> bool:
+    """Return True if a RecordSet has an address or the written type here, also one that a stranger has deleted."""
+    objects, types = part.objects, HOST_TYPES | {part.key.type}
+    owned = (key for key, owners in part.ownership.owners.items() if owners and key.name == part.key.name)
+    if any(key.type in types for key in owned):
+        return True
+    gone = (old for old in objects.former if old.key.name == part.key.name and old.key.type in types)
+    return any(old.went_as_owner and not objects.noticed(old.gone_at, decided_at) for old in gone)
+
+
+def would_take_clients(claim: Claim, objects: Objects, ownership: Ownership) -> bool:
+    """Return True if a claim has this reason for ProviderConflict."""
+    if claim.namespace == "dns" or objects.delays[-1][1] is None:
+        return False
+    at_name = [record for record in ownership.records.values() if record.key.name == claim.key.name]
+    theirs = {record for record in at_name if record.id not in ownership.ours}
+    return bool(select_harmed(claim.wanted, at_name, theirs))

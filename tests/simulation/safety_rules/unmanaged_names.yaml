@@ -1,0 +1,31 @@
+# An unmanaged name keeps its answers
+- rule: An unmanaged address keeps its clients
+  function: dns._unmanaged_names:find_harmed
+  old: "wanted.type in ADDRESS_TYPES"
+  new: "False"
+  provider: unmanaged
+  story: test_an_https_record_waits_until_its_team_has_the_address
+- rule: An unmanaged record is not hidden behind a CNAME
+  function: dns._unmanaged_names:find_harmed
+  old: "if wanted.hides_other_types:"
+  new: "if False:"
+  provider: unmanaged-proxy
+  story: test_a_cname_waits_if_it_would_hide_a_text_and_the_proxy_ends_that
+- rule: An unmanaged alias keeps its clients if a team repeats it and edits the copy
+  function: dns._unmanaged_names:_find_diverted
+  old: " if not _only_repeats_unmanaged_alias(other, present)"
+  new: ""
+  provider: sources-unmanaged
+  story: test_an_ingress_cannot_edit_its_way_to_the_clients_of_an_equal_alias
+- rule: An unmanaged record is not hidden by an edit that passes for a repair
+  function: engine.plan.names.unmanaged_names:_is_repair
+  old: "mark.digest == state.item.digest"
+  new: "True"
+  provider: unmanaged-proxy
+  story: test_a_cname_waits_if_it_would_hide_a_text_and_the_proxy_ends_that
+- rule: An unmanaged record that a refusal reveals gets no new neighbour
+  function: engine.plan.sending.refused_batches:leave_out_stale_names
+  old: " if part.before or part.name not in stale_names"
+  new: ""
+  provider: unmanaged
+  story: test_nothing_more_is_created_at_a_name_that_turns_out_to_be_taken
