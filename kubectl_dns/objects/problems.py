@@ -6,7 +6,7 @@ from dataclasses import replace
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api._waits import UNMANAGED_CAUSES, WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.conditions import find_condition
@@ -25,6 +25,7 @@ MISLEADING = {
     WarningReason.ENDS_WILDCARD,
     WarningReason.KEPT_WITHOUT_ADDRESS,
     WarningReason.ONLY_STANDBYS,
+    WarningReason.SHARED_NAME,
 }
 """Warnings of record sets that resolvers get, but that may send clients to the wrong place, or nowhere."""
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
@@ -75,6 +76,9 @@ def _has_current_warning(claim: RecordSet, reason: WarningReason) -> bool:
 def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     """Return True if a record at the provider keeps out a RecordSet that was made for a source object."""
     is_generated = CONTRIBUTORS_ANNOTATION in claim.metadata.annotations
+    # Such a record has another type, so it neither gives the same answer nor has to be taken over in its place.
+    if summary.waits_for in UNMANAGED_CAUSES:
+        return False
     # The conflict of a member may be one within its own group.
     return is_generated and summary.reason in _OTHERS_RECORD and not claim.spec.set_identifier
 

@@ -10,9 +10,10 @@ from kubectl_dns.commands.explain.record_groups import Explained, explain_group
 from kubectl_dns.commands.explain.sources import gateways, served, unserved
 from kubectl_dns.commands.explain.sources.unserved import Unserved
 from kubectl_dns.commands.explain.subjects import Subject
-from kubectl_dns.objects import availability, claims, grants, unclaimed
+from kubectl_dns.objects import availability, claims, grants, unclaimed, unmanaged_names
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.source_kinds import GATEWAY, Request, Source
 from kubectl_dns.shared.diagnosis import relations
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult, Step
@@ -69,7 +70,7 @@ def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Seque
     places = view.known.find_closest(subject.name) if subject.name else []
     unmanaged = _find_unmanaged(subject.name, type_, places, view)
     others = [] if subject.found or waiting else _find_answers(view, places, subject.name, type_, servers)
-    offers = [_offer(cluster, answer, subject.name, type_, view.namespace, unmanaged) for answer in others]
+    offers = [_offer(cluster, answer, subject.name, type_, view, unmanaged) for answer in others]
 
     explained: list[Explained] = []
     for group in subject.groups:
@@ -178,7 +179,7 @@ def _with_answer(request: Unserved, view: View, servers: Sequence[str] | None) -
 
 
 def _offer(
-    cluster: Cluster, found: "OtherAnswer", name: str, type_: str, namespace: str, unmanaged: Sequence[ClaimedRecord]
+    cluster: Cluster, found: "OtherAnswer", name: str, type_: str, view: View, unmanaged: Sequence[ClaimedRecord]
 ) -> str:
     """Say whether a namespace may use a name, unless the provider is known to have a record in the way."""
     place = found.place
@@ -187,10 +188,22 @@ def _offer(
         return f"To adopt it, print its manifest: {spell_dns('import', zone=str(place.zone))}"
     if found.is_delegated:
         return f"Resolvers would not see a record for it in {place}. Create it in the zone of that delegation."
-    text = offer(cluster, name, asked, namespace, place)
+    text = offer(cluster, name, asked, view.namespace, place)
+    if harmed := _list_harmed(name, asked, place, view):
+        text += f" Its {asked} would wait, because it would take clients from the unmanaged {harmed[0].record.title}."
     if found.is_unexplained:
         text += " Unless the answer is a wildcard's, its record is in the way: ask the Zone's owner."
     return text
+
+
+def _list_harmed(name: str, type_: str, place: Place, view: View) -> list[Unmanaged]:
+    """Return the unmanaged records of other types for which a new record of the user's namespace would wait."""
+    zone = view.zones.get(place.zone)
+    if zone is None or not unmanaged_names.is_team(view.namespace, zone):
+        return []
+    managed = [claims.spec_document(claim) for claim, record in view.at_name(place.zone, name) if record.is_published]
+    wanted = {"name": place.relative(name), "type": type_}
+    return unmanaged_names.list_harmed(wanted, view.inventory(place.zone).find_at(name), managed)
 
 
 def _without_record_set(subject: Subject, type_: str, view: View, verdicts: Sequence["Verdict"]) -> list[Unserved]:

@@ -6,9 +6,9 @@ from functools import cached_property
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.commands.plan import adoptions
+from kubectl_dns.commands.plan import adoptions, other_types
 from kubectl_dns.commands.plan.adoptions import ZoneTerms
-from kubectl_dns.objects import availability, claims, inventory, ledgers, sharing
+from kubectl_dns.objects import availability, claims, inventory, ledgers, sharing, unmanaged_names
 from kubectl_dns.objects.inventory import Inventory, Unmanaged
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
@@ -19,7 +19,9 @@ from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.dns._marks import has_mark
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
@@ -75,12 +77,14 @@ def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
     closed = []
     for key, own in by_zone.items():
         asking = [change for change in own if _asks_for_record(change)]
-        if not asking:
+        redirecting = [change for change in own if _redirects_clients(change) and not _asks_for_record(change)]
+        if not asking and not redirecting:
             continue
         zone = _Zone(key, own, records)
-        for change in asking:
-            judged[change.key] = zone.judge(change)
-        doubts += zone.describe_doubts([judged[change.key] for change in asking])
+        verdicts = zone.judge_other_types([*map(zone.judge, asking), *redirecting])
+        for change in verdicts:
+            judged[change.key] = change
+        doubts += zone.describe_doubts(verdicts)
         if key in planned.domains and zone.is_forbidden:
             closed.append(str(key))
     if closed:
@@ -112,6 +116,15 @@ def _asks_for_record(change: PlannedChange) -> bool:
     # A stored RecordSet lacks its name while it is a preview, or core refuses it.
     is_admitted_now = change.action is PlannedAction.CHANGE and not claims.has_name(stored)
     return is_admitted_now or bool(_read_conflict(change))
+
+
+def _redirects_clients(change: PlannedChange) -> bool:
+    """Return True for an edit that turns a CNAME's proxy off, or gives an alias another target."""
+    if change.is_refused or change.is_passive or not change.before or not change.after:
+        return False
+    before = unmanaged_names.describe_answer(change.before)
+    after = unmanaged_names.describe_answer(change.after)
+    return before.alias_target != after.alias_target or (after.hides_other_types and not before.hides_other_types)
 
 
 def _read_conflict(change: PlannedChange) -> str:
@@ -166,6 +179,22 @@ class _Zone:
             change = self._judge_without_record(change, wanted)
         return change if change.is_refused else self._warn_of_delegation(change, wanted)
 
+    def judge_other_types(self, changes: Sequence[PlannedChange]) -> list[PlannedChange]:
+        """Refuse the changes that would take clients from an unmanaged record. They must have their other verdicts."""
+        if self._zone is None or not self._by_name:
+            return [*changes]
+        by_name: dict[str, list[PlannedChange]] = {}
+        for change in changes:
+            if change.place and change.place.name in self._by_name:
+                by_name.setdefault(change.place.name, []).append(change)
+
+        judged = {}
+        for name, at_name in by_name.items():
+            owned = self._marked_by_name.get(name, [])
+            for change in other_types.judge_name(at_name, self._by_name[name], owned, self._terms):
+                judged[change.key] = change
+        return [judged.get(change.key, change) for change in changes]
+
     def describe_doubts(self, judged: Sequence[PlannedChange]) -> Iterator[str]:
         """Yield what limits the verdicts on these changes."""
         name = str(self._key)
@@ -196,7 +225,9 @@ class _Zone:
         gets_permission = self._zone is not None and self._has_new_annotations(self._zone)
         if gets_permission:
             return change.warned(f"Today it is not published: {conflict}")
-        if change.of_source:  # the other record may give the answer that the object asks for
+        waits_for = summarise(change.stored.document).waits_for if change.stored else ""
+        # A record of the same type may give the answer that the object asks for.
+        if change.of_source and waits_for not in UNMANAGED_CAUSES:
             return replace(change, verdict=PlanVerdict.UNKNOWN).warned(conflict)
         return change.refused(conflict)
 
@@ -236,7 +267,10 @@ class _Zone:
 
     def _is_owned(self, wanted: _Identity) -> bool:
         """Return True if a RecordSet has or had this record. Core's rules then decide who gets it next."""
-        return wanted in self._freed or wanted in self._marked
+        if wanted in self._freed:
+            return True
+        items = self._marked_by_name.get(wanted.name, ())
+        return any(wanted == (item.name, str(item.type), item.set_identifier or "") for item in items)
 
     @property
     def _knows_all(self) -> bool:
@@ -247,11 +281,11 @@ class _Zone:
         return None if self._inventory is None else ledgers.find_readable(self._cluster, self._key)
 
     @cached_property
-    def _marked(self) -> set[_Identity]:
-        marked = set()
+    def _marked_by_name(self) -> dict[str, list[RecordSetItem]]:
+        marked: dict[str, list[RecordSetItem]] = {}
         for row in self._ledger.rows() if self._ledger else ():
             if has_mark(row.entry):
-                marked.add(_Identity(row.item.name, str(row.item.type), row.item.set_identifier or ""))
+                marked.setdefault(row.item.name, []).append(row.item)
         return marked
 
     @cached_property

@@ -125,6 +125,8 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     action = actions[-1 if record.due_at else 0]  # the first advice for a waiting deletion is the way back
     warnings = (step for step in found.steps if step.result is ExplanationResult.WARN)
     cause = found.stopped or next(warnings, None)
+    if not found.actions and cause is not None and cause.reason == WarningReason.SHARED_NAME:
+        action = Action(ZONE_OWNER, cause.message)  # only the controller knows whose the other record is
     return Problem(
         subject=SourceName("RecordSet", *record.owner),
         name=record.name,

@@ -109,6 +109,7 @@ def stranger(name: str, type_: str, *values: str) -> RecordSet:
 
 def record_set(namespace: str, name: str, type_: str, value: str, **more: object) -> Document:
     bodies = {"A": {"addresses": [value]}, "TXT": {"values": [value]}, "CNAME": {"target": value}}
+    bodies["AAAA"] = bodies["A"]
     spec = {"zoneRef": ZONE._asdict(), "provider": PROVIDER, "name": name, "type": type_, "ttl": 300}
     spec |= {type_.lower(): bodies.get(type_, {"nameServers": [value]}), **more}
     metadata = {"namespace": namespace, "name": f"{name}-{type_}".lower().replace("*", "any").replace("_", "x")}

@@ -1,0 +1,62 @@
+"""Says which records of a plan wait for an unmanaged record of another type at their name."""
+
+from collections.abc import Sequence
+
+from kubectl_dns.commands.plan import adoptions
+from kubectl_dns.commands.plan.adoptions import ZoneTerms
+from kubectl_dns.objects import unmanaged_names
+from kubectl_dns.objects.inventory import Unmanaged
+from kubectl_dns.shared.plans.changes import PlannedChange, PlanVerdict
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.dns._other_types import is_removable_type
+
+
+def judge_name(
+    changes: Sequence[PlannedChange], at_name: Sequence[Unmanaged], owned: Sequence[RecordSetItem], terms: ZoneTerms
+) -> list[PlannedChange]:
+    """Return the changes at one name with their verdicts. `owned` are the ledger items that have a record there."""
+    coming = [change for change in changes if change.verdict is PlanVerdict.ACCEPTED and not change.is_answered]
+    managed = [item.to_json() for item in owned]
+    unmanaged = []
+    for existing in at_name:
+        if any(change.adoption and _asks_for(change, existing) for change in coming):
+            managed.append(existing.spec)
+        else:
+            unmanaged.append(existing)
+    # A new member beside another cluster's members gives this cluster an address at the name.
+    group_types = {existing.record.type for existing in unmanaged if existing.record.set_identifier}
+    managed += [change.after for change in coming if change.after and change.after.get("type") in group_types]
+
+    judged = []
+    for change in changes:
+        harmed = []
+        if change in coming and unmanaged_names.is_team(change.key.namespace, terms.zone):
+            harmed = unmanaged_names.list_harmed(change.after or {}, unmanaged, managed)
+        judged.append(_refuse(change, harmed[0], changes, terms) if harmed else change)
+    return judged
+
+
+def _asks_for(change: PlannedChange, existing: Unmanaged) -> bool:
+    spec = change.after or {}
+    return (spec.get("type"), spec.get("setIdentifier", "")) == (existing.record.type, existing.record.set_identifier)
+
+
+def _refuse(
+    change: PlannedChange, other: Unmanaged, at_name: Sequence[PlannedChange], terms: ZoneTerms
+) -> PlannedChange:
+    has = adoptions.describe_record(other)
+    type_ = str((change.after or {}).get("type"))
+    if type_ == "CNAME":
+        return change.refused(
+            f"{has} This CNAME would hide it. Turn on the proxy, or use an IP address or another name."
+        )
+
+    if any(_asks_for(neighbour, other) for neighbour in at_name):
+        advice = terms.advise_takeover(change)
+    elif is_removable_type(type_):
+        advice = terms.advise_takeover(change, replaces_other_types=True)
+    else:
+        advice = f"To get the name, also ask for its {other.record.type} record, which the Zone's owner can take over."
+    if change.lacks_address:
+        return adoptions.doubt_address(change, has, advice)
+    return change.refused(f"{has} This {type_} would take some of its clients, so it waits.", advice)

@@ -1,0 +1,30 @@
+"""Asks the engine's rule whether a team's record must wait for an unmanaged record of another type."""
+
+from collections.abc import Iterable, Sequence
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.inventory import Unmanaged
+from kubectl_dns.objects.models import Zone
+from libdnsapi.api._domains import APEX
+from libdnsapi.contract._same_values import hides_values
+from libdnsapi.dns._unmanaged_names import Answer, find_harmed
+
+
+def is_team(namespace: str, zone: Zone) -> bool:
+    """Return True if the rule applies to a namespace in a Zone."""
+    return zone.spec.protection is not None and namespace != zone.metadata.namespace
+
+
+def list_harmed(wanted: Document, unmanaged: Sequence[Unmanaged], managed: Iterable[Document]) -> list[Unmanaged]:
+    """Return the unmanaged records for which a spec waits. All arguments are about one name."""
+    answers = [describe_answer(item.spec, is_managed=False) for item in unmanaged]
+    harmed = find_harmed(describe_answer(wanted), [*answers, *map(describe_answer, managed)])
+    return [item for item, answer in zip(unmanaged, answers, strict=True) if answer in harmed]
+
+
+def describe_answer(spec: Document, *, is_managed: bool = True) -> Answer:
+    """Return what the rule needs to know of a spec, or of a ledger item."""
+    alias = (spec.get("options") or {}).get("alias")
+    target = (alias.get("dnsName") or alias.get("resourceID")) if isinstance(alias, dict) else ""
+    is_flattened = spec.get("name") == APEX or hides_values(spec)
+    return Answer(str(spec.get("type")), is_managed, str(target or "").lower().removesuffix("."), is_flattened)
