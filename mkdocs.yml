@@ -186,6 +186,7 @@ nav:
               - Ownership: internals/ownership.md
               - Writes at a provider: internals/writes.md
               - Takeover: internals/takeover.md
+              - Unmanaged names: internals/unmanaged_names.md
               - Restores: internals/restores.md
               - The sources: internals/sources.md
               - Many teams: internals/teams.md
