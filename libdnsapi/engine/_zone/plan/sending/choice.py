@@ -43,7 +43,6 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
 )
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
-from libdnsapi.engine._zone.plan.warnings.unmanaged_wildcards import note_ended_wildcards
 from libdnsapi.engine.adapter import Allowance
 from libdnsapi.ledger._restores import is_in_review
 
@@ -118,9 +117,7 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
     if batch:
         batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
         size = sum(len(group.record_sets) for group in queue)
-        notices = note_ended_wildcards(batch, snapshot, observation)
-        few = small_changes(queue)
-        work.waiting = Waiting(work.state.zone_id, batch, size, few, managed_count(snapshot), notices=notices)
+        work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
 
 
 def _build_queue(
