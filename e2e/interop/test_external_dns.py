@@ -13,11 +13,12 @@ from e2e.polling import eventually
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources_examples import Applied
-from e2e.switch.installation import Installation
+from e2e.switch.installation import LOAD_BALANCER, Installation
 from e2e.switch.providers import PROVIDERS
 from e2e.switch.queries import same_answers
 from e2e.switch.reader import Reader
 from e2e.switch.steps import (
+    NOT_MARKED,
     PROGRAMMED,
     await_verdicts,
     leave,
@@ -25,6 +26,7 @@ from e2e.switch.steps import (
     previews,
     record_sets,
     ttl_corrections,
+    verdicts,
     written_records,
 )
 from e2e.switch.workloads import publish, publish_usual
@@ -66,6 +68,38 @@ def test_external_dns_finds_its_records_as_it_left_them(
     run_once(installation, kubeconfig, SOURCE)
     assert zone.records()["www", "A"].value == "192.0.2.99"
     assert ("www", "AAAA") not in zone.records()
+
+
+def test_dual_stack_aliases_with_markers_need_no_command_and_those_of_the_apex_need_two(
+    cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
+) -> None:
+    zone = installation.zone
+    hosts = (zone.domain, f"www.{zone.domain}")
+    for host in hosts:
+        publish(applied, team, host, LOAD_BALANCER)
+    run_once(installation, cluster.kube.kubeconfig, SOURCE)
+    apex, www = installation.load_balancer("@"), installation.load_balancer("www")
+    assert {key: record for key, record in zone.records().items() if key[1] != "TXT"} == apex | www
+    since = zone.writes()
+
+    cluster.apply(*installation.manifests(SOURCE))
+    preview(cluster, reader, previews(www) | {("@", "A"): NOT_MARKED})
+    reader.follow("Switch")
+    await_verdicts(cluster, dict.fromkeys(www, PROGRAMMED) | {("@", "A"): NOT_MARKED})
+
+    for type_ in ("A", "AAAA"):
+        eventually(lambda: NOT_MARKED in verdicts(cluster).values(), what=f"the apex's {type_} without a marker")
+        (status,) = map(reader.type, reader.commands("Check"))
+        (step,) = (line for line in status.stdout.splitlines() if "--confirm" in line)
+        assert step.endswith(f" {type_}")
+        reader.type(step)
+    await_verdicts(cluster, dict.fromkeys(apex | www, PROGRAMMED))
+    assert written_records(zone, since) == set()
+
+    moved = LOAD_BALANCER.replace("web-", "next-")
+    for host in hosts:
+        publish(applied, team, host, moved)
+    eventually(lambda: set(zone.answers(apex | www).values()), {moved}.__eq__, what="aliases that follow")
 
 
 @pytest.fixture

@@ -179,7 +179,8 @@ class BindZone:
 
 
 def _key(name: str, type_: str, zone: ProviderZone) -> Key:
-    return name.replace("\\052", "*").rstrip(".").removesuffix(f".{zone.domain}"), type_
+    full = name.replace("\\052", "*").rstrip(".")
+    return "@" if full == zone.domain else full.removesuffix(f".{zone.domain}"), type_
 
 
 def _joined(values: Iterable[str]) -> str:

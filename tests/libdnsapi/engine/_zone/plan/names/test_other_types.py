@@ -109,6 +109,21 @@ async def test_a_shared_zone_needs_allow_adoption_and_its_clusters_do_not_fight(
         assert await list_keys(site) == "A AAAA"
 
 
+@pytest.mark.parametrize(("permitted", "left"), [("old", "A"), ("other", "A AAAA")])
+async def test_in_a_shared_zone_the_permission_for_its_markers_is_enough(permitted: str, left: str) -> None:
+    site = Site(tags={SHARED_TAG: "true"})
+    await site.add("blue", a("www"), IPV6, group="")
+    green = Cluster("green", site)
+    await green.edit_zone(adoption={"hostedZoneId": site.zone_id})
+    await green.annotate(allow_marker_adoption=f'{{"txtOwnerId": "{permitted}"}}')
+    await green.publish(a("www", adoption={"enabled": True, "marker": {"txtOwnerId": "old"}}))
+
+    if list_removals(green):
+        await confirm_all(green)
+
+    assert await list_keys(site) == left
+
+
 async def test_a_passive_adoption_reports_the_alias_that_it_would_leave() -> None:
     site, (ipv4, ipv6) = Site(), build_records("A AAAA", "lb.example.net")
     await site.add("blue", ipv4, ipv6)
