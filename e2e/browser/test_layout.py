@@ -14,7 +14,7 @@ from e2e.kube import Document
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.ui.clients import Start
 from tests.kubectl_dns.commands.ui.conftest import start  # noqa: F401 — a fixture
-from tests.kubectl_dns.commands.ui.test_pages import refusal
+from tests.kubectl_dns.commands.ui.records import refusal
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import claim, zone
 

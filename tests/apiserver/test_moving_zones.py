@@ -10,8 +10,8 @@ from e2e.kube import Kube
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import ZONE, changed
 from tests.apiserver.program import Program, condition, needs_kubectl, tell
-from tests.docs.test_taking_over import KEPT
-from tests.kubectl_dns.commands.import_.test_import import BIND, SAME, made, specs
+from tests.docs.takeovers import KEPT
+from tests.kubectl_dns.commands.import_.files import BIND, SAME, made, specs
 
 pytestmark = [pytest.mark.apiserver, pytest.mark.repetition]
 NAMESPACE, KEY = "dns-moving", "dns-moving/example-com"

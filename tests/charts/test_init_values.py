@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from e2e.toolchain.helm import find_helm
-from tests.kubectl_dns.commands.init.test_init import AWS, AZURE, BRIDGE, CLOUDFLARE, GOOGLE, SERVER, init
+from tests.kubectl_dns.commands.init.options import AWS, AZURE, BRIDGE, CLOUDFLARE, GOOGLE, SERVER, init
 from tools.generated import ROOT
 
 IMAGE = "--set=bridge.instances.home.webhook.image.repository=webhook,bridge.instances.home.webhook.image.tag=v1"

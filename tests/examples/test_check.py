@@ -14,7 +14,7 @@ from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.names import API_VERSION
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_explain import resolver_at
+from tests.kubectl_dns.commands.explain.records import resolver_at
 from tests.kubectl_dns.dnssec_zones import LAB, RIGHT, SERVER, WRONG, child
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.name_server import serving

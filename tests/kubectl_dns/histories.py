@@ -5,19 +5,23 @@ from typing import Any
 from urllib.parse import unquote
 
 import pytest
+import yaml
 
 from kubectl_dns.client.admission import ABSENT
 from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.commands.undo.notes import Step
 from kubectl_dns.shared.plans import dry_run
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
 from tests.apiserver.manifests import changed
+from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 
 PROVIDER = PUBLIC["spec"]["provider"]
 OLD_ZONE = changed(PUBLIC, metadata__creationTimestamp="2020-01-01T00:00:00Z")
 NOW = datetime(2026, 3, 1, 12, tzinfo=UTC)
+V6 = {"ttl": 300, "aaaa": {"addresses": ["2001:db8::1"]}}
 
 
 def at(minute: int) -> str:
@@ -79,3 +83,20 @@ class RecordedCluster(MemoryCluster):
         if method == "POST" and body["spec"]["provider"] == ABSENT and self.has_webhook:
             return ClusterAnswer(body, ("Its Zone does not exist.",))
         return super().request(method, path, body, content_type)
+
+
+WINDOW = f"--since {at(10)}"
+
+
+def dns(typed: str) -> Ended:
+    return called(*typed.split(), "--namespace=team-a")
+
+
+def contents(ended: Ended) -> list[tuple[str, Document]]:
+    made = yaml.safe_load_all(ended.out)
+    own = ("zoneRef", "provider", "type", "name")
+    return [(one["metadata"]["name"], {k: v for k, v in one["spec"].items() if k not in own}) for one in made]
+
+
+def steps(ended: Ended) -> set[Step]:
+    return {one for one in Step if one.value in ended.err}

@@ -2,7 +2,7 @@
 
 from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns.commands.restore.test_restore import unit
+from tests.kubectl_dns.commands.restore.ledgers import unit
 from tests.kubectl_dns.histories import OLD_ZONE, at
 
 SINCE, DUE = at(11).replace("Z", ".000123Z"), at(16)

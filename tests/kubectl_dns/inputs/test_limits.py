@@ -11,7 +11,7 @@ from kubectl_dns.readers.documents import documents
 from kubectl_dns.readers.found import ReadOptions
 from kubectl_dns.readers.zone_lines import entries
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.import_.test_import import made, specs
+from tests.kubectl_dns.commands.import_.files import made, specs
 
 ORIGIN = "$ORIGIN example.com.\n"
 RECORDS, NODES, LEVELS = "limit of 100,000 records", "aliases expand to more than the limit of", "limit of 128 levels"

@@ -7,12 +7,7 @@ from kubectl_dns.commands.records.filters import points_to
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import CommandError
-
-
-def record_set(name: str = "www", namespace: str = "team-a", fqdn: str | None = None, **spec: object) -> RecordSet:
-    status = {} if fqdn is None else {"fqdn": fqdn}
-    found: Document = {"zoneRef": {"namespace": "dns", "name": "shop"}, "type": "A", "name": name, "ttl": 60, **spec}
-    return RecordSet.read({"metadata": {"namespace": namespace, "name": f"{name}-a"}, "spec": found, "status": status})
+from tests.kubectl_dns.objects.claims import record_set
 
 
 @pytest.mark.parametrize(

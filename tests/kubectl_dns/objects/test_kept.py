@@ -5,7 +5,7 @@ import pytest
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
-from tests.kubectl_dns.objects.test_protection_advice import EXPLAIN, deleted
+from tests.kubectl_dns.objects.claims import EXPLAIN, deleted
 from tests.kubectl_dns.protected import DUE, HOLD, PROTECTED, RESERVED
 
 ZONE = deleted(changed(PROTECTED, status__heldDeletions=HOLD))

@@ -18,34 +18,20 @@ from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
-    PAUSED_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
-    RECORDSET_FINALIZER,
 )
 from libdnsapi.api.states import UNREAD_PREFIX
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim, zone
+from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 from tests.kubectl_dns.name_server import serving
+from tests.kubectl_dns.objects.claims import ACCEPTED, DELETED, HOLDING, PAUSED, failing
 
 ROOT = Path(__file__).parents[3]
-ACCEPTED = condition("Accepted", "True", "Accepted")
-HOLDING = zone("public", heldDeletions={"count": 57, "token": "abc", "since": "2026-01-01T00:00:00Z"})
 CONFIRMED = changed(HOLDING, metadata__annotations={CONFIRM_DELETIONS_ANNOTATION: "abc"})
-PAUSED = changed(PUBLIC, metadata__annotations={PAUSED_ANNOTATION: "true"})
-DELETED = claim(
-    "www",
-    metadata__deletionTimestamp="2026-01-01T00:00:00Z",
-    metadata__generation=2,
-    metadata__finalizers=[RECORDSET_FINALIZER],
-)
 DEFERRED = {**condition("Programmed", "False", "ProviderChangeDeferred"), "observedGeneration": 2}
 TYPO = claim("www", "pubic", status={"conditions": [condition("Accepted", "Unknown", "ZoneNotResolved")]})
-
-
-def failing(reason: str) -> Document:
-    return claim("www", status__conditions=[ACCEPTED, {**condition("Programmed", "False", reason), "message": "Why."}])
 
 
 @pytest.mark.parametrize(

@@ -9,18 +9,12 @@ from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.histories import RecordedCluster, a, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.kubectl_dns.objects.test_problems import ACCEPTED
-from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
-from tests.kubectl_dns.protected import DELAYING, DUE, HOLDING, PROTECTED, ledger
+from tests.kubectl_dns.objects.claims import EXPLAIN, deleted
+from tests.kubectl_dns.protected import DELAYING, HOLDING, PROTECTED, ledger
+from tests.kubectl_dns.teams import WithoutLedgers
 
-EXPLAIN = ("explain", "www.example.com", "-n=team-a", "--no-dns")
 LOSER = claim("www", status__conditions=[condition("Accepted", "False", "RecordSetConflict")])
 NEXT = changed(LOSER, status__warnings=[{"reason": "TakeoverPending", "message": "It waits."}])
-
-
-def deleted(zone: Document, reason: str = "ProviderChangePending") -> Document:
-    conditions = [ACCEPTED, condition("Programmed", "False", reason)]
-    return changed(zone, metadata__deletionTimestamp=DUE, status__conditions=conditions)
 
 
 @pytest.mark.parametrize(

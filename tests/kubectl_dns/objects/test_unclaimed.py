@@ -4,12 +4,11 @@ import json
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer
-from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.restore.test_restore import unit
+from tests.kubectl_dns.commands.restore.ledgers import unit
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+from tests.kubectl_dns.teams import WithoutLedgers
 
 KEPT, ORPHANED = unit("Programmed", kept=True), unit("Programmed", orphaned=True)
 SLICE = changed(KEPT, kind="ZoneUnitSlice", metadata__name="public-1", spec__zoneUnitRef={"name": "public"})
@@ -68,15 +67,6 @@ def test_export_names_those_of_its_zone(shape: str, monkeypatch: pytest.MonkeyPa
     MemoryCluster(monkeypatch, PUBLIC, KEPT, other)
     (line,) = (line for line in called("export", "dns/public", "-o", shape).err.splitlines() if "left out" in line)
     assert line == "  left out  www.example.com  A  (team-a/www)  only the ledger has it (kept): 192.0.2.1"
-
-
-class WithoutLedgers(MemoryCluster):
-    """Refuses ZoneGrants too, as an installation does that has turned them off."""
-
-    def request(self, method: str, path: str, body: object = None, content_type: str = "") -> ClusterAnswer:
-        if "/zoneunit" in path or "/zonegrants" in path:
-            raise RequestError("forbidden", 403)
-        return super().request(method, path, body, content_type)
 
 
 @pytest.mark.parametrize(

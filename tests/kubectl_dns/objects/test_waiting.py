@@ -10,12 +10,12 @@ from kubectl_dns.commands.undo.notes import Remark, Step
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION, RESTORE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.restore.test_restore import OLD
+from tests.kubectl_dns.commands.restore.ledgers import OLD
 from tests.kubectl_dns.follower_zones import FOLLOWER
 from tests.kubectl_dns.histories import RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
 from tests.kubectl_dns.protected import DELAYING, DUE, HOLD, HOLDING, MOVED, PROTECTED, SINCE, ledger
+from tests.kubectl_dns.teams import WithoutLedgers
 
 ZONE, UNIT = ("zones", "dns", "public"), ("zoneunits", "dns", "public")
 LATER = {"name": "@", "recordSetName": "apex", "waitingSince": at(12)}

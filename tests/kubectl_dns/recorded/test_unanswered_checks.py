@@ -21,7 +21,7 @@ from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.terminal.errors import RequestError
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.check.test_check import hook, pod
+from tests.kubectl_dns.commands.check.installation import hook, pod
 from tests.kubectl_dns.recorded.server import OWNER, Recording, Server, Webhook
 from tests.kubectl_dns.recorded.transcribing import Stopwatch
 

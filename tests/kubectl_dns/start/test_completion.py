@@ -10,7 +10,7 @@ import pytest
 from kubectl_dns.start.completion import run
 from kubectl_dns.start.program import COMMANDS
 from tests.apiserver.program import needs_kubectl
-from tests.kubectl_dns.start.test_start import SLOW
+from tests.kubectl_dns.start.slow_imports import SLOW
 from tools import completion
 
 

@@ -9,7 +9,7 @@ import pytest
 from kubectl_dns.shared.plans import evaluation
 from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.start import main
-from tests.kubectl_dns.commands.import_.test_import import BIND
+from tests.kubectl_dns.commands.import_.files import BIND
 
 
 def called(monkeypatch: pytest.MonkeyPatch, *arguments: str) -> int:

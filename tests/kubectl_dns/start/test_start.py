@@ -12,10 +12,9 @@ from kubectl_dns.start.help_requests import subject
 from kubectl_dns.start.program import COMMANDS, PRINTING
 from kubectl_dns.terminal.errors import CommandError
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.start.slow_imports import SLOW
 
 pytestmark = pytest.mark.usefixtures("plain_children")
-SLOW = {"argparse", "asyncio", "dns", "http", "kubernetes_asyncio", "orjson", "pydantic", "ssl", "subprocess", "yaml"}
-"""Packages that take a command longer to import than to print its help."""
 ASKED = "import sys; from dnsapi.__main__ import run; done = run(); print(done, *sys.modules, file=sys.stderr)"
 
 

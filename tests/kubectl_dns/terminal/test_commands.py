@@ -23,7 +23,7 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
 )
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.restore.test_takeovers import ZONE, offering, served
+from tests.kubectl_dns.commands.restore.ledgers import ZONE, offering, served
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.protected import DELAYING, HOLDING, ledger

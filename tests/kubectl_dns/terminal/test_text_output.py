@@ -15,7 +15,7 @@ from kubectl_dns.terminal.commands import repeat_connection
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import PIECES, TEXTS, called
-from tests.kubectl_dns.commands.import_.test_import import ZONE_RESOURCE, resource, terraform_state
+from tests.kubectl_dns.commands.import_.files import ZONE_RESOURCE, resource, terraform_state
 
 ALL = "".join(PIECES)
 

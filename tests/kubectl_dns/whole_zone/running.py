@@ -40,6 +40,9 @@ from tests.simulation.world.process import Events, Process, assemble_engine
 
 ZONE, TEAMS = ObjectKey(NAMESPACE, "zone"), ("team-a", "team-b")
 SERVED = (ZONES, ZONE_CLASSES, ZONE_UNITS, ZONE_UNIT_SLICES, ZONE_GRANTS, ZONE_INVENTORIES, RECORD_SETS)
+OLD, NEW = "192.0.2.1", "192.0.2.9"
+ADOPTS = {"enabled": True}
+OVERWRITES = ADOPTS | {"whenDifferent": "Overwrite"}
 
 
 class Running(Looking):
@@ -118,3 +121,7 @@ def record_set(namespace: str, name: str, type_: str, value: str, **more: object
 
 def read_json(*arguments: object) -> Document:
     return json.loads(called(*arguments, "-ojson").out)
+
+
+def states() -> dict[str, str]:
+    return {record["name"].partition(".")[0]: record["state"] for record in read_json("records", "-A")["items"]}

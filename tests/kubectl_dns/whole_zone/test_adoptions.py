@@ -15,19 +15,21 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
-from tests.kubectl_dns.whole_zone.running import ZONE, read_json, record_set, stranger
+from tests.kubectl_dns.whole_zone.running import (
+    ADOPTS,
+    NEW,
+    OLD,
+    OVERWRITES,
+    ZONE,
+    record_set,
+    states,
+    stranger,
+)
 
 Publish = Callable[..., Publishing]
-OLD, NEW = "192.0.2.1", "192.0.2.9"
 WWW = stranger("www", "A", OLD)
 OWNER = ZONE.namespace
-ADOPTS = {"enabled": True}
-OVERWRITES = ADOPTS | {"whenDifferent": "Overwrite"}
 BY_MARKER = ADOPTS | {"marker": {"txtOwnerId": "old"}}
-
-
-def states() -> dict[str, str]:
-    return {record["name"].partition(".")[0]: record["state"] for record in read_json("records", "-A")["items"]}
 
 
 def test_the_plan_of_an_import_adopts_and_changes_no_answer(publish: Publish) -> None:

@@ -7,8 +7,7 @@ import pytest
 
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from tests.kubectl_dns.whole_zone.publishing import Publishing
-from tests.kubectl_dns.whole_zone.running import record_set, stranger
-from tests.kubectl_dns.whole_zone.test_adoptions import ADOPTS, NEW, OLD, OVERWRITES, states
+from tests.kubectl_dns.whole_zone.running import ADOPTS, NEW, OLD, OVERWRITES, record_set, states, stranger
 
 PERMITTED = {"txtOwnerId": "old"}
 TEAMS = {

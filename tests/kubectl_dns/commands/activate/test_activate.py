@@ -1,6 +1,5 @@
 """`kubectl dns activate`: what it lists, what its code covers, and what it says of a switch."""
 
-import shlex
 from typing import Any
 
 import pytest
@@ -13,88 +12,26 @@ from kubectl_dns.shared.takeovers import confirming
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION as CONFIRM
-from libdnsapi.testing.items import a
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.restore.test_restore import OLD, WWW, unit
-from tests.kubectl_dns.commands.restore.test_takeovers import OFFER, RIVAL, UNIT, ZONE
-from tests.kubectl_dns.exported import LIVE
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.activate.clusters import (
+    PASSIVE,
+    Served,
+    activate,
+    annotations,
+    entry,
+    group,
+    printed,
+    switch,
+    unprogrammed,
+)
+from tests.kubectl_dns.commands.restore.ledgers import OFFER, OLD, RIVAL, UNIT, WWW, ZONE
 from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, claim, zone
-from tests.kubectl_dns.shared.sources.beside import TEAM, Beside
-from tests.kubectl_dns.shared.sources.test_problem_list import TARGET, ingress
-
-PASSIVE = {"role": "Passive", "active": "blue", "token": "turn-1"}
-ACTIVE = {"role": "Active", "active": "green"}
-
-
-def annotations(document: Document) -> dict[str, str]:
-    return document["metadata"].get("annotations") or {}
-
-
-def unprogrammed(reason: str) -> list[Document]:
-    return [LIVE[0], LIVE[1] | {"status": "False", "reason": reason, "message": f"It says {reason}."}]
-
-
-def entry(name: str, cause: str = "PassiveDiffering", **offer: object) -> Document:
-    made = {"recordSetNamespace": "team-a", "recordSetName": name, "conditions": unprogrammed("Passive")}
-    offered = {} if cause == "PassiveMissing" else {"adoptable": OFFER | {"token": name} | offer}
-    return made | {"waitsFor": {"cause": cause, "needsPerson": True}} | offered
+from tests.kubectl_dns.shared.sources.beside import TARGET, TEAM, Beside, ingress
 
 
 def in_conflict(name: str) -> Document:
     return entry(name) | {"conditions": unprogrammed("ProviderConflict"), "waitsFor": None}
-
-
-def group(*entries: Document, name: str = "public", role: Document = PASSIVE) -> list[Document]:
-    """Return a Zone and its ledger."""
-    owners = [{key: one[key] for key in ("recordSetNamespace", "recordSetName")} for one in entries]
-    items = [a(owner["recordSetName"]) | owner | {"observedGeneration": 1} for owner in owners]
-    status = {"observedGeneration": 1, "recordSets": [*entries], "zone": {"activePassive": role}}
-    return [
-        changed(zone(name, activePassive=role), spec__activePassive={"group": "prod", "ownNames": "own"}),
-        changed(unit(), metadata__name=name, metadata__annotations={}, spec__recordSets=items, status=status),
-    ]
-
-
-class Served(MemoryCluster):
-    """Its controller answers comparisons, and calls `obey` for a confirmation."""
-
-    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        super().__init__(monkeypatch, *objects)
-        monkeypatch.setattr("time.sleep", lambda _: None)
-        self.settle, self.obey = self._answer, switch
-        self.confirmed: list[set[str]] = []
-
-    def _answer(self) -> None:
-        for key, one in self.objects.items():
-            if request := annotations(one).get(names.RECONCILE_REQUEST_ANNOTATION):
-                one["status"]["handledReconcileRequest"] = request
-            if tokens := annotations(one).get(CONFIRM):
-                self.confirmed.append(set(tokens.split(",")))
-                self.obey(one, self.objects["zoneunits", *key[1:]]["status"])
-
-    @property
-    def is_confirmed(self) -> bool:
-        return CONFIRM in annotations(self.objects[ZONE])
-
-
-def switch(confirmed: Document, status: Document) -> None:
-    tokens = [None, *annotations(confirmed)[CONFIRM].split(",")]
-    assert status["zone"]["activePassive"].get("token") in tokens
-    status["zone"]["activePassive"] = ACTIVE
-    for one in status["recordSets"]:
-        one.update(conditions=unprogrammed("ProviderConflict"), waitsFor=None)
-        if one.get("adoptable", {}).get("token") in tokens:
-            one["conditions"] = LIVE
-            one.pop("adoptable", None)
-
-
-def printed(*arguments: str) -> list[str]:
-    return shlex.split(called("activate", "--dry-run", "--timeout=0", *arguments).err.splitlines()[-1])[2:]
-
-
-def activate(*arguments: str, timeout: str = "0") -> Ended:
-    return called(*printed(*arguments), f"--timeout={timeout}")
 
 
 def test_a_dry_run_lists_everything_and_confirms_nothing(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -8,8 +8,8 @@ from kubectl_dns.objects import inventory
 from kubectl_dns.shared.takeovers.folding import Note
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.activate.test_activate import Served, activate, entry, group
-from tests.kubectl_dns.commands.restore.test_takeovers import RIVAL, UNIT, ZONE
+from tests.kubectl_dns.commands.activate.clusters import Served, activate, entry, group
+from tests.kubectl_dns.commands.restore.ledgers import RIVAL, UNIT, ZONE
 from tests.kubectl_dns.memory_cluster import PUBLIC, zone
 
 BLUE, STRANGE = "192.0.2.7", "203.0.113.99"

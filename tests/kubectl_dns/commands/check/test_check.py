@@ -1,9 +1,6 @@
 """`kubectl dns check` also checks delegations, versions and certificates."""
 
-import base64
-from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING, cast
 
 import dns.resolver
@@ -15,49 +12,17 @@ from kubectl_dns.shared.installation import delegations, leaders, pods, provider
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import Identity
 from kubectl_dns.shared.installation.providers import InstalledProvider
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi import __version__
 from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name, lease_name
-from tests.kubectl_dns.commands.explain.test_explain import resolver_at
+from tests.kubectl_dns.commands.check.installation import Listed, hook, pod
+from tests.kubectl_dns.commands.explain.records import resolver_at
 from tests.kubectl_dns.name_server import serving
-from webhook.tls.authority import AUTHORITY_LIFE, new_authority
 
 if TYPE_CHECKING:
     from kubectl_dns.client.cluster import Cluster
 
 
-@dataclass
-class Listed:
-    """A cluster with these objects; a kind that is missing may not be read."""
-
-    objects: dict[str, list[Document]]
-
-    def list(self, resource: str, *_namespace: str, **_: object) -> Sequence[Document]:
-        """Return the objects of a kind."""
-        if resource not in self.objects:
-            raise RequestError("no", FORBIDDEN)
-        return self.objects[resource]
-
-    def now(self) -> datetime:
-        """Return the server's time."""
-        return datetime.now(UTC)
-
-
 def told_by_pods(cluster: Listed) -> list[Finding]:
     return list(pods.findings(cast("Cluster", cluster)))
-
-
-def hook(days: int) -> Document:
-    """Return a configuration whose authority is valid for so many days; for 0 it has none."""
-    bundle = new_authority(datetime.now(UTC) - AUTHORITY_LIFE + timedelta(days=days, hours=1)).certificate
-    config = {"caBundle": base64.b64encode(bundle).decode()} if days else {}
-    return {"webhooks": [{"name": "zone.validate.dns.appthrust.io", "clientConfig": config}]}
-
-
-def pod(component: str, version: str = __version__) -> Document:
-    labels = {"app.kubernetes.io/component": component, "app.kubernetes.io/version": version}
-    metadata = {"namespace": "dns-system", "name": component, "labels": labels}
-    return {"metadata": metadata}
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import dnssec, findings
 from kubectl_dns.shared.installation import pods
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_explain import resolver_at
+from tests.kubectl_dns.commands.explain.records import resolver_at
 from tests.kubectl_dns.dnssec_zones import KEY, LAB, MISMATCH, OTHER_KEY, RIGHT, SERVER, WRONG, child
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster
 from tests.kubectl_dns.name_server import serving

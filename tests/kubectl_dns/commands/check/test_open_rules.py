@@ -3,7 +3,7 @@
 from kubectl_dns.commands.check import findings
 from kubectl_dns.commands.init.teams import build_open_rule
 from kubectl_dns.terminal import manual
-from tests.kubectl_dns.commands.check.test_check import Listed
+from tests.kubectl_dns.commands.check.installation import Listed
 from tests.libdnsapi._acme.objects import zone
 
 

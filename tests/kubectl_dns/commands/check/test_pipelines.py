@@ -6,7 +6,7 @@ import pytest
 
 from kubectl_dns.commands.check import pipelines
 from tests.core_controller.zoneunit.objects import zone
-from tests.kubectl_dns.commands.check.test_check import Listed
+from tests.kubectl_dns.commands.check.installation import Listed
 
 
 def pipeline(level: int, **metadata: str) -> dict:

@@ -7,7 +7,7 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import selectors
 from kubectl_dns.shared.installation.finding import Finding
-from tests.kubectl_dns.commands.check.test_check import Listed
+from tests.kubectl_dns.commands.check.installation import Listed
 from webhook.configuration import configuration, service_client
 
 if TYPE_CHECKING:

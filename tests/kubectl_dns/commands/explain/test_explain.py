@@ -10,7 +10,7 @@ from kubectl_dns.commands.wait.rows import verdict
 from kubectl_dns.inputs.options import seconds
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.availability import nowhere, places, places_of
-from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import Explanation
@@ -23,9 +23,10 @@ from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.states import State
 from libdnsapi.dns.records import content_problems
 from tests.apiserver.program import condition
+from tests.kubectl_dns.commands.explain.records import describe, resolver_at
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.name_server import serving
-from tests.kubectl_dns.objects.test_claims import record_set
+from tests.kubectl_dns.objects.claims import record_set
 
 ACCEPTED, PROGRAMMED = condition("Accepted", "True", "Accepted"), condition("Programmed", "True", "Programmed")
 
@@ -40,10 +41,6 @@ def explain_document(claim: Document, zone: Document | None) -> Explanation:
     record = describe(claim)
     stored_zone = Zone.read(zone | {"metadata": zone["metadata"] | as_reference(record.zone)}) if zone else None
     return Explanation(record, list(list_steps(RecordSet.read(claim), record, stored_zone)))
-
-
-def describe(claim: Document) -> ClaimedRecord:
-    return claims.describe_record(RecordSet.read(claim), {})
 
 
 @pytest.mark.parametrize(
@@ -187,12 +184,6 @@ def test_a_zone_has_to_be_delegated_to_its_name_servers(served: list[str], resul
         step = dns_queries.delegation("shop.example", ["ns2.zone.example"], resolver_at(server))
 
     assert step.result is result
-
-
-def resolver_at(server: str) -> dns.resolver.Resolver:
-    resolver = dns.resolver.Resolver(configure=False)
-    resolver.nameservers, resolver.port = ["127.0.0.1"], int(server.rpartition(":")[2])
-    return resolver
 
 
 @pytest.mark.parametrize(

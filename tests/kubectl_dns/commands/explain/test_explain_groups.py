@@ -13,25 +13,17 @@ from kubectl_dns.commands.wait import command as wait
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult as Result
 from kubectl_dns.shared.installation import delegations
-from tests.apiserver.manifests import ABSENT, changed
+from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_explain import describe, resolver_at
+from tests.kubectl_dns.commands.explain.records import BLUE, DELEGATION, GREEN, describe, resolver_at
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, claim, member, zone
 from tests.kubectl_dns.name_server import serving
 
 WWW = "www.example.com"
 OUTER, INNER = claim("outer"), claim("inner", "inside", "10.0.0.1")
-BLUE, GREEN = member("blue", weight=90, healthCheckID="0f1e"), member("green", "192.0.2.2", weight=10)
 CONFLICT = [condition("Accepted", "False", "RecordSetConflict")]
 CHILD = zone("child", WWW, nameServers=["ns1.example.org"])
-DELEGATION = claim(
-    "delegation",
-    spec__type="NS",
-    spec__a=ABSENT,
-    spec__ns={"fromZone": {"namespace": "dns", "name": "child"}},
-    status__nameServers=["ns1.example.org"],
-)
 
 
 @pytest.fixture(scope="module")

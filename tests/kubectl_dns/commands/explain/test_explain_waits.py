@@ -4,27 +4,16 @@ import json
 
 import pytest
 
-from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.diagnosis.waits import WAIT_ADVICE
 from libdnsapi.api._waits import WAITS, WaitCause
 from tests.apiserver.manifests import changed
-from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.explain.records import waiting
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.kubectl_dns.objects.test_problems import ACCEPTED, DELETED, HOLDING, PAUSED, failing
+from tests.kubectl_dns.objects.claims import DELETED, HOLDING, PAUSED, failing
 
 GOING = changed(DELETED, metadata__generation=1)
 OWNER, RESUME = "owner of the Zone", "kubectl dns resume dns/public"
-
-
-def waiting(one: Document, cause: str, refusal: str = "") -> Document:
-    text = WAITS[WaitCause(cause)]
-    accepted = condition("Accepted", "False", refusal) if refusal else ACCEPTED
-    return changed(
-        one,
-        status__conditions=[accepted, condition("Programmed", "False", text.reason)],
-        status__waitsFor={"cause": cause, "needsPerson": text.needs_person},
-    )
 
 
 @pytest.mark.parametrize(

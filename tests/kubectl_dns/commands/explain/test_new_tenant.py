@@ -1,45 +1,15 @@
 """The first commands of a team that knows a Zone only from its ZoneGrant."""
 
-from typing import Any
-
 import pytest
 
-from kubectl_dns.client.admission import ABSENT
-from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.terminal.errors import RequestError
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
+from tests.kubectl_dns.memory_cluster import claim
+from tests.kubectl_dns.teams import Tenant
 
 ALLOWED = r"(.+\.)?team-a (A,TXT,SRV,TLSA)"
 REFUSED = claim("www") | {"status": {}}
 """A Zone that refuses a RecordSet does not tell its full name."""
-
-
-class Tenant(MemoryCluster):
-    """Forbids everything outside of team-a. The webhook admits every dry run in a Zone that exists."""
-
-    has_webhook = True
-    dry_run_error = 0
-
-    def grant(self, zone: str, visibility: str = "Public") -> None:
-        spec: Document = {
-            "zoneRef": {"namespace": "dns", "name": zone},
-            "domainName": "example.com",
-            "provider": PUBLIC["spec"]["provider"],
-            "visibility": visibility,
-            "records": [{"name": {"pattern": r"(.+\.)?team-a"}, "types": ["A", "TXT", "SRV", "TLSA"]}],
-        }
-        self.objects["zonegrants", "team-a", zone] = {"metadata": {"namespace": "team-a", "name": zone}, "spec": spec}
-
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if "/namespaces/team-a/" not in path:
-            raise RequestError("forbidden", 403)
-        if "dryRun" in path and self.dry_run_error:
-            raise RequestError("no dry run", self.dry_run_error)
-        if "dryRun" in path and self.has_webhook and body["spec"]["provider"] == ABSENT:
-            raise RequestError("no such provider", 422)
-        return super().request(method, path, body, content_type)
 
 
 @pytest.fixture

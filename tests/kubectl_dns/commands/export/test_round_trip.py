@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tests.kubectl_dns.commands.import_.test_import import made, specs
+from tests.kubectl_dns.commands.import_.files import made, specs
 from tests.kubectl_dns.exported import DOMAIN, content, exported, stored
 
 TEXT = st.text([chr(code) for code in range(32, 127)], min_size=1, max_size=600)

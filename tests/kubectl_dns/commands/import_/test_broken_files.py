@@ -17,16 +17,8 @@ from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.import_.test_import import (
-    BIND,
-    ENDPOINTS,
-    OCTODNS,
-    TERRAFORM,
-    made,
-    specs,
-    terraform_state,
-)
-from tests.kubectl_dns.commands.import_.test_import_providers import FILES
+from tests.kubectl_dns.commands.import_.files import BIND, ENDPOINTS, OCTODNS, TERRAFORM, made, specs, terraform_state
+from tests.kubectl_dns.commands.import_.provider_files import FILES
 
 IMPORT, PLAN = ("import", "--zone=dns/z", "--domain=example.com"), ("plan", "--offline", "-f")
 CAA = changed(

@@ -7,7 +7,7 @@ import pytest
 
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.import_.test_import_azure import ADDRESS
+from tests.kubectl_dns.commands.import_.files import ADDRESS
 from tests.kubectl_dns.imported import imported
 
 CHANGE = {"Name": "app.example.com", "Type": "A", "TTL": 300, "ResourceRecords": [{"Value": "192.0.2.9"}]}

@@ -11,10 +11,9 @@ from e2e.emulators.azure.world import Zone
 from kubectl_dns.commands.undo.manifests import looks_like
 from kubectl_dns.shared.history.writes import shown_content
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.import_.files import ADDRESS, PRIVATE, PUBLIC
 from tests.kubectl_dns.imported import imported, state
 
-PUBLIC, PRIVATE = Zone("example.com"), Zone("example.com", private=True)
-ADDRESS = PUBLIC.id.replace("dnszones/example.com", "publicIPAddresses/Ingress")
 TEXT = 'say "a\\b"; ' + "x" * 260
 MX, CAA = {"preference": 10, "exchange": "Mail.example.net."}, {"flags": 0, "tag": "issue", "value": "ca.example; a=b"}
 SRV = {"priority": 1, "weight": 2, "port": 443, "target": "sip.example.net"}

@@ -9,7 +9,7 @@ import yaml
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._endpoint_entries import body_of
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.import_.test_import import made, specs
+from tests.kubectl_dns.commands.import_.files import made, specs
 
 
 def imported(type_: RecordType, target: str) -> object:

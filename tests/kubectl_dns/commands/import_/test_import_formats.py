@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from tests.kubectl_dns.commands.import_.test_import import resource
+from tests.kubectl_dns.commands.import_.files import resource
 from tests.kubectl_dns.imported import imported, state
 
 SOA = "@ SOA ns.example.net. admin.example.net. 1 2 3 4 77\n"

@@ -9,32 +9,9 @@ import yaml
 from kubectl_dns.commands.import_.fitting import CLOUDFLARE_COMMENT, CLOUDFLARE_TTLS
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.imported import imported, state
+from tests.kubectl_dns.commands.import_.provider_files import EXPORT, FILES
+from tests.kubectl_dns.imported import imported
 
-EXPORT = """\
-;; Domain:     example.com.
-example.com\t3600\tIN\tSOA\tns1.example.net. dns.example.net. 1 10000 2400 604800 3600
-app.example.com.\t1\tIN\tA\t192.0.2.10 ; cf_tags=cf-proxied:true
-vpn.example.com.\t1\tIN\tA\t192.0.2.11 ; office cf_tags=team:net,cf-proxied:false
-example.com.\t300\tIN\tMX\t10 mail.example.net.
-example.com.\t1\tIN\tCNAME\tpages.example.net. ; cf_tags=cf-proxied:true
-"""
-OCTODNS = """\
-app: {type: A, value: 192.0.2.10, ttl: 60, octodns: {cloudflare: {proxied: true}}}
-vpn:
-  type: A
-  value: 192.0.2.11
-  octodns: {cloudflare: {auto-ttl: yes, proxied: false, comment: office, tags: ['team:net']}}
-'':
-  - {type: MX, ttl: 300, value: {preference: 10, exchange: mail.example.net.}}
-  - {type: ALIAS, value: pages.example.net., octodns: {cloudflare: {proxied: True}}}
-"""
-RECORDS: tuple[dict[str, Any], ...] = (
-    {"name": "app", "type": "A", "content": "192.0.2.10", "ttl": 1, "proxied": True},
-    {"name": "vpn.example.com", "type": "A", "value": "192.0.2.11", "comment": "office", "tags": ["team:net"]},
-    {"name": "@", "type": "MX", "content": "mail.example.net", "priority": 10, "ttl": 300, "proxied": False},
-    {"name": "example.com", "type": "CNAME", "content": "pages.example.net", "ttl": 1, "proxied": True},
-)
 PROXIED = {"ttl": "Auto", "proxied": True}
 AT_CLOUDFLARE = {
     ("app", "A"): {"a": {"addresses": ["192.0.2.10"]}, "options": PROXIED},
@@ -44,12 +21,6 @@ AT_CLOUDFLARE = {
     },
     ("@", "MX"): {"ttl": 300, "mx": {"records": [{"preference": 10, "exchange": "mail.example.net"}]}},
     ("@", "CNAME"): {"cname": {"target": "pages.example.net"}, "options": PROXIED},
-}
-FILES = {
-    "export": EXPORT,
-    "octodns": OCTODNS,
-    "terraform 4": state(*({"type": "cloudflare_record", "values": one} for one in RECORDS)),
-    "terraform 5": state(*({"type": "cloudflare_dns_record", "values": one} for one in RECORDS)),
 }
 ORIGIN = "$ORIGIN example.com.\n$TTL 300\n"
 CDN, BALANCER = "d1.cloudfront.net", "lb-1.eu-west-2.elb.amazonaws.com"

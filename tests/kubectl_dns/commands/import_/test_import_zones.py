@@ -7,8 +7,8 @@ import yaml
 
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.explain.test_new_tenant import Tenant
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, zone
+from tests.kubectl_dns.teams import Tenant
 
 PROVIDER = {"name": "rfc2136.dns.appthrust.io", "version": "v1alpha1"}
 SHOP = changed(zone("shop", "shop.example"), spec__provider=PROVIDER)

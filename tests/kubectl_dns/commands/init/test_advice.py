@@ -4,7 +4,7 @@ import shlex
 
 import pytest
 
-from tests.kubectl_dns.commands.init.test_init import ALL, AWS, AZURE, AZURE_ZONE, CLOUDFLARE, GOOGLE, init
+from tests.kubectl_dns.commands.init.options import ALL, AWS, AZURE, AZURE_ZONE, CLOUDFLARE, GOOGLE, init
 from tests.kubectl_dns.screen import COLUMNS, ROWS
 
 SETUPS = (

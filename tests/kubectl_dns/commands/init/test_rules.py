@@ -9,7 +9,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns.policy import zone_refusal
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.init.test_init import AWS, CLOUDFLARE, init, printed
+from tests.kubectl_dns.commands.init.options import AWS, CLOUDFLARE, init, printed
 from tools.generated import ROOT
 
 

@@ -13,7 +13,6 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.deletions import keeping, release
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
 from libdnsapi.api.names import (
     ALLOW_RETAIN_ANNOTATION,
@@ -24,24 +23,10 @@ from libdnsapi.api.names import (
 )
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.keep.deletions import NOW, annotations, deleted, holding
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 
-NOW = "2026-01-01T00:00:00Z"
 KEEP = ("keep", "dns/public", "--timeout=10s")
-STATUSES = {
-    "held": ("Programmed", "ProviderChangeDeferred", WAITS[WaitCause.CONFIRMATION].message, 2),
-    "paused": ("Programmed", "ProviderChangeDeferred", WAITS[WaitCause.RESUME].message, 2),
-    "late": ("Programmed", "ProviderConflict", "said before the deletion", 1),
-    "pending": ("Programmed", "ProviderChangePending", "", 2),
-    "replaced": (
-        "Programmed",
-        "ProviderChangeDeferred",
-        "The record stays until RecordSet a/paused-cname can replace it.",
-        2,
-    ),
-    "nonsense": ("Programmed", "ProviderChangeDeferred", "Blah.", 2),
-    "retaining": ("Accepted", "NotAllowedByZone", "", 2),
-}
 
 
 @pytest.fixture(autouse=True)
@@ -52,21 +37,6 @@ def _no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
 
     monkeypatch.setattr(keeping, "time", Time)
     monkeypatch.setattr(release, "time", Time)
-
-
-def deleted(name: str, status: str = "held", **changes: object) -> Document:
-    type_, reason, message, generation = STATUSES[status]
-    said = {"type": type_, "status": "False", "reason": reason, "message": message, "observedGeneration": generation}
-    going = {"metadata__deletionTimestamp": NOW, "metadata__finalizers": [RECORDSET_FINALIZER]}
-    return claim(name, metadata__generation=2, status__conditions=[said], **going, **changes)
-
-
-def holding(number: int, **changes: object) -> Document:
-    return changed(PUBLIC, status__heldDeletions={"count": number, "since": NOW, "token": "abc"}, **changes)
-
-
-def annotations(cluster: MemoryCluster) -> dict[str, str]:
-    return cluster.objects["zones", "dns", "public"]["metadata"].get("annotations", {})
 
 
 def with_core(cluster: MemoryCluster) -> list[str]:

@@ -10,8 +10,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, ROUTE53_PROVIDER
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.keep.test_keep import NOW, annotations, deleted, holding
-from tests.kubectl_dns.commands.move.test_move_teams import FORGOTTEN
+from tests.kubectl_dns.commands.keep.deletions import NOW, annotations, deleted, holding
+from tests.kubectl_dns.commands.move.clusters import FORGOTTEN
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster
 
 KEEP = ("keep", "dns/public", "--yes", "--timeout=0s")

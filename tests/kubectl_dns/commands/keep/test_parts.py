@@ -13,8 +13,8 @@ from libdnsapi.ledger._zone_size import short_hash
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
-from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
 from tests.kubectl_dns.protected import HOLD, HOLDING, MOVED, PROTECTED, RESERVED, SINCE, ledger
+from tests.kubectl_dns.teams import WithoutLedgers
 
 CONFIRM = ("confirm", "dns/public")
 

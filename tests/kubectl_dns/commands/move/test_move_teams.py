@@ -4,16 +4,13 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import changed
-from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.move.test_move_groups import ADOPTION, ZONE, cluster_with, move
+from tests.kubectl_dns.commands.move.clusters import ADOPTION, FORGOTTEN, ZONE, cluster_with, move
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.protected import RESERVED, ledger
 
 PROTECTED = changed(ZONE, spec__protection={})
 FOUR, SIX = claim("blue"), claim("six", spec__type="AAAA", spec__a=None, spec__aaaa={"addresses": ["2001:db8::1"]})
-REFUSED = [condition("Accepted", "False", "RecordSetConflict", "")]
-FORGOTTEN = claim("old", metadata__namespace="team-c", status__conditions=REFUSED)
 AS_SIX = {"type": "AAAA", "aaaa": SIX["spec"]["aaaa"]}
 KEPT_SIX = changed(RESERVED, spec__recordSets=[RESERVED["spec"]["recordSets"][0] | AS_SIX])
 

@@ -1,5 +1,6 @@
 """Random changes of a repository with one Zone. It has few names, so that its RecordSets meet."""
 
+import os
 from collections.abc import Container
 from copy import deepcopy
 from itertools import count
@@ -18,6 +19,7 @@ ADOPTS = {"enabled": True, "whenMissing": "Create"}
 OVERWRITES = ADOPTS | {"whenDifferent": "Overwrite"}
 PREVIEW = ADOPTS | {"preview": True}
 MOST_RECORD_SETS = 6
+SEED = int(os.environ.get("PLAN_SEED", "0"))
 
 
 class Repository:

@@ -10,7 +10,7 @@ from markdown_it import MarkdownIt
 from kubectl_dns.commands.plan import markdown
 from kubectl_dns.shared.plans.changes import PlannedAction
 from tests.kubectl_dns.calls import TEXTS
-from tests.kubectl_dns.commands.plan.test_plan import DOMAINS, change
+from tests.kubectl_dns.commands.plan.changes import DOMAINS, change
 
 PARSER = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 

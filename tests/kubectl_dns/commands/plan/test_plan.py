@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
@@ -10,43 +9,16 @@ import yaml
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan import markdown, pipelines
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, owners, texts
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, Preview
+from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, texts
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.context import PlanContext
-from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
-from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
-from kubectl_dns.shared.plans.pairs import PairRules
-from kubectl_dns.shared.plans.providers import ProviderContracts
+from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.admission_warnings import refusal
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
+from tests.kubectl_dns.commands.plan.changes import DOMAINS, HOLDER, ZONE_KEY, change, taken, together
 from tests.kubectl_dns.name_server import serving
-
-ZONE_KEY = ObjectKey("team-a", "example-com")
-DOMAINS = {ZONE_KEY: "example.com"}
-HOLDER = changed(RECORD_SET, metadata__finalizers=[RECORDSET_FINALIZER])
-
-
-def change(action: PlannedAction, name: str = "www", namespace: str = "team-a", /, **spec: object) -> PlannedChange:
-    content: Document = {**RECORD_SET["spec"], "zoneRef": {"namespace": "team-a", "name": "example-com"}, **spec}
-    specs = {"before": content if action is PlannedAction.DELETE else None, "after": content}
-    specs |= {"after": None, "stored": RecordSet.read(HOLDER)} if action is PlannedAction.DELETE else {}
-    return PlannedChange(action, ManifestKey("RecordSet", namespace, name), **specs)
-
-
-def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www") -> PlannedChange:
-    """Return a change whose name has an owner, as the webhook says."""
-    return replace(one, preview=Preview(conflict=message))
-
-
-def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedChange]:  # noqa: ANN401 — a fake
-    context = PlanContext(Manifests(), Manifests(), cluster)
-    providers = ProviderContracts()
-    draft = PlanDraft(index_changes(found), context, providers, PairRules(providers), {})
-    owners.refuse_conflicts(draft)
-    return draft.list_changes()
 
 
 def written(folder: Path, *documents: Document) -> str:

@@ -14,9 +14,8 @@ from kubectl_dns.shared.plans.manifests import Manifests
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.dns import _rdata
 from tests.apiserver.manifests import ABSENT, RECORD_SET, changed
-from tests.kubectl_dns.commands.plan.test_plan import DOMAINS, change
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned, rdata
-from tests.kubectl_dns.commands.plan.test_plan_pairs import Stored
+from tests.kubectl_dns.commands.plan.changes import DOMAINS, Stored, change
+from tests.kubectl_dns.commands.plan.manifests import planned, rdata
 
 DS = changed(rdata("DS", _rdata.TYPES["DS"].example), metadata__name="ds", spec__name="lab")
 NS = changed(

@@ -24,8 +24,7 @@ from kubectl_dns.shared.plans.dnssec import (
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, DS_REMOVED_ANNOTATION
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_plan_groups import PRIVATE_CLASS
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned
+from tests.kubectl_dns.commands.plan.manifests import PRIVATE_CLASS, planned
 from tests.kubectl_dns.dnssec_zones import DS, LAB, NO_DS, NS, OTHER_KEY, RIGHT, WRONG, child, fixed
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 from tests.kubectl_dns.teams import TeamCluster

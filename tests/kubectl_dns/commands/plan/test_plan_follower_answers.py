@@ -9,7 +9,7 @@ import yaml
 from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import ZONE_CLASS, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_plan_followers import CLASS
+from tests.kubectl_dns.commands.plan.manifests import CLASS
 from tests.kubectl_dns.follower_zones import BEHIND, FOLLOWER, LEADER, manifest
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import claim

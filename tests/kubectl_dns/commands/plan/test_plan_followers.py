@@ -9,9 +9,9 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import followers
-from tests.apiserver.manifests import ABSENT, ZONE_CLASS, changed
+from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned
+from tests.kubectl_dns.commands.plan.manifests import CLASS, planned
 from tests.kubectl_dns.follower_zones import (
     CLOUDFLARE,
     COPY,
@@ -28,9 +28,6 @@ from tests.kubectl_dns.memory_cluster import member
 from tests.kubectl_dns.teams import TeamCluster
 
 Plan = Callable[..., dict[str, Document]]
-CLASS = changed(
-    ZONE_CLASS, metadata={"namespace": "dns", "name": "cloudflare"}, spec__provider=CLOUDFLARE, spec__parameters={}
-)
 SIX = changed(OVERRIDE, spec__type="AAAA", spec__a=ABSENT, spec__aaaa={"addresses": ["2001:db8::1"]})
 CNAME = changed(OVERRIDE, spec__type="CNAME", spec__a=ABSENT, spec__cname={"target": "lb.example.net"})
 SPF = changed(ORIGINAL, spec__type="TXT", spec__a=ABSENT, spec__txt={"values": ["v=spf1 -all"]})

@@ -7,7 +7,7 @@ import pytest
 
 from kubectl_dns.shared.plans import dry_run
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_new_tenant import Tenant
+from tests.kubectl_dns.teams import Tenant
 
 
 def test_the_first_plan_shows_full_names(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

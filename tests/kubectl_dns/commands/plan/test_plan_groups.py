@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 
 from kubectl_dns.shared.plans import dry_run
-from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, ZONE_CLASS, Document, changed
+from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, Document, changed
 from tests.kubectl_dns import memory_cluster
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned
+from tests.kubectl_dns.commands.plan.manifests import AS_CNAME, PRIVATE_CLASS, planned
 from tests.kubectl_dns.name_server import serving
 
 
@@ -18,11 +18,8 @@ def member(name: str, **options: object) -> Document:
 
 
 BLUE, GREEN = member("blue", weight=90), member("green", weight=10)
-AS_CNAME = {"spec__type": "CNAME", "spec__a": ABSENT, "spec__cname": {"target": "a.example.net"}}
 CHILD = changed(ZONE, metadata__name="child", spec__domainName="www.example.com")
 DELEGATION = changed(RECORD_SET, spec__type="NS", spec__a=ABSENT, spec__ns={"fromZone": {"name": "child"}})
-VPCS = [{"id": "vpc-1", "region": "eu-west-1"}]
-PRIVATE_CLASS = changed(ZONE_CLASS, spec__parameters={"zoneType": "Private", "vpcs": VPCS})
 TWIN = changed(ZONE, metadata__name="inside")
 
 

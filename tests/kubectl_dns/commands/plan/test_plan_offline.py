@@ -1,25 +1,17 @@
 """Without a cluster, a plan finds typos and applies the rules that the files and the built-in Providers have."""
 
-from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
-import yaml
 
 from kubectl_dns.commands.init.teams import build_open_rule
 from kubectl_dns.shared.plans import replies
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, ZONE_CLASS, Document, changed, record_set
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.commands.plan.manifests import TENANT, namespace, planned, rdata, shared
 
 EXAMPLES = Path(__file__).parents[4] / "examples"
 CLOUDFLARE = changed(RECORD_SET, spec__provider__name="cloudflare.dns.appthrust.io")
-TENANT = changed(RECORD_SET, metadata__namespace="team-b", spec__zoneRef__namespace="team-a")
-
-
-def planned(folder: Path, new: Sequence[Document], old: Sequence[Document] = ()) -> Ended:
-    for name, documents in {"new": new, "old": old}.items():
-        (folder / f"{name}.yaml").write_text(yaml.safe_dump_all(documents))
-    return called("plan", "--offline", "-f", folder / "new.yaml", "--old", folder / "old.yaml")
 
 
 def test_a_rule_that_lets_every_namespace_delegate_gets_the_webhooks_warning(tmp_path: Path) -> None:
@@ -32,22 +24,8 @@ def test_a_rule_that_lets_every_namespace_delegate_gets_the_webhooks_warning(tmp
     assert "lets every namespace delegate" in ended.out
 
 
-def rdata(type_: str, *values: str) -> Document:
-    return changed(RECORD_SET, spec__type=type_, spec__a=ABSENT, spec__rdata={"values": list(values)})
-
-
 def addresses(*values: str) -> Document:
     return changed(RECORD_SET, spec__a__addresses=list(values))
-
-
-def shared(pattern: str, **labels: str) -> Document:
-    selector = {"matchLabels": labels or {"kubernetes.io/metadata.name": "team-b"}}
-    rule = {"namespaces": {"selector": selector}, "records": [{"name": {"pattern": pattern}, "types": ["A"]}]}
-    return changed(ZONE, spec__allowedRecordSets=[rule])
-
-
-def namespace(**labels: str) -> Document:
-    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-b", "labels": labels}}
 
 
 @pytest.mark.parametrize(

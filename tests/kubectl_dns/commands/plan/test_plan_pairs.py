@@ -8,10 +8,9 @@ from kubectl_dns.shared.plans.changes import KeyedSpec, PlannedAction, PlannedCh
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.manifests import RECORD_SET, changed
-from tests.kubectl_dns.commands.plan.test_plan import ZONE_KEY, change, taken, together
+from tests.kubectl_dns.commands.plan.changes import ZONE_KEY, Stored, change, taken, together
 
 OUTSIDE = {"name": "dns.example.com", "version": "v1"}
 BODIES: Document = {
@@ -73,21 +72,6 @@ def test_cloudflare_takes_other_types_beside_ns_only_at_the_apex() -> None:
     ]
 
     assert excluded == [False, True]
-
-
-class Stored:
-    """A cluster with RecordSets. With `only`, no other namespace may be listed."""
-
-    def __init__(self, *record_sets: Document, only: str = "") -> None:
-        self.record_sets, self.only = record_sets, only
-
-    def get(self, *_: str) -> Document:
-        raise RequestError("forbidden", 403)
-
-    def list(self, _resource: str, namespace: str = "", *_: str, **__: object) -> list[Document]:
-        if self.only and namespace != self.only:
-            raise RequestError("no", FORBIDDEN)
-        return [one for one in self.record_sets if namespace in ("", one["metadata"]["namespace"])]
 
 
 def replacement(cluster: Stored) -> PlannedChange:

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from tests.apiserver.manifests import Document, changed
-from tests.kubectl_dns.commands.plan.test_plan_offline import TENANT, namespace, planned, shared
+from tests.kubectl_dns.commands.plan.manifests import TENANT, namespace, planned, shared
 
 
 @pytest.mark.parametrize(

@@ -11,19 +11,12 @@ from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.testing.items import a
 from tests.apiserver.manifests import ABSENT, Document, changed
-from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.plan.test_plan_groups import AS_CNAME
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned
-from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, claim, member
-from tests.kubectl_dns.objects.test_unclaimed import WithoutLedgers
-from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, PROTECTED, RESERVED, ledger
-
-TEAMS = {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "Exists"}]}
-RULES = [{"namespaces": {"selector": TEAMS}, "records": [{"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}]}]
-ZONE = changed(PROTECTED, spec__allowedRecordSets=RULES)
-WWW, RENAMED, THEIRS = claim("www"), claim("next"), claim("www", metadata__namespace="team-b")
-IPV6 = changed(THEIRS, spec__type="AAAA", spec__a=ABSENT, spec__aaaa={"addresses": ["2001:db8::1"]})
-MANY = [claim(f"n{number}", spec__name=f"n{number}") for number in range(6)]
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.plan.manifests import AS_CNAME, planned
+from tests.kubectl_dns.commands.plan.protected_zones import IPV6, MANY, RENAMED, RULES, THEIRS, WWW, ZONE, online
+from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, member
+from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, RESERVED, ledger
+from tests.kubectl_dns.teams import WithoutLedgers
 
 
 def with_policy(policy: str) -> Document:
@@ -107,13 +100,6 @@ def test_a_plan_uses_the_ledger_if_it_may(
     done = called("plan", "-f", tmp_path / "new.yaml", "--old", tmp_path / "old.yaml", "-n=dns")
 
     assert (done.status, said in done.out, "hold" in done.out) == (0, True, "hold" in said), done.out
-
-
-def online(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, new: list, *stored: Document) -> Ended:
-    cluster = MemoryCluster(monkeypatch, *stored)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
-    (tmp_path / "new.yaml").write_text(yaml.safe_dump_all(new))
-    return called("plan", "-f", tmp_path / "new.yaml", "-n=dns")
 
 
 def test_a_manifest_does_not_stop_a_deletion_that_has_begun(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -5,46 +5,21 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
-from kubectl_dns.objects.claims import read_quota_refusal
-from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
-from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.explain.test_explain_waits import waiting as with_wait
-from tests.kubectl_dns.commands.plan import test_plan_offline as offline
-from tests.kubectl_dns.commands.plan import test_plan_protection as protection
+from tests.kubectl_dns.commands.explain.records import waiting as with_wait
+from tests.kubectl_dns.commands.plan import manifests as offline
+from tests.kubectl_dns.commands.plan import protected_zones as protection
 from tests.kubectl_dns.commands.plan.live_cluster import key_of
-from tests.kubectl_dns.many_teams import SharedCluster, make_records, publish, share_zone
+from tests.kubectl_dns.commands.plan.quotas import edit_zone, list_refused, plan
+from tests.kubectl_dns.many_teams import make_records, publish, share_zone
 from tests.kubectl_dns.memory_cluster import LIVE, MemoryCluster, claim, member
 from tests.kubectl_dns.protected import HOLDING, SINCE, ledger
-from tests.simulation.simulation import Simulation
 from tests.simulation.world.world import ZONE
-
-TEAMS = {"name": "teams", "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}}}
-
-
-def plan(cluster: SharedCluster, folder: Path, new: list, old: list, *more: str) -> str:
-    for name, files in {"new.yaml": new, "old.yaml": old}.items():
-        (folder / name).write_text("---\n" + "\n---\n".join(map(json.dumps, files)))
-    done = cluster.run("plan", "-f", folder / "new.yaml", "--old", folder / "old.yaml", "-n=team-a", *more)
-    assert done.out, done.err
-    return done.out
-
-
-def edit_zone(s: Simulation, **limits: object) -> Document:
-    stored = s.world.api.read(ZONES, ZONE)
-    spec = stored["spec"] | {"quotas": [TEAMS | limits] if limits else []}
-    return {"apiVersion": stored["apiVersion"], "kind": "Zone", "metadata": ZONE._asdict(), "spec": spec}
-
-
-def list_refused(s: Simulation) -> set[str]:
-    api = s.world.api
-    return {key.name for key in api.keys(RECORD_SETS) if read_quota_refusal(RecordSet.read(api.read(RECORD_SETS, key)))}
 
 
 @pytest.mark.slow
@@ -121,7 +96,7 @@ def test_without_a_cluster_the_manifests_are_counted(tmp_path: Path) -> None:
 
     assert offline.planned(tmp_path, [zone, *many], [zone, *many[:3]]).out.count("perNamespace: 4") == 2
     assert offline.planned(tmp_path, [zone, *many, adopting], [zone, *many]).status == 0
-    cname, six = changed(protection.RENAMED, **protection.AS_CNAME), changed(protection.IPV6, metadata__name="six")
+    cname, six = changed(protection.RENAMED, **offline.AS_CNAME), changed(protection.IPV6, metadata__name="six")
     successors = protection.WWW, changed(six, metadata__namespace="team-a")
     assert offline.planned(tmp_path, [zone, *many[:3], *successors], [zone, *many[:3], cname]).status == 0
     assert "hold" not in offline.planned(tmp_path, [zone], [zone, *many]).out

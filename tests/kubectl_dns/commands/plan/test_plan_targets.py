@@ -9,7 +9,7 @@ from kubectl_dns.shared.plans import dry_run
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, Document, changed
 from tests.kubectl_dns import memory_cluster
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_plan_offline import planned
+from tests.kubectl_dns.commands.plan.manifests import planned
 
 WWW = "www.example.com"
 TO_WWW = {"spec__name": "shop", "spec__a": ABSENT, "spec__type": "CNAME", "spec__cname": {"target": WWW}}

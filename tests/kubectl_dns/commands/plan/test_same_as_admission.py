@@ -10,7 +10,7 @@ import pytest
 
 from kubectl_dns.shared.plans import checks, forms, manifests, other_kinds, schema_rules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from tests.apiserver import test_crds
+from tests.apiserver import schema_cases
 from tests.apiserver.manifests import Document
 from tests.kubectl_dns.calls import called
 from tests.webhook import objects
@@ -119,7 +119,7 @@ def test_an_edit_cannot_make_a_preview() -> None:
 
 REFUSED = {
     case: document
-    for case, (document, field, _) in test_crds.REFUSED.items()
+    for case, (document, field, _) in schema_cases.REFUSED.items()
     if document["kind"] not in NOT_BY_PEOPLE and not field.startswith("status")
 }
 BUILT_IN = ProviderContracts()
@@ -135,7 +135,7 @@ def test_what_a_crd_refuses_is_refused(case: str) -> None:
 
 
 def test_the_rules_of_the_crds_pass_what_an_api_server_accepts() -> None:
-    for case, document in test_crds.ACCEPTED.items():
+    for case, document in schema_cases.ACCEPTED.items():
         model: Any = MODELS[document["kind"]].model_fields["spec"].annotation
         assert list(schema_rules.problems(model, document["spec"], document["spec"])) == [], case
 

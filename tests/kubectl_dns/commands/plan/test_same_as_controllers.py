@@ -26,9 +26,9 @@ from route53_controller.dialect import ROUTE53
 from tests.apiserver.manifests import changed
 from tests.golden.cluster import claim
 from tests.kubectl_dns.commands.plan.live_cluster import key_of
-from tests.kubectl_dns.commands.plan.test_plan_quotas import edit_zone, list_refused, plan
-from tests.kubectl_dns.commands.plan.test_same_as_core import SEED
-from tests.kubectl_dns.commands.plan.test_same_as_dialects import A, publish
+from tests.kubectl_dns.commands.plan.manifests import A, publish
+from tests.kubectl_dns.commands.plan.quotas import edit_zone, list_refused, plan
+from tests.kubectl_dns.commands.plan.repository import SEED
 from tests.kubectl_dns.dnssec_zones import DS, LAB, NS, child
 from tests.kubectl_dns.many_teams import SharedCluster, make_records, share_zone
 from tests.kubectl_dns.memory_cluster import MemoryCluster

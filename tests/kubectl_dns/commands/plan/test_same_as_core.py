@@ -21,12 +21,11 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import namespace
 from tests.kubectl_dns.commands.plan.live_cluster import LiveCluster
-from tests.kubectl_dns.commands.plan.repository import TEAMS, Repository
+from tests.kubectl_dns.commands.plan.repository import SEED, TEAMS, Repository
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.records import full_name
 from tests.simulation.world.world import ZONE
 
-SEED = int(os.environ.get("PLAN_SEED", "0"))
 CLUSTERS = int(os.environ.get("PLAN_CLUSTERS", "16"))
 PULL_REQUESTS = 10
 KINDS = (("route53", 0.2), ("route53", 0.7), ("cloudflare", 0))

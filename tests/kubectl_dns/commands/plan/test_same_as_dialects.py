@@ -14,12 +14,11 @@ from kubectl_dns.commands.plan.adoptions import read_wish
 from kubectl_dns.commands.plan.existing_content import compare_content
 from kubectl_dns.objects import models
 from libdnsapi.api.dns._adoption import CommonAdoption
-from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine._specs import content_of
-from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.engine.adapter import Dialect
 from route53_controller.dialect import ROUTE53
+from tests.kubectl_dns.commands.plan.manifests import A, publish
 
-A = {"a": {"addresses": ["192.0.2.1", "192.0.2.2"]}}
 PLAIN = [A | {"ttl": 300}, A | {"ttl": 600}, {"ttl": 300, "a": {"addresses": ["192.0.2.2", "192.0.2.1"]}}]
 BALANCER = {"dnsName": "lb.elb.amazonaws.com.", "hostedZoneID": "Z1", "evaluateTargetHealth": False}
 ADDRESS = "/subscriptions/0b1f6471-1bf0-4dda-aec3-cb9272f09590/resourceGroups/g/providers/Microsoft.Network"
@@ -54,11 +53,6 @@ CONTENTS = {
         alias(resourceID=f"{ADDRESS}/publicIPAddresses/api"),
     ],
 }
-
-
-def publish(content: Document, dialect: Dialect) -> RecordSet:
-    item = content | {"recordSetNamespace": "team-a", "recordSetName": "www", "name": "www", "type": "A"}
-    return dialect.desired(RecordSetItem.model_validate(item), "example.com")
 
 
 @pytest.mark.parametrize(("name", "dialect"), [("route53", ROUTE53), ("cloudflare", CLOUDFLARE), ("azure", AZURE)])

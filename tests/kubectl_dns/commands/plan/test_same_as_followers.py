@@ -12,7 +12,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.plan.test_same_as_core import SEED
+from tests.kubectl_dns.commands.plan.repository import SEED
 from tests.kubectl_dns.follower_zones import manifest
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.judge.objects import is_copy

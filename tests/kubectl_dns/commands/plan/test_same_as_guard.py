@@ -10,7 +10,7 @@ from kubectl_dns.shared.plans.changes import PlannedAction
 from libdnsapi.engine._zone.model.state import DeletionGuard
 from libdnsapi.engine._zone.plan.sending.deletions import GuardCase, _too_many
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
-from tests.kubectl_dns.commands.plan.test_plan import change
+from tests.kubectl_dns.commands.plan.changes import change
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 DEFAULTS = ZoneUnitSettings(controller_name="controller", provider_name="provider")

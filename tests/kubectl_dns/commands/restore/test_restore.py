@@ -6,32 +6,10 @@ from pathlib import Path
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import RESTORE_ANNOTATION
-from libdnsapi.testing.items import a, unit_document
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.commands.restore.ledgers import DELETED, IN_CONFLICT, NOW, OLD, WWW, unit
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-
-NOW = "2026-01-01T00:00:00Z"
-OLD = {"restored": {"at": NOW, "content": {}, "confirmed": False}, "allowed": False}
-WWW = claim("www", status__observedGeneration=1)
-DELETED = changed(WWW, metadata__deletionTimestamp=NOW)
-DEFERRED = "ProviderChangeDeferred"
-
-
-def unit(reason: str = DEFERRED, **fields: object) -> Document:
-    said = {"type": "Programmed", "status": str(reason == "Programmed"), "reason": reason, "observedGeneration": 1}
-    key = {"recordSetNamespace": "team-a", "recordSetName": "www"}
-    entry = key | {"conditions": [said | {"message": "", "lastTransitionTime": NOW}]}
-    return changed(
-        unit_document("example", key=ObjectKey("dns", "public"), uid="unit"),
-        kind="ZoneUnit",
-        metadata__annotations={RESTORE_ANNOTATION: "review"},
-        spec__recordSets=[a("www") | key | fields],
-        status={"observedGeneration": 1, "recordSets": [entry]},
-    )
-
 
 BACKUP = json.dumps({"items": [unit()]})
 
@@ -149,9 +127,6 @@ def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: p
     zone = changed(PUBLIC, status__heldDeletions=held, status__warnings=[{"reason": "RestoreUnfinished"}])
     MemoryCluster(monkeypatch, zone, unit(deletionRequested=True, **OLD))
     assert "www.example.com  A  192.0.2.1  team-a/www" in called("confirm", "dns/public", "--dry-run").out
-
-
-IN_CONFLICT = changed(unit("ProviderConflict"), metadata__annotations={})
 
 
 @pytest.mark.parametrize(

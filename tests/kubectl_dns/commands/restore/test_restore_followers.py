@@ -4,7 +4,7 @@ import pytest
 
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.restore.test_restore import DEFERRED, DELETED, OLD, WWW, unit
+from tests.kubectl_dns.commands.restore.ledgers import DEFERRED, DELETED, OLD, WWW, unit
 from tests.kubectl_dns.follower_zones import COPY, COPY_NAME, FOLLOWER
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster
 

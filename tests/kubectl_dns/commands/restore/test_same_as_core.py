@@ -15,7 +15,7 @@ from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.dns._unmanaged_filter import build_filter
 from libdnsapi.dns.ownership import conflict
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns.commands.restore.test_restore import unit
+from tests.kubectl_dns.commands.restore.ledgers import unit
 from tests.kubectl_dns.memory_cluster import PUBLIC, claim
 
 NAMES = ("www", "api")

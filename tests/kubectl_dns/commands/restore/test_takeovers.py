@@ -9,34 +9,15 @@ from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.dns._markers import marked_names
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.restore.test_restore import IN_CONFLICT, WWW
+from tests.kubectl_dns.commands.restore.ledgers import (
+    LOST,
+    RIVAL,
+    UNIT,
+    ZONE,
+    offering,
+    served,
+)
 from tests.kubectl_dns.exported import LIVE
-from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-
-OFFER = {"token": "t", "found": "A (192.0.2.7)", "wanted": "A (192.0.2.1)"}
-LOST = [{"type": "Accepted", "status": "False", "reason": "RecordSetConflict", "observedGeneration": 1}]
-RIVAL = claim("rival", metadata__namespace="team-b", status__conditions=LOST)
-UNIT, ZONE = ("zoneunits", "dns", "public"), ("zones", "dns", "public")
-
-
-def offering(**fields: object) -> Document:
-    (item,), (entry,) = IN_CONFLICT["spec"]["recordSets"], IN_CONFLICT["status"]["recordSets"]
-    entry = entry | {"conditions": [LIVE[0], *entry["conditions"]], "adoptable": OFFER | fields}
-    return changed(IN_CONFLICT, spec__recordSets=[item | {"observedGeneration": 1}], status__recordSets=[entry])
-
-
-def served(monkeypatch: pytest.MonkeyPatch, *objects: Document) -> MemoryCluster:
-    """Return a cluster whose controller takes the record over when the Zone has its token."""
-    cluster = MemoryCluster(monkeypatch, PUBLIC, WWW, *objects)
-
-    def settle() -> None:
-        (entry,) = cluster.objects[UNIT]["status"]["recordSets"]
-        if cluster.objects[ZONE]["metadata"].get("annotations", {}).get(CONFIRM_ADOPTIONS_ANNOTATION) == "t":
-            del entry["adoptable"]
-            entry["conditions"] = LIVE
-
-    cluster.settle = settle
-    return cluster
 
 
 def codes() -> tuple[list[str], list[str]]:

@@ -17,7 +17,7 @@ from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
 from libdnsapi.dns import _shown_values
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.set.test_set import CONTRIBUTORS, SOURCES, of_type
+from tests.kubectl_dns.commands.set.records import CONTRIBUTORS, SOURCES, of_type
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.libdnsapi.dns.test_advice import KEY

@@ -12,6 +12,7 @@ from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.dns import _rdata
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.commands.set.records import CONTRIBUTORS, SOURCES, of_type
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, claim, member
 
@@ -42,11 +43,6 @@ class Versioned(MemoryCluster):
 
 def set_(typed: str) -> Ended:
     return called("set", "--namespace=team-a", *shlex.split(typed))
-
-
-def of_type(type_: str, **spec: object) -> Document:
-    made = claim("www", spec__type=type_)
-    return made | {"spec": {name: one for name, one in made["spec"].items() if name != "a"} | spec}
 
 
 def test_only_the_values_change_and_both_are_shown(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -201,8 +197,6 @@ def test_a_reverted_edit_is_not_called_live(monkeypatch: pytest.MonkeyPatch) -> 
     assert "somebody else has changed RecordSet team-a/www since. It now has 192.0.2.1" in done.err
 
 
-SOURCES = {"app.kubernetes.io/managed-by": "dnsapi-sources"}
-CONTRIBUTORS = {"sources.dns.appthrust.io/contributors": "Ingress/team-a/shop"}
 FLUX = {"kustomize.toolkit.fluxcd.io/name": "apps", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"}
 HELM = {"meta.helm.sh/release-name": "shop"}
 INSTANCE = {"app.kubernetes.io/instance": "shop"}

@@ -4,7 +4,7 @@ import pytest
 
 from kubectl_dns.commands.ui.advice import mark_code
 from tests.kubectl_dns.commands.ui.clients import Start
-from tests.kubectl_dns.commands.ui.test_pages import ZONE, record, refusal
+from tests.kubectl_dns.commands.ui.records import ZONE, record, refusal
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PUBLIC
 

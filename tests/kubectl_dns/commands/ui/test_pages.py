@@ -14,21 +14,13 @@ from tests.apiserver.manifests import changed
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.commands.ui.clients import Client, Start, without_backticks
+from tests.kubectl_dns.commands.ui.records import ZONE, record, refusal
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.protected import DELAYING, DUE, ledger
 from tests.kubectl_dns.teams import TeamCluster, deletion, event, grant
 
-ZONE = "dns/public"
 VIEWS = [path for method, path in PAGES if method == "GET"]
-
-
-def record(name: str, address: str = "192.0.2.1", **changes: object) -> Document:
-    return claim(name, address=address, **{"spec__name": name, "status__fqdn": f"{name}.example.com", **changes})
-
-
-def refusal(reason: str, message: str = "No.") -> list[Document]:
-    return [{"type": "Accepted", "status": "False", "reason": reason, "message": message, "observedGeneration": 1}]
 
 
 def shown_state(item: Document) -> str:

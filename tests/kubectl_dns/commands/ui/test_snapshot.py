@@ -11,7 +11,7 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.commands.ui.clients import Start
-from tests.kubectl_dns.commands.ui.test_pages import record
+from tests.kubectl_dns.commands.ui.records import record
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, claim
 

@@ -7,8 +7,7 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Remark, Step
-from tests.kubectl_dns.commands.undo.test_team_undo import V6, WINDOW, contents, dns, steps
-from tests.kubectl_dns.histories import a, at, live
+from tests.kubectl_dns.histories import V6, WINDOW, a, at, contents, dns, live, steps
 from tests.kubectl_dns.teams import TeamCluster, deletion, edited, event, grant
 
 NAME = "www.example.com"

@@ -3,24 +3,35 @@
 import json
 
 import pytest
-import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Remark, Step
 from kubectl_dns.objects.unclaimed import UNSEEN
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.exported import LIVE
-from tests.kubectl_dns.histories import OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
+from tests.kubectl_dns.histories import (
+    OLD_ZONE,
+    PROVIDER,
+    V6,
+    WINDOW,
+    RecordedCluster,
+    a,
+    at,
+    contents,
+    dns,
+    live,
+    page,
+    ref,
+    steps,
+    write,
+)
 from tests.kubectl_dns.memory_cluster import PRIVATE
 from tests.kubectl_dns.protected import DELAYING, DUE, HOLDING, ledger
 from tests.kubectl_dns.teams import TeamCluster, deletion, event, grant
 
-WINDOW = f"--since {at(10)}"
 EXPLAIN = "explain www.example.com --no-dns"
 OLDER = deletion("old", deletedAt=at(5))
-V6 = {"ttl": 300, "aaaa": {"addresses": ["2001:db8::1"]}}
 HELD = live(
     a(1),
     metadata__deletionTimestamp=at(11),
@@ -28,20 +39,6 @@ HELD = live(
     status__waitsFor={"cause": "Confirmation", "needsPerson": True},
 )
 OF_SOURCE = "www.example.com-a-0123456789abcdef"
-
-
-def dns(typed: str) -> Ended:
-    return called(*typed.split(), "--namespace=team-a")
-
-
-def contents(ended: Ended) -> list[tuple[str, Document]]:
-    made = yaml.safe_load_all(ended.out)
-    own = ("zoneRef", "provider", "type", "name")
-    return [(one["metadata"]["name"], {k: v for k, v in one["spec"].items() if k not in own}) for one in made]
-
-
-def steps(ended: Ended) -> set[Step]:
-    return {one for one in Step if one.value in ended.err}
 
 
 @pytest.mark.parametrize(("zone", "cause"), [(DELAYING, "DeletionDelay"), (HOLDING, "Confirmation")])

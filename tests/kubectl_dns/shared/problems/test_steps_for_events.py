@@ -14,7 +14,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.testing.faults import Fault, Verb, refused
-from tests.kubectl_dns.shared.problems import test_next_steps
+from tests.kubectl_dns.shared.problems import next_steps
+from tests.kubectl_dns.shared.problems.faults import APP, CDN, COMMON, HOST, RARE, changed, named, pipeline
 from tests.kubectl_dns.shared.problems.installation import (
     ADDRESS,
     TEAM,
@@ -27,16 +28,6 @@ from tests.kubectl_dns.shared.problems.installation import (
     list_problems,
     route,
     service,
-)
-from tests.kubectl_dns.shared.problems.test_steps_for_faults import (
-    APP,
-    CDN,
-    COMMON,
-    HOST,
-    RARE,
-    changed,
-    named,
-    pipeline,
 )
 from tests.kubectl_dns.shared.sources import beside
 from tests.kubectl_dns.whole_zone.running import ZONE, record_set
@@ -496,7 +487,7 @@ def test_the_name_answers_after_the_step_for_its_reason(story: Story, install: C
     assert (explain(f"{story.kind}/app").status, list_problems()["problems"]) == (0, [])
 
 
-TAKEN_ELSEWHERE = {"NoPipeline": test_next_steps.CASES["no pipeline"]}
+TAKEN_ELSEWHERE = {"NoPipeline": next_steps.CASES["no pipeline"]}
 WITHOUT_A_STEP = {"EvaluationFailed": "It is a bug of ours, which the user can only report."}
 
 

@@ -16,7 +16,7 @@ from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.kubectl_dns.looking import Looking
 from tests.kubectl_dns.memory_cluster import PUBLIC
 from tests.sources_controller import world as kinds
-from tests.sources_controller.world import World
+from tests.sources_controller.world import INGRESSES, World
 
 TEAM = "apps"
 ROUTES = [
@@ -37,6 +37,7 @@ SERVED = (
     *(ZONES, GRANTS, RECORD_SETS, DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS),
 )
 AS_INIT_WRITES = {"rdataTypes": ["SRV", "PTR", "TLSA"], "compatibility": {"level": LATEST_LEVEL}}
+TARGET = {"target": "192.0.2.1"}
 
 
 class Beside(Looking):
@@ -87,3 +88,7 @@ def manifest(resource: ResourceType, name: str, spec: Document, annotations: Doc
     given = {kinds.PREFIX + key: value for key, value in (annotations or {}).items()}
     metadata = {"namespace": TEAM, "name": name, "annotations": given}
     return {"apiVersion": resource.api_version, "kind": resource.kind, "metadata": metadata, "spec": spec}
+
+
+def ingress(host: str, annotations: Document | None = None) -> Document:
+    return manifest(INGRESSES, host.partition(".")[0].replace("*", "any"), {"rules": [{"host": host}]}, annotations)

@@ -16,9 +16,9 @@ from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.meta import NAMESPACES
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.explain.test_new_tenant import Tenant
 from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
 from tests.kubectl_dns.shared.sources.beside import Beside
+from tests.kubectl_dns.teams import Tenant
 
 Plan = Callable[..., Ended]
 

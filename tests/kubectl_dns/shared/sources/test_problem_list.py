@@ -9,14 +9,8 @@ from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands.check import findings
 from kubectl_dns.terminal.errors import RequestError
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.shared.sources.beside import TEAM, TRAEFIK, Beside, manifest
+from tests.kubectl_dns.shared.sources.beside import TARGET, TEAM, TRAEFIK, Beside, ingress, manifest
 from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES
-
-TARGET = {"target": "192.0.2.1"}
-
-
-def ingress(host: str, annotations: Document | None = None) -> Document:
-    return manifest(INGRESSES, host.partition(".")[0].replace("*", "any"), {"rules": [{"host": host}]}, annotations)
 
 
 def endpoint(name: str, type_: str, target: str) -> Document:

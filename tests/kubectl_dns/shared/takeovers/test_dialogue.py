@@ -12,8 +12,8 @@ from kubectl_dns.shared.takeovers import survey
 from libdnsapi.testing.items import a
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.commands.activate.test_activate import ACTIVE, PASSIVE, Served, entry, group, unprogrammed
-from tests.kubectl_dns.commands.restore.test_takeovers import UNIT
+from tests.kubectl_dns.commands.activate.clusters import ACTIVE, PASSIVE, Served, entry, group, unprogrammed
+from tests.kubectl_dns.commands.restore.ledgers import UNIT
 from tests.kubectl_dns.memory_cluster import claim
 
 BLUE, GREEN = "A (TTL 60, 192.0.2.10)", "A (TTL 60, 198.51.100.20)"

@@ -28,6 +28,32 @@ PDNS = ("--provider=pdns", "--source=ingress", "--pdns-server=http://pdns:8081")
 NEWEST = "external-dns:v0.22.0"
 WITNESS = "--witness example.com=_dnsapi/TXT"
 BASES = {"webhook": WEBHOOK, "aws": AWS, "azure": AZURE, "google": GOOGLE, "cloudflare": CLOUDFLARE, "rfc2136": BIND}
+APPLICATION = {"kind": "Application", "metadata": {"name": "dns"}, "spec": {"source": {"path": "external-dns"}}}
+VALUES = {
+    "aws-zone-type": "public",
+    "google-project": "other-project",
+    "google-zone-visibility": "private",
+    "exclude-record-types": "A",
+    "managed-record-types": "MX",
+    "policy": "create-only",
+    "aws-assume-role": "arn:aws:iam::123456789012:role/other",
+    "rfc2136-tsig-secret-alg": "hmac-sha384",
+    "source": "crd",
+    "webhook-provider-url": "http://localhost:8889",
+    "provider": "cloudflare",
+    **dict.fromkeys(("min-ttl", "rfc2136-min-ttl", "rfc2136-port"), "77"),
+    **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
+    **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
+    "aws-evaluate-target-health": "false",
+    "exclude-unschedulable": "false",
+    "azure-cloud": "AzureChinaCloud",
+    **{
+        f"azure-{name}-id": "22222222-2222-2222-2222-222222222222"
+        for name in ("subscription", "tenant", "client", "user-assigned-identity-client")
+    },
+}
+SHARED = {"sources": ["ingress"], "domainFilters": ["a.example", "b.example"], "txtOwnerId": "prod", "policy": "sync"}
+OFFICIAL = {"provider": {"name": "cloudflare"}, **SHARED}
 
 
 def deployment(*arguments: str, name: str = "external-dns", namespace: str = "edns", **container: object) -> Document:
@@ -149,3 +175,29 @@ SAMPLES = {
     ],
 }
 """Installations that together use every translated flag."""
+
+
+def checked_out(root: Path, files: dict[str, Document], *passed: str) -> Translated:
+    for name, document in {".git/HEAD": {}, "app.yaml": APPLICATION, **files}.items():
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        (root / name).write_text(yaml.safe_dump(document))
+    done = called("migrate", "external-dns", "--offline", *(f"--filename={root / one}" for one in passed or files))
+    return Translated(done.status, done.out, " ".join(done.err.split()), {})
+
+
+def kustomized(**fields: object) -> dict[str, Document]:
+    own = {"kind": "Kustomization", "resources": ["./dns.yaml"], **fields}
+    return {"dns.yaml": deployment(*CLOUDFLARE, image="mirror:5000/external-dns"), "kustomization.yaml": own}
+
+
+def release(values: Document, **spec: object) -> Document:
+    chart = {"spec": {"chart": "external-dns", "version": "1.19.0"}}
+    metadata = {"name": "external-dns", "namespace": "edns"}
+    return {"kind": "HelmRelease", "metadata": metadata, "spec": {"chart": chart, "values": values, **spec}}
+
+
+def application(name: str = "external-dns", **helm: object) -> Document:
+    chart = {"chart": "external-dns", "targetRevision": "1.19.0", "helm": helm}
+    sources = [{"repoURL": "https://git.example/external-dns", "ref": "values"}, chart]
+    spec = {"sources": sources, "destination": {"namespace": "edns"}}
+    return {"kind": "Application", "metadata": {"name": name, "namespace": "argocd"}, "spec": spec}

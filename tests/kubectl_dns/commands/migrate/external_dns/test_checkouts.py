@@ -3,39 +3,23 @@
 from pathlib import Path
 
 import pytest
-import yaml
 
-from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
-    CLOUDFLARE,
+    OFFICIAL,
     Document,
-    Translated,
-    deployment,
+    checked_out,
+    kustomized,
+    release,
     translated,
 )
-from tests.kubectl_dns.commands.migrate.external_dns.test_reading import OFFICIAL, release
 
 BEFORE_AAAA = ["A", "CNAME"]
-APPLICATION = {"kind": "Application", "metadata": {"name": "dns"}, "spec": {"source": {"path": "external-dns"}}}
 CHART, VALUES = "external-dns/Chart.yaml", "external-dns/values.yaml"
 BITNAMI = {"name": "external-dns", "version": "8.3.5"}
 
 
-def checked_out(root: Path, files: dict[str, Document], *passed: str) -> Translated:
-    for name, document in {".git/HEAD": {}, "app.yaml": APPLICATION, **files}.items():
-        (root / name).parent.mkdir(parents=True, exist_ok=True)
-        (root / name).write_text(yaml.safe_dump(document))
-    done = called("migrate", "external-dns", "--offline", *(f"--filename={root / one}" for one in passed or files))
-    return Translated(done.status, done.out, " ".join(done.err.split()), {})
-
-
 def parent(*dependencies: Document) -> dict[str, Document]:
     return {CHART: {"dependencies": [*dependencies]}, VALUES: {"external-dns": {"provider": "cloudflare"}}}
-
-
-def kustomized(**fields: object) -> dict[str, Document]:
-    own = {"kind": "Kustomization", "resources": ["./dns.yaml"], **fields}
-    return {"dns.yaml": deployment(*CLOUDFLARE, image="mirror:5000/external-dns"), "kustomization.yaml": own}
 
 
 @pytest.mark.parametrize("passed", ["app.yaml", VALUES])

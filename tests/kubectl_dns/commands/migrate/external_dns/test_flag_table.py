@@ -22,6 +22,7 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     BASES,
     NEWEST,
     SAMPLES,
+    VALUES,
     WITNESS,
     Translated,
     deployment,
@@ -30,29 +31,6 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import (
 )
 
 SOURCES = [f"--source={name}" for name in SOURCE_NAMES]
-VALUES = {
-    "aws-zone-type": "public",
-    "google-project": "other-project",
-    "google-zone-visibility": "private",
-    "exclude-record-types": "A",
-    "managed-record-types": "MX",
-    "policy": "create-only",
-    "aws-assume-role": "arn:aws:iam::123456789012:role/other",
-    "rfc2136-tsig-secret-alg": "hmac-sha384",
-    "source": "crd",
-    "webhook-provider-url": "http://localhost:8889",
-    "provider": "cloudflare",
-    **dict.fromkeys(("min-ttl", "rfc2136-min-ttl", "rfc2136-port"), "77"),
-    **dict.fromkeys(("target-net-filter", "exclude-target-net"), "10.0.0.0/8"),
-    **dict.fromkeys(("domain-filter", "exclude-domains", "rfc2136-zone"), "example.org"),
-    "aws-evaluate-target-health": "false",
-    "exclude-unschedulable": "false",
-    "azure-cloud": "AzureChinaCloud",
-    **{
-        f"azure-{name}-id": "22222222-2222-2222-2222-222222222222"
-        for name in ("subscription", "tenant", "client", "user-assigned-identity-client")
-    },
-}
 
 
 @cache

@@ -8,15 +8,16 @@ import yaml
 
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
+    APPLICATION,
     CLOUDFLARE,
     GUID,
+    OFFICIAL,
     Document,
     deployment,
     holder,
+    release,
     translated,
 )
-from tests.kubectl_dns.commands.migrate.external_dns.test_checkouts import APPLICATION
-from tests.kubectl_dns.commands.migrate.external_dns.test_reading import OFFICIAL, release
 
 TUNNEL = "tunnel.example.com"
 CLIENT, SECRET = GUID.replace("1", "2"), "made-up-and-never-shown"

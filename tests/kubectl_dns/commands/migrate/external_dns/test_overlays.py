@@ -5,9 +5,15 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.kubectl_dns.commands.migrate.external_dns.installations import CLOUDFLARE, Document, deployment
-from tests.kubectl_dns.commands.migrate.external_dns.test_checkouts import checked_out, kustomized
-from tests.kubectl_dns.commands.migrate.external_dns.test_reading import OFFICIAL, release
+from tests.kubectl_dns.commands.migrate.external_dns.installations import (
+    CLOUDFLARE,
+    OFFICIAL,
+    Document,
+    checked_out,
+    deployment,
+    kustomized,
+    release,
+)
 
 FILE = "apps/base/dns.yaml"
 OWN, OTHER = ({"kind": "Deployment", "metadata": {"name": name}} for name in ("external-dns", "web"))

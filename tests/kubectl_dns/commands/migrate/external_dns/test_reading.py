@@ -8,10 +8,14 @@ import yaml
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     CLOUDFLARE,
+    OFFICIAL,
+    SHARED,
     Document,
+    application,
     deployment,
     from_secret,
     holder,
+    release,
     translated,
     variables,
 )
@@ -24,22 +28,7 @@ ENVIRONMENT = {
     "EXTERNAL_DNS_DOMAIN_FILTER": "a.example\nb.example",
     "EXTERNAL_DNS_TXT_OWNER_ID": "prod",
 }
-SHARED = {"sources": ["ingress"], "domainFilters": ["a.example", "b.example"], "txtOwnerId": "prod", "policy": "sync"}
-OFFICIAL = {"provider": {"name": "cloudflare"}, **SHARED}
 MAP = [{"configMapRef": {"name": "flags"}}]
-
-
-def release(values: Document, **spec: object) -> Document:
-    chart = {"spec": {"chart": "external-dns", "version": "1.19.0"}}
-    metadata = {"name": "external-dns", "namespace": "edns"}
-    return {"kind": "HelmRelease", "metadata": metadata, "spec": {"chart": chart, "values": values, **spec}}
-
-
-def application(name: str = "external-dns", **helm: object) -> Document:
-    chart = {"chart": "external-dns", "targetRevision": "1.19.0", "helm": helm}
-    sources = [{"repoURL": "https://git.example/external-dns", "ref": "values"}, chart]
-    spec = {"sources": sources, "destination": {"namespace": "edns"}}
-    return {"kind": "Application", "metadata": {"name": name, "namespace": "argocd"}, "spec": spec}
 
 
 def kustomization(**post_build: object) -> Document:

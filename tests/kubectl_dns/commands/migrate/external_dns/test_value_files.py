@@ -6,8 +6,7 @@ import pytest
 import yaml
 
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.migrate.external_dns.installations import Document
-from tests.kubectl_dns.commands.migrate.external_dns.test_reading import OFFICIAL, application, release
+from tests.kubectl_dns.commands.migrate.external_dns.installations import OFFICIAL, Document, application, release
 
 
 def owners(root: Path, files: dict[str, Document], *passed: str) -> dict[str, str]:

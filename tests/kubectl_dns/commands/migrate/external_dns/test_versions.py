@@ -3,8 +3,15 @@
 import pytest
 
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at
-from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, WITNESS, Document, deployment, translated
-from tests.kubectl_dns.commands.migrate.external_dns.test_reading import OFFICIAL, release
+from tests.kubectl_dns.commands.migrate.external_dns.installations import (
+    AWS,
+    OFFICIAL,
+    WITNESS,
+    Document,
+    deployment,
+    release,
+    translated,
+)
 
 BESIDE_LIST = ("--domain-filter=a.example", "--regex-domain-exclusion=^tmp-")
 BOTH = (*BESIDE_LIST, "--regex-domain-filter=b$")

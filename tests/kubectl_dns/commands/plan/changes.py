@@ -1,0 +1,57 @@
+"""Planned changes, and the stored objects that they meet."""
+
+from dataclasses import replace
+from typing import Any
+
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.plans import owners
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview
+from kubectl_dns.shared.plans.context import PlanContext
+from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
+from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
+from kubectl_dns.shared.plans.pairs import PairRules
+from kubectl_dns.shared.plans.providers import ProviderContracts
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from tests.apiserver.manifests import RECORD_SET, changed
+
+ZONE_KEY = ObjectKey("team-a", "example-com")
+DOMAINS = {ZONE_KEY: "example.com"}
+HOLDER = changed(RECORD_SET, metadata__finalizers=[RECORDSET_FINALIZER])
+
+
+def change(action: PlannedAction, name: str = "www", namespace: str = "team-a", /, **spec: object) -> PlannedChange:
+    content: Document = {**RECORD_SET["spec"], "zoneRef": {"namespace": "team-a", "name": "example-com"}, **spec}
+    specs = {"before": content if action is PlannedAction.DELETE else None, "after": content}
+    specs |= {"after": None, "stored": RecordSet.read(HOLDER)} if action is PlannedAction.DELETE else {}
+    return PlannedChange(action, ManifestKey("RecordSet", namespace, name), **specs)
+
+
+def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www") -> PlannedChange:
+    """Return a change whose name has an owner, as the webhook says."""
+    return replace(one, preview=Preview(conflict=message))
+
+
+def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedChange]:  # noqa: ANN401 — a fake
+    context = PlanContext(Manifests(), Manifests(), cluster)
+    providers = ProviderContracts()
+    draft = PlanDraft(index_changes(found), context, providers, PairRules(providers), {})
+    owners.refuse_conflicts(draft)
+    return draft.list_changes()
+
+
+class Stored:
+    """A cluster with RecordSets. With `only`, no other namespace may be listed."""
+
+    def __init__(self, *record_sets: Document, only: str = "") -> None:
+        self.record_sets, self.only = record_sets, only
+
+    def get(self, *_: str) -> Document:
+        raise RequestError("forbidden", 403)
+
+    def list(self, _resource: str, namespace: str = "", *_: str, **__: object) -> list[Document]:
+        if self.only and namespace != self.only:
+            raise RequestError("no", FORBIDDEN)
+        return [one for one in self.record_sets if namespace in ("", one["metadata"]["namespace"])]
