@@ -16,7 +16,6 @@ from pathlib import Path
 from unittest import mock
 
 from benchmarks.machine import facts
-from benchmarks.namespace_cluster import HOME, ManyNamespaces
 from benchmarks.rig import emit
 from benchmarks.runs import summary
 from kubectl_dns.commands.ui import routes
@@ -24,6 +23,7 @@ from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshots
 from kubectl_dns.start import main as plugin
 from libdnsapi.api.meta import JsonObject
+from tests.kubectl_dns.namespace_cluster import HOME, ManyNamespaces
 
 FEW, MANY = 100, 1000
 MOST_GROWTH = 12

@@ -7,11 +7,19 @@ import gc
 import os
 import random
 
+import pytest
 from hypothesis import HealthCheck, settings
 
 from e2e.guard.fixtures import guard, only_loopback, only_loopback_at_the_end, plain_children
 
 __all__ = ["only_loopback", "only_loopback_at_the_end", "plain_children"]
+
+# Pytest explains a failed assert only in test files, and in the modules that are named here.
+pytest.register_assert_rewrite(
+    "tests.kubectl_dns.commands.activate.clusters",
+    "tests.kubectl_dns.commands.init.options",
+    "tests.kubectl_dns.commands.plan.quotas",
+)
 
 guard()
 gc.set_threshold(50_000)  # with the default, a tenth of the time goes into looking for garbage

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks.namespace_cluster import ManyNamespaces
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.meta import ObjectKey
+from tests.kubectl_dns.namespace_cluster import ManyNamespaces
 
 TEAMS = [f"team-{number}" for number in range(11)]
 Open = Callable[..., tuple[ManyNamespaces, KindReader]]

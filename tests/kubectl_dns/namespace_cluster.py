@@ -58,7 +58,7 @@ class ManyNamespaces:
         """Answer all connections of the plugin in this process."""
 
         def send(cluster: Cluster, _method: str, path: str, *_: object) -> tuple[SimpleNamespace, bytes]:
-            cluster._date = "Sat, 02 Jan 2027 12:00:00 GMT", time.monotonic()  # noqa: SLF001 — as the real method does
+            cluster._date = "Sat, 02 Jan 2027 12:00:00 GMT", time.monotonic()
             status, answer = self._answer(path)
             return SimpleNamespace(status=status, reason="", headers=Message()), orjson.dumps(answer)
 
