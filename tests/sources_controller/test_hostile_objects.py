@@ -34,7 +34,7 @@ from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.remarks import Remarks
-from tests.libdnsapi._sources.pipelines.accounts.test_managed import SPEC as MANAGED
+from tests.libdnsapi._sources.pipelines.accounts.managed import SPEC as MANAGED
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 WEB = SourceKey("HTTPRoute", "apps", "web")

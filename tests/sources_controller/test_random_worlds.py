@@ -11,6 +11,7 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from tests.sources_controller.random_worlds import fresh, published
 from tests.sources_controller.world import (
     GATEWAYS,
     HTTP_ROUTES,
@@ -24,15 +25,6 @@ from tests.sources_controller.world import (
 STEPS = 40
 HOSTS = ("a.example.com", "b.example.com", "*.example.com", "x.sub.example.com", "out.example.org", "example.com")
 ADDRESSES = (("192.0.2.1",), ("192.0.2.2", "2001:db8::1"), ("lb.example.net",), ("lb-1.eu-west-1.elb.amazonaws.com",))
-
-
-def fresh() -> World:
-    world = World()
-    world.install(HTTP_ROUTES, GATEWAYS)
-    world.zone("example.com")
-    world.zone("sub.example.com")
-    world.cluster_provider("main", "example-com")
-    return world
 
 
 async def toggle_off(world: World, resource: ResourceType, namespace: str, name: str) -> bool:
@@ -116,12 +108,3 @@ async def test_the_past_leaves_no_trace_in_what_is_published(seed: int) -> None:
     await world.stop()
 
     assert published(world) == lived
-
-
-def published(world: World) -> list[tuple[str, str]]:
-    """Return name and spec of each RecordSet of the pipeline `main`."""
-    return sorted(
-        (one["metadata"]["name"], str(sorted(one["spec"].items())))
-        for one in world.record_sets()
-        if one["metadata"]["annotations"]["sources.dns.appthrust.io/owner-id"] == "main"
-    )

@@ -1,6 +1,6 @@
 """A ZoneGrant counts the kept records among a namespace's names, whoever has left them."""
 
-from tests.core_controller.grants.test_deletions import live, piece, unit
+from tests.core_controller.grants.ledgers import live, piece, unit
 from tests.core_controller.grants.world import A, World, zone
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.apiserver.manifests import changed
-from tests.core_controller.grants.test_deletions import at, deleted, live, names, piece, unit
+from tests.core_controller.grants.ledgers import at, deleted, live, names, piece, unit
 from tests.core_controller.grants.world import A, World, zone
 
 QUOTA = {"name": "teams", "namespaces": {"selector": {"matchLabels": {"team": "a"}}}, "perNamespace": 5}

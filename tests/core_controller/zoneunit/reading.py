@@ -3,6 +3,7 @@
 from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime.events import Event
 from tests.core_controller.zoneunit.objects import ZONE
 from tests.core_controller.zoneunit.world import World
 
@@ -44,3 +45,14 @@ def items(world: World, unit: ObjectKey = ZONE) -> dict[str, str]:
         for ledger in ledgers
         for item in ledger.spec.record_sets
     }
+
+
+def warnings(world: World, key: ObjectKey) -> dict[str, str]:
+    """Return the warnings of a RecordSet by reason."""
+    return {each.reason: each.message for each in world.record_set(key).status.warnings or ()}
+
+
+def told(world: World, key: ObjectKey, reason: str) -> list[Event]:
+    """Return the Warning Events about an object with a reason."""
+    about = [one for one in world.recorder.events if (one.regarding.namespace, one.regarding.name) == key]
+    return [one for one in about if (one.type, one.reason) == ("Warning", reason)]

@@ -5,14 +5,8 @@ import pytest
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.dns.advice import content_advice
 from libdnsapi.dns.policy_texts import policy_text_advice
+from tests.libdnsapi.dns.keys import DKIM_KEY
 from tests.manifests import document
-
-KEY = (
-    "MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAwN1Ojosr4wXEiLzsLdVHnuLdbxjIk/Up6WhXvykSXOwubupFXcAeSQ"
-    "CX9fsJSwIoIhoiWWXTeq13CSJ92gi9CcwUMmri6Q0XJY15p/r9+LG1qVZxRrY7JXOqo83KAszq8XqSds9bAjml2JDAtHE+952e"
-    "wPXxpE3e3Q8gaBi0inj4zcHLyJtBgOndcjFuvaFQlYLoaBwCereRuCZKa2IGXi22fmsH2jhoWxg/w0THz23BeKCCayvoHET55J"
-    "wti8wigpeg/dnPemNd4AKUydGdLohjzZMGklKJXCcBSs8sYuz0tFHt6Yr7kUlO/naaTlAExYJR5CpEMed8u+IoahiHMQIDAQAB"
-)
 
 
 @pytest.mark.parametrize(
@@ -38,7 +32,7 @@ def test_texts_that_never_work_are_told(file: str, name: str, told: str) -> None
         ("\tv=DMARC1; p=reject", ["at its start is published too, so receivers ignore this DMARC policy"]),
         ("\u00a0v=STSv1; id=1", ["so receivers ignore this MTA-STS record"]),
         ("\ufeffv=spf1 -all", ["so receivers ignore this SPF policy"]),
-        (f" v=DKIM1; p={KEY}", ["at its start is published too; remove it"]),
+        (f" v=DKIM1; p={DKIM_KEY}", ["at its start is published too; remove it"]),
         ("google-site-verification=abc ", ["at its end is published too; remove it"]),
         ("v=spf1 -all ", []),
         ("v=spf1 -all\n", ["at its end is published too; remove it"]),
@@ -51,7 +45,7 @@ def test_texts_that_never_work_are_told(file: str, name: str, told: str) -> None
         ("v=spf1 mx\u00a0-all", ["only plain spaces may separate"]),
         ("v = DMARC1;\tp=none", []),
         ("v=spf1  mx  -all", []),
-        (f"v=DKIM1; p={KEY}; ", []),
+        (f"v=DKIM1; p={DKIM_KEY}; ", []),
         ("two words", []),
     ],
 )
@@ -86,7 +80,7 @@ def test_a_blank_before_a_caa_value_is_told() -> None:
         ("@", ["v=spf1 -all", "v=spf10 is something else"], ""),
         ("_dmarc", ["v=DMARC1; p=none", "v=DMARC1; p=reject"], "one DMARC policy, this has 2"),
         ("_dmarc.shop", ["v=DMARC1; p=none", "rua=mailto:a@example.com"], "the whole DMARC policy"),
-        ("a._domainkey", [f"k=rsa; p={KEY}", KEY], "the whole DKIM key"),
+        ("a._domainkey", [f"k=rsa; p={DKIM_KEY}", DKIM_KEY], "the whole DKIM key"),
         ("_mta-sts", ["v=STSv1; id=1", "v=STSv1; id=2"], "one MTA-STS record, this has 2"),
         ("_smtp._tls", ["v=TLSRPTv1;", "rua=mailto:a@example.com"], "the whole TLS reporting policy"),
         ("_acme-challenge", ["one", "two"], ""),

@@ -3,11 +3,7 @@
 import pytest
 
 from libdnsapi.dns._dnssec import canonical, ds_of, fits
-
-# RFC 6605, section 6.1
-KEY = "257 3 13 GojIhhXUN/u4v54ZQqGSnyhWJwaubCvTmeexv7bR6edbkrSqQpF64cYbcB7wNcP+e+MAnLr+Wi9xMWyQLc8NAA=="
-DS = "55648 13 2 b4c8c1fe2e7477127b27115656ad6256f424625bf5c1e2770ce6d6e37df61d17"
-OTHER = f"1 13 2 {'ab' * 32}"
+from tests.libdnsapi.dns.keys import DS, KEY, OTHER
 
 
 @pytest.mark.parametrize(

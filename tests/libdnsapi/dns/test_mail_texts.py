@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.dns.policy_texts import policy_text_advice
-from tests.libdnsapi.dns.test_advice import KEY
+from tests.libdnsapi.dns.keys import DKIM_KEY
 
 TEN = " ".join(f"include:s{number}.example.net" for number in range(10))
 
@@ -47,11 +47,11 @@ TEN = " ".join(f"include:s{number}.example.net" for number in range(10))
         ("k._domainkey", 'v=DKIM1; p=AAAA" "BBBB', "join the parts"),
         ("k._domainkey", "v=DKIM1; k=rsa", "no key"),
         ("k._domainkey", "v=DKIM1; p=oops", "wrong length"),
-        ("k._domainkey", f"k=rsa; p={KEY[:252]}", "wrong length"),
+        ("k._domainkey", f"k=rsa; p={DKIM_KEY[:252]}", "wrong length"),
         ("k._domainkey", "v=DKIM1; p=<your key>", "base64"),
-        ("k._domainkey", f"k=dsa; p={KEY}", "rsa or ed25519"),
-        ("k._domainkey", KEY, "TAG=VALUE"),
-        ("k.domainkey", f"v=DKIM1; p={KEY}", "SELECTOR._domainkey"),
+        ("k._domainkey", f"k=dsa; p={DKIM_KEY}", "rsa or ed25519"),
+        ("k._domainkey", DKIM_KEY, "TAG=VALUE"),
+        ("k.domainkey", f"v=DKIM1; p={DKIM_KEY}", "SELECTOR._domainkey"),
     ],
     ids=lambda text: text[:40],
 )
@@ -76,7 +76,7 @@ def test_a_broken_text_gets_one_warning(name: str, value: str, told: str) -> Non
         ("*._domainkey", "v=DKIM1; p="),
         ("_domainkey", "t=y; o=~"),
         ("_adsp._domainkey", "dkim=all"),
-        ("_dkim", f"v=DKIM1; g=*; n=a note; p={KEY[:99]} {KEY[99:]}"),
+        ("_dkim", f"v=DKIM1; g=*; n=a note; p={DKIM_KEY[:99]} {DKIM_KEY[99:]}"),
         ("k._domainkey", f"k=ed25519; p={'A' * 43}="),
     ],
     ids=lambda text: text[:40],

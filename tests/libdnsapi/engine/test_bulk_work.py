@@ -15,7 +15,7 @@ from libdnsapi.engine.adapter import Guard, Priority, RecordSet, Traits
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import a
 from tests.libdnsapi.engine._zone.plan.builders import item
-from tests.libdnsapi.testing.test_memory_provider import setup_of
+from tests.libdnsapi.testing.setups import setup_of
 
 
 def piece(name: str, *items: Item) -> LedgerObject:

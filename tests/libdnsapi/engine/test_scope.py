@@ -11,10 +11,9 @@ from libdnsapi.testing.items import CLASS
 from libdnsapi.testing.world import IDENTITY
 from tests.libdnsapi.engine.bridged.world import bridged
 from tests.libdnsapi.engine.example import ExampleAdapter, example
-from tests.libdnsapi.engine.identity import test_reconciler as identities
-from tests.libdnsapi.engine.zoneclass import test_reconciler as classes
-from tests.libdnsapi.engine.zoneclass.builders import provider, zone_class
-from tests.libdnsapi.engine.zoneclass.test_plan import accepted_identity
+from tests.libdnsapi.engine.identity import world as identities
+from tests.libdnsapi.engine.zoneclass import world as classes
+from tests.libdnsapi.engine.zoneclass.builders import accepted_identity, provider, zone_class
 
 
 class OtherProcess(ExampleAdapter):

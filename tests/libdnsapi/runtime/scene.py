@@ -53,3 +53,12 @@ class Scene:
 
 def widget(name: str) -> JsonObject:
     return {"metadata": {"name": name}}
+
+
+async def restore_a_backup(scene: Scene) -> None:
+    """Put the server back to the moment when there was but one object."""
+    restored = FakeKubernetes(scene.clock)
+    await restored.create(WIDGETS, "ns", widget("one"))
+    scene.server.__dict__.update(
+        {name: value for name, value in vars(restored).items() if name not in ("requests", "_cuts", "_news")}
+    )

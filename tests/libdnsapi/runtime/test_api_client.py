@@ -24,10 +24,19 @@ from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.transport import Endpoint, HttpRequest, Transport
 from libdnsapi.testing.clock import settle
 from tests.authorities import issued
+from tests.libdnsapi.runtime.connections import (
+    GET,
+    TOKEN,
+    WATCH,
+    WIDGETS,
+    Token,
+    answer,
+    connected,
+    kubeconfig,
+    serving,
+    trusting,
+)
 from tests.libdnsapi.runtime.process import Process
-from tests.libdnsapi.runtime.test_client import WIDGETS, Token
-from tests.libdnsapi.runtime.test_connection import kubeconfig
-from tests.libdnsapi.runtime.test_transport import GET, TOKEN, WATCH, answer, connected, serving, trusting
 from tests.package.test_import_cycles import PROJECT
 
 LIFETIME = timedelta(minutes=5)

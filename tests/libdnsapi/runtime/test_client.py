@@ -10,7 +10,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer
 from yarl import URL
 
-from libdnsapi.api.meta import SECRETS, JsonObject, KubernetesObject, ObjectKey, ResourceType
+from libdnsapi.api.meta import SECRETS, JsonObject, KubernetesObject, ObjectKey
 from libdnsapi.runtime import errors, transport
 from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime.backoff import Backoff
@@ -20,10 +20,9 @@ from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reflector import PAGE, PAUSES, Pace
 from libdnsapi.runtime.rest import RawObject
-from libdnsapi.runtime.transport import Endpoint
 from libdnsapi.testing.clock import FakeClock
+from tests.libdnsapi.runtime.connections import WIDGETS, Token
 
-WIDGETS = ResourceType("example.org", "v1", "Widget", "widgets")
 ONE = ObjectKey("ns", "one")
 Answer = Callable[[web.Request], Awaitable[web.StreamResponse]]
 FAST = Pace(timedelta(seconds=20), Backoff(timedelta(milliseconds=10), timedelta(milliseconds=50)))
@@ -53,20 +52,6 @@ class Script:
         if isinstance(answer, web.Response):
             return web.Response(body=answer.body, status=answer.status, headers=answer.headers)
         return await answer(request)
-
-
-class Token:
-    """Credentials that change when they are renewed."""
-
-    def __init__(self, url: str) -> None:
-        self.endpoint = Endpoint(url)
-        self.renewals = 0
-
-    async def authorization(self) -> str:
-        return f"Bearer {self.renewals}"
-
-    async def renew(self) -> None:
-        self.renewals += 1
 
 
 @pytest.fixture

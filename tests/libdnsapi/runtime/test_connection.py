@@ -12,21 +12,8 @@ import yaml
 from libdnsapi.runtime.connection import ConnectionSettingsError, connect
 from libdnsapi.runtime.launch import launch
 from libdnsapi.runtime.settings import RuntimeSettings
+from tests.libdnsapi.runtime.connections import kubeconfig
 from tests.proxies import only
-
-
-def kubeconfig(path: Path, user: dict[str, object], **cluster: object) -> str:
-    document = {
-        "apiVersion": "v1",
-        "kind": "Config",
-        "current-context": "one",
-        "contexts": [{"name": "one", "context": {"cluster": "one", "user": "one"}}],
-        "clusters": [{"name": "one", "cluster": {"server": "https://127.0.0.1:6443/", **cluster}}],
-        "users": [{"name": "one", "user": user}],
-    }
-    file = path / "kubeconfig"
-    file.write_text(yaml.safe_dump(document))
-    return str(file)
 
 
 async def test_a_token_becomes_a_header(tmp_path: Path) -> None:

@@ -19,8 +19,8 @@ from libdnsapi.runtime.errors import (
 from libdnsapi.runtime.reflector import Outcome, Reflector, Selection, State, step
 from libdnsapi.runtime.rest import RawObject
 from libdnsapi.testing.clock import settle
-from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
-from tests.libdnsapi.runtime.scene import ONE, PACE, WIDGETS, Scene, widget
+from libdnsapi.testing.kubernetes import Fault
+from tests.libdnsapi.runtime.scene import ONE, PACE, WIDGETS, Scene, restore_a_backup, widget
 
 
 @pytest.mark.parametrize(
@@ -230,15 +230,6 @@ async def test_a_required_kind_that_is_not_installed_is_waited_for(scene: Scene)
     assert not scene.informer.synced.is_set()
     await scene.wait(10)
     assert scene.informer.synced.is_set()
-
-
-async def restore_a_backup(scene: Scene) -> None:
-    """Put the server back to the moment when there was but one object."""
-    restored = FakeKubernetes(scene.clock)
-    await restored.create(WIDGETS, "ns", widget("one"))
-    scene.server.__dict__.update(
-        {name: value for name, value in vars(restored).items() if name not in ("requests", "_cuts", "_news")}
-    )
 
 
 async def test_a_history_that_went_back_during_an_outage_is_followed_though_the_server_never_says_so(

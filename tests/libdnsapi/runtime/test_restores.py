@@ -15,9 +15,8 @@ from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.summary_store import SummaryStore
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
 from tests.libdnsapi.runtime import process as processes
-from tests.libdnsapi.runtime.scene import WIDGETS, Scene
-from tests.libdnsapi.runtime.test_reflector import restore_a_backup
-from tests.libdnsapi.runtime.test_store import KEY, raw, sent
+from tests.libdnsapi.runtime.raw_objects import KEY, raw, sent
+from tests.libdnsapi.runtime.scene import WIDGETS, Scene, restore_a_backup
 
 Cache = Store[KubernetesObject] | SummaryStore[KubernetesObject, str]
 

@@ -2,16 +2,13 @@
 
 import orjson
 import pytest
-from pydantic import JsonValue
 from structlog.testing import capture_logs
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
 from libdnsapi.runtime.errors import UndecodableError
-from libdnsapi.runtime.rest import RawObject, raw_object
-from libdnsapi.runtime.rest import fields as fields_of
 from libdnsapi.runtime.store import Change, Store
+from tests.libdnsapi.runtime.raw_objects import KEY, raw, sent
 
-KEY = ObjectKey("ns", "one")
 Seen = list[tuple[str, int | None, int | None]]
 
 
@@ -20,15 +17,6 @@ class Widget(KubernetesObject):
 
     size: int = 0
     zones: tuple[str, ...] = ()
-
-
-def raw(name: str = "one", version: int = 1, *, metadata: JsonObject | None = None, **fields: JsonValue) -> bytes:
-    identity = {"name": name, "namespace": "ns", "resourceVersion": str(version)}
-    return orjson.dumps({"metadata": {**identity, **(metadata or {})}, **fields})
-
-
-def sent(name: str = "one", version: int = 1, *, metadata: JsonObject | None = None, **fields: JsonValue) -> RawObject:
-    return raw_object(fields_of(raw(name, version, metadata=metadata, **fields)))
 
 
 def names(store: Store[Widget]) -> list[str]:

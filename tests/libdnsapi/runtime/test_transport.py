@@ -3,58 +3,18 @@
 import asyncio
 import base64
 import ssl
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, aclosing, asynccontextmanager
+from contextlib import AsyncExitStack, aclosing
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 import trustme
-from aiohttp import test_utils, web
 
-from libdnsapi.runtime.connection import connect
 from libdnsapi.runtime.errors import UnavailableError
-from libdnsapi.runtime.metrics import Metrics
-from libdnsapi.runtime.transport import CONNECTIONS, HttpRequest, Transport
+from libdnsapi.runtime.transport import CONNECTIONS
 from tests.authorities import ODDITIES, issued
-from tests.libdnsapi.runtime.test_connection import kubeconfig
+from tests.libdnsapi.runtime.connections import GET, TOKEN, WATCH, connected, kubeconfig, serving, trusting
 from tests.proxies import refusing_proxy
-
-GET, WATCH, TOKEN = HttpRequest("GET", "/version"), HttpRequest("GET", "/watch"), {"token": "abc"}
-
-
-async def answer(request: web.BaseRequest) -> web.StreamResponse:
-    """Name the client's certificate. A watch gets one line, and stays open."""
-    if request.path == WATCH.path:
-        response = web.StreamResponse()
-        await response.prepare(request)
-        await response.write(b"{}\n")
-        await asyncio.Event().wait()
-    names = (request.get_extra_info("peercert") or {}).get("subjectAltName", [("", "anybody")])
-    return web.Response(text=names[0][1])
-
-
-@asynccontextmanager
-async def serving(context: ssl.SSLContext | None, port: int = 0) -> AsyncIterator[test_utils.RawTestServer]:
-    server = test_utils.RawTestServer(answer, port=port)
-    await server.start_server(ssl=context)
-    try:
-        yield server
-    finally:
-        await server.close()
-
-
-@asynccontextmanager
-async def connected(file: str) -> AsyncIterator[Transport]:
-    transport = Transport(await connect(file), user_agent="test", metrics=Metrics())
-    try:
-        yield transport
-    finally:
-        await transport.close()
-
-
-def trusting(folder: Path, server: test_utils.RawTestServer, authority: Path, user: dict = TOKEN) -> str:
-    return kubeconfig(folder, user, server=str(server.make_url("")), **{"certificate-authority": str(authority)})
 
 
 @pytest.mark.parametrize("oddity", ODDITIES)

@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.engine.adapter import Guard, Traits
 from libdnsapi.testing import conformance
 from libdnsapi.testing.memory import MemoryDialect
-from tests.libdnsapi.testing.test_memory_provider import setup_of
+from tests.libdnsapi.testing.setups import setup_of
 
 SUITE = conformance.TestTraits()
 OLD_DATA = SUITE.test_the_guard_refuses_a_change_of_old_data

@@ -13,16 +13,9 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, a, leaving, txt, unit_document
-from libdnsapi.testing.memory import MemoryProvider
-from tests.libdnsapi.testing.test_memory_provider import setup_of
+from tests.libdnsapi.testing.setups import memory_of, setup_of
 
 GUARDS = pytest.mark.parametrize("guard", Guard)
-
-
-def memory_of(world: TestedZone) -> MemoryProvider:
-    memory = world.provider.service
-    assert isinstance(memory, MemoryProvider)
-    return memory
 
 
 @GUARDS

@@ -4,17 +4,12 @@ from datetime import timedelta
 
 import pytest
 
+from tests.sources_controller.objects.sources import heir
 from tests.sources_controller.services import named, service
 from tests.sources_controller.world import CRDS, GATEWAYS, HTTP_ROUTES, SERVICES, Document, World, gateway, http_route
 
 OLD = {"apps/a A": ["192.0.2.7"]}
 HOSTS = ("a.example.com",)
-
-
-def heir(name: str = "heir", namespace: str = "apps", ip: str = "", **annotations: str) -> Document:
-    made = service(named(**annotations))
-    made["metadata"] |= {"name": name, "namespace": namespace}
-    return made | {"status": {"loadBalancer": {"ingress": [{"ip": ip}] if ip else []}}}
 
 
 async def after(world: World, minutes: float) -> dict[str, list[str]]:

@@ -1,39 +1,22 @@
 """target-from through the whole controller: lazily read, change-driven, fail-closed."""
 
 import asyncio
-from typing import Any
 
 import pytest
 
 from libdnsapi.api.meta import NAMESPACES, SECRETS, ResourceType
 from libdnsapi.testing.faults import Fault, refused
+from tests.sources_controller.objects.sources import ACCELERATORS, REFERENCE, TARGET, accelerator, referring_service
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, SERVICES, World, gateway, http_route
 
-ACCELERATORS = ResourceType("aga.k8s.aws", "v1beta1", "GlobalAccelerator", "globalaccelerators")
 CONFIG_MAPS = ResourceType("", "v1", "ConfigMap", "configmaps")
-REFERENCE = "globalaccelerators.aga.k8s.aws/infra/acc#{{ .status.dnsName }}"
-TARGET = "a1.example.net"
-
-
-def service(reference: str, name: str = "svc", namespace: str = "apps") -> dict[str, Any]:
-    annotations = {PREFIX + "hostname": f"{name}.example.com", PREFIX + "target-from": reference}
-    return {
-        "metadata": {"name": name, "namespace": namespace, "annotations": annotations},
-        "spec": {"type": "LoadBalancer", "clusterIP": "10.0.0.1"},
-        "status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.66"}]}},
-    }
-
-
-def accelerator(name: str = TARGET) -> dict[str, Any]:
-    status = {"dnsName": name} if name else {}
-    return {"metadata": {"name": "acc", "namespace": "infra"}, "status": status}
 
 
 @pytest.mark.spec("TF-BE-002", "TF-BE-009", "TF-GR-002", "TF-GR-003", "TF-GR-007")
 async def test_a_reference_is_followed_and_its_changes_are(world: World) -> None:
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     await world.start()
     assert world.records() == {"apps/svc CNAME": [TARGET]}
 
@@ -46,7 +29,7 @@ async def test_a_reference_is_followed_and_its_changes_are(world: World) -> None
 async def test_a_field_that_vanishes_is_held_and_then_follows(world: World) -> None:
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     await world.start()
 
     world.put(ACCELERATORS, accelerator(""))
@@ -64,7 +47,7 @@ async def test_a_policy_that_keeps_records_keeps_those_of_a_reference(world: Wor
     world.cluster_provider("main", "example-com", policy=policy)
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     await world.start()
 
     world.put(ACCELERATORS, accelerator(""))
@@ -91,7 +74,7 @@ async def test_an_unresolved_reference_publishes_nothing_and_is_told(world: Worl
     """Never a fall-through to the load balancer's own address, never a garbage target."""
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(reference))
+    world.put(SERVICES, referring_service(reference))
     await world.start()
 
     assert world.records() == {}
@@ -101,8 +84,8 @@ async def test_an_unresolved_reference_publishes_nothing_and_is_told(world: Worl
 @pytest.mark.spec("TF-SE-002")
 async def test_a_secret_is_never_read(world: World) -> None:
     world.put(SECRETS, {"metadata": {"name": "s", "namespace": "infra"}, "data": {"x": "aG9zdC5leGFtcGxlLmNvbQ=="}})
-    world.put(SERVICES, service("secrets/infra/s#{{ .data.x }}.example.net"))
-    world.put(SERVICES, service("secrets./infra/s#{{ .data.x }}.example.net", "dotted"))
+    world.put(SERVICES, referring_service("secrets/infra/s#{{ .data.x }}.example.net"))
+    world.put(SERVICES, referring_service("secrets./infra/s#{{ .data.x }}.example.net", "dotted"))
     await world.start()
 
     assert not [one for one in world.api.requests if one.resource.plural == "secrets"]
@@ -113,7 +96,7 @@ async def test_a_secret_is_never_read(world: World) -> None:
 async def test_what_may_not_be_read_holds_what_is_published(world: World) -> None:
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     await world.start()
     await world.stop()
     forbidden = refused(403, "Forbidden")
@@ -131,7 +114,7 @@ async def test_what_may_not_be_read_holds_what_is_published(world: World) -> Non
 async def test_with_get_alone_the_object_is_read_and_read_again(world: World) -> None:
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     world.api.fail(Fault(verb="list", resource=ACCELERATORS, error=refused(403, "Forbidden"), times=10_000))
     await world.start()
     assert world.records() == {"apps/svc CNAME": [TARGET]}
@@ -144,7 +127,7 @@ async def test_with_get_alone_the_object_is_read_and_read_again(world: World) ->
 @pytest.mark.spec("TF-BE-022")
 async def test_a_kind_installed_later_resolves_what_waits_for_it(world: World) -> None:
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     await world.start()
     assert world.records() == {}
 
@@ -156,7 +139,7 @@ async def test_a_kind_installed_later_resolves_what_waits_for_it(world: World) -
 @pytest.mark.spec("TF-BE-008")
 async def test_one_informer_serves_a_kind_and_namespace_and_stops_when_idle(world: World) -> None:
     for number in range(5):
-        world.put(SERVICES, service(f"configmaps/infra/c{number}#{{{{ .data.host }}}}", f"s{number}"))
+        world.put(SERVICES, referring_service(f"configmaps/infra/c{number}#{{{{ .data.host }}}}", f"s{number}"))
         config = {"metadata": {"name": f"c{number}", "namespace": "infra"}, "data": {"host": f"h{number}.example.net"}}
         world.put(CONFIG_MAPS, config)
     await world.start()
@@ -176,7 +159,7 @@ async def test_one_informer_serves_a_kind_and_namespace_and_stops_when_idle(worl
 @pytest.mark.spec("TF-SE-009")
 async def test_references_into_namespaces_that_are_not_there_cost_no_watch(world: World) -> None:
     for number in range(5):
-        world.put(SERVICES, service(f"configmaps/new-{number}/c#{{{{ .data.host }}}}", f"s{number}"))
+        world.put(SERVICES, referring_service(f"configmaps/new-{number}/c#{{{{ .data.host }}}}", f"s{number}"))
     await world.start()
     assert not [one for one in world.api.requests if one.resource == CONFIG_MAPS]
 
@@ -191,10 +174,10 @@ async def test_references_into_namespaces_that_are_not_there_cost_no_watch(world
 @pytest.mark.spec("TF-BE-008")
 async def test_evaluations_without_end_leave_one_timer_for_each_place(world: World) -> None:
     world.put(CONFIG_MAPS, {"metadata": {"name": "c", "namespace": "infra"}, "data": {"host": "h.example.net"}})
-    world.put(SERVICES, service("configmaps/infra/c#{{ .data.host }}"))
+    world.put(SERVICES, referring_service("configmaps/infra/c#{{ .data.host }}"))
     await world.start()
     for number in range(20):
-        found = service("configmaps/infra/c#{{ .data.host }}")
+        found = referring_service("configmaps/infra/c#{{ .data.host }}")
         found["metadata"]["labels"] = {"round": str(number)}
         world.put(SERVICES, found)
         await world.settle(1)

@@ -1,52 +1,26 @@
 """A right is taken away while the sources run, or missing from the start: nothing is withdrawn, and it is told."""
 
-from collections.abc import Callable
-
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import NAMESPACES, ResourceType
-from libdnsapi.testing.faults import Fault, Verb, refused
+from tests.sources_controller.objects.sources import READS, forbid, ingress, refusals
 from tests.sources_controller.world import (
     CRDS,
     GATEWAYS,
     HTTP_ROUTES,
     INGRESSES,
     SERVICES,
-    Document,
     World,
     gateway,
     http_route,
     load_balancer,
 )
 
-ALWAYS = 10**9
-READS: tuple[Verb, ...] = ("get", "list", "watch")
 LIVE = {"apps/www A", "apps/svc A", "apps/ing A"}
 KINDS = [SERVICES, INGRESSES, GATEWAYS, HTTP_ROUTES, NAMESPACES, ZONES, CLUSTER_DNS_PROVIDERS, CRDS, RECORD_SETS]
-
-
-def forbid(world: World, kind: ResourceType, *verbs: Verb) -> Callable[[], None]:
-    """Take rights away, also from watches that are open, and return what gives them back."""
-    error = refused(403, "Forbidden", "may not")
-    faults = [world.api.fail(Fault(error, verb=verb, resource=kind, times=ALWAYS)) for verb in verbs]
-    world.api.cut_watches()
-
-    def give_back() -> None:
-        for fault in faults:
-            fault.times = 0
-
-    return give_back
-
-
-def ingress(address: str = "192.0.2.5") -> Document:
-    return {
-        "metadata": {"name": "ing", "namespace": "apps"},
-        "spec": {"rules": [{"host": "ing.example.com"}]},
-        "status": {"loadBalancer": {"ingress": [{"ip": address}]}},
-    }
 
 
 def populate(world: World) -> None:
@@ -54,11 +28,6 @@ def populate(world: World) -> None:
     world.put(HTTP_ROUTES, http_route(hosts=("www.example.com",)))
     world.put(SERVICES, load_balancer("svc.example.com"))
     world.put(INGRESSES, ingress())
-
-
-def refusals(world: World, kind: ResourceType) -> float:
-    labels = {"resource": kind.plural, "reason": "Forbidden"}
-    return world.manager.metrics.registry.get_sample_value("dnsapi_informer_failures_total", labels) or 0
 
 
 @pytest.mark.slow

@@ -14,8 +14,8 @@ from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from tests.libdnsapi._sources.kinds.service.test_pods import members
-from tests.libdnsapi._sources.objects.test_compatibility import CLOUDFRONT, OLDER, POLICIES, node
+from tests.libdnsapi._sources.kinds.service.pods import members
+from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, OLDER, POLICIES, node
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,

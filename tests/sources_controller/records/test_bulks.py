@@ -4,7 +4,8 @@ import pytest
 
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
-from tests.sources_controller.objects.test_rights import forbid
+from tests.sources_controller.objects.sources import forbid
+from tests.sources_controller.records.zones import passes
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, INGRESSES, World, gateway, http_route
 
 BULK = 200
@@ -14,14 +15,6 @@ def populate(world: World) -> None:
     world.put(GATEWAYS, gateway())
     for number in range(BULK):
         world.put(HTTP_ROUTES, http_route(f"r{number}", hosts=(f"h{number}.example.com",)))
-
-
-def passes(world: World, controller: str) -> int:
-    """Return how often a controller has looked at anything."""
-    name = "controller_runtime_reconcile_total"
-    families = world.manager.metrics.registry.collect()
-    samples = [one for family in families for one in family.samples if one.name == name]
-    return int(sum(one.value for one in samples if one.labels["controller"] == controller))
 
 
 def writes(world: World, kind: ResourceType) -> int:

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE
 from sources_controller.assembly import WORKERS
-from tests.sources_controller.records.test_bulks import passes
+from tests.sources_controller.records.zones import passes
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, World, gateway, http_route
 
 ROUTES, ZONES = 40, 4

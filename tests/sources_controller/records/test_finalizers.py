@@ -3,23 +3,10 @@
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from tests.sources_controller.records.zones import TEAMS, TIME, WORKS, put_zone
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
-TIME = "2026-01-01T00:00:00Z"
-WORKS = {"type": "Programmed", "status": "True", "reason": "Programmed", "message": "", "lastTransitionTime": TIME}
 REFUSED = WORKS | {"type": "Accepted", "status": "False", "reason": "RecordSetConflict"}
-TEAMS = {"selector": {"matchLabels": {"dns": "yes"}}}
-
-
-def put_zone(world: World, *, pattern: str = ".*", quotas: object = None, **status: object) -> None:
-    rule = {"namespaces": TEAMS, "records": [{"name": {"pattern": pattern}, "types": ["A", "AAAA"]}]}
-    spec = world.api.read(ZONES, ObjectKey("dns", "example-com"))["spec"]
-    spec |= {"allowedRecordSets": [rule], "quotas": quotas}
-    metadata = {"namespace": "dns", "name": "example-com"}
-    world.put(NAMESPACES, {"metadata": {"name": "apps", "labels": {"dns": "yes"}}})
-    world.put(ZONES, {"metadata": metadata, "spec": spec, "status": {"conditions": [WORKS]} | status})
 
 
 def put_record_set(world: World, namespace: str, name: str, *conditions: dict) -> None:

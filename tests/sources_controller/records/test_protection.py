@@ -14,8 +14,9 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECORDSET_FINALIZER
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import condition
-from tests.libdnsapi._sources.pipelines.test_deployments import ready
-from tests.libdnsapi._sources.pipelines.test_renamed_pipelines import every, manage, managed, remove
+from tests.libdnsapi._sources.pipelines.accounts.renamed import every, manage, managed, remove
+from tests.libdnsapi._sources.pipelines.deployments import ready
+from tests.sources_controller.records.zones import edit_zone
 from tests.sources_controller.world import SERVICES, World, load_balancer
 
 __all__ = ["managed"]
@@ -23,11 +24,6 @@ __all__ = ["managed"]
 WEB = load_balancer("www.example.com")
 PENDING = WEB | {"status": {"loadBalancer": {}}}
 ELSEWHERE = {"include": ["example.org"]}
-
-
-def edit_zone(world: World, **changes: object) -> None:
-    (zone,) = every(world, ZONES)
-    world.put(ZONES, changed(zone, **changes))
 
 
 @pytest.mark.parametrize("spec", [{}, {"domainFilter": ELSEWHERE}])

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.reconciler import Result
 from sources_controller.reconciler import SourceReconciler
-from tests.sources_controller.records.test_finalizers import put_zone
+from tests.sources_controller.records.zones import put_zone
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import changed
+from tests.core_controller.zoneunit.edits import REFUSED, quota
 from tests.core_controller.zoneunit.objects import ZONE, allow, namespace, record_set, zone
-from tests.core_controller.zoneunit.plan.ownership.test_quotas import REFUSED, quota
 from tests.core_controller.zoneunit.reading import PROGRAMMED, words
 from tests.core_controller.zoneunit.world import World
 

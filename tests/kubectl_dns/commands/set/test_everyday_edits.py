@@ -20,7 +20,7 @@ from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.set.records import CONTRIBUTORS, SOURCES, of_type
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.libdnsapi.dns.test_advice import KEY
+from tests.libdnsapi.dns.keys import DKIM_KEY
 
 WWW, SPF = "www.example.com", "v=spf1 mx -all"
 
@@ -79,7 +79,7 @@ def test_each_record_of_ten_vendors_takes_one_command_and_loses_nothing(monkeypa
     vendors = yaml.safe_load(Path(__file__).with_name("vendors.yaml").read_text())
     for records in vendors.values():
         for record in records:
-            name, type_, value = record.replace("@", "www").replace("KEY", KEY).split(" ", 2)
+            name, type_, value = record.replace("@", "www").replace("KEY", DKIM_KEY).split(" ", 2)
             done = run("set", f"{name}.example.com", type_, value, "--add", "--strict")
             assert (done.status, "Warning" in done.err) == (0, False), done.err
             if name != "www" or "spf" not in value:
@@ -149,7 +149,7 @@ def test_create_offers_a_merged_policy_with_a_way_back(
 @pytest.mark.parametrize("command", ["create", "set --add"])
 @pytest.mark.parametrize(
     ("name", "old", "new"),
-    [("_dmarc", "v=DMARC1; p=none", "v=DMARC1; p=reject"), ("k._domainkey", "v=DKIM1; p=", f"p={KEY}")],
+    [("_dmarc", "v=DMARC1; p=none", "v=DMARC1; p=reject"), ("k._domainkey", "v=DKIM1; p=", f"p={DKIM_KEY}")],
     ids=["DMARC", "DKIM"],
 )
 def test_other_policies_can_only_be_replaced(

@@ -12,10 +12,10 @@ from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
-from tests.libdnsapi._sources.pipelines.test_deployments import warnings
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, zone
-from tests.libdnsapi._sources.records.test_contents import PLACEMENT, endpoint, merged
-from tests.libdnsapi._sources.records.test_missing_addresses import LIVE, PASSIVE, after, ingress
+from tests.libdnsapi._sources.pipelines.deployments import warnings
+from tests.libdnsapi._sources.pipelines.zones import pipeline, zone
+from tests.libdnsapi._sources.records.addresses import LIVE, PASSIVE, after, ingress
+from tests.libdnsapi._sources.records.contents import PLACEMENT, endpoint, merged
 from tests.sources_controller.world import INGRESSES, World
 
 ZONE = replace(zone("example.com"), provider=ProviderRef(name=CLOUDFLARE_PROVIDER, version="v1alpha1"))

@@ -6,6 +6,7 @@ import pytest
 
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, FIELD, LEVEL, OLDER, POLICIES, node, opt_in
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
@@ -19,25 +20,6 @@ from tests.sources_controller.world import (
     gateway,
     http_route,
 )
-
-LEVEL = {"level": 1}
-FIELD = "spec.compatibility.level: 1"
-OLDER = "external-dns.alpha.kubernetes.io/"
-CLOUDFRONT = "d111111abcdef8.cloudfront.net"
-POLICIES = {"aws-routing-policies": "true"}
-
-
-async def opt_in(world: World, **spec: object) -> None:
-    world.cluster_provider("main", "example-com", **{"compatibility": LEVEL, **spec})
-    await world.settle()
-
-
-def node(name: str, *internal: str, external: str, cordoned: bool = False) -> Document:
-    addresses = [
-        {"type": "ExternalIP", "address": external},
-        *({"type": "InternalIP", "address": one} for one in internal),
-    ]
-    return {"metadata": {"name": name}, "spec": {"unschedulable": cordoned}, "status": {"addresses": addresses}}
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import pytest
 
 from sources_controller.settings import SourcesSettings
-from tests.sources_controller.objects.test_references import ACCELERATORS, REFERENCE, TARGET, accelerator, service
+from tests.sources_controller.objects.sources import ACCELERATORS, REFERENCE, TARGET, accelerator, referring_service
 from tests.sources_controller.world import (
     CLUSTER_DNS_PROVIDERS,
     GATEWAYS,
@@ -59,7 +59,7 @@ def put_other_team(world: World, secret: str = SECRET, namespace: str = "infra")
 
 def put_references(world: World, references: Iterable[str]) -> None:
     for number, reference in enumerate(references):
-        world.put(SERVICES, service(reference, f"svc{number}"))
+        world.put(SERVICES, referring_service(reference, f"svc{number}"))
 
 
 async def test_private_fields_are_read_below_level_3_and_hidden_from_there_on(world: World) -> None:
@@ -109,7 +109,7 @@ async def test_a_kind_in_the_charts_references_is_read_whole(world: World, grant
 async def test_a_kind_that_the_sources_may_read_only_for_target_from_is_read_whole(world: World) -> None:
     world.install(ACCELERATORS)
     world.put(ACCELERATORS, accelerator())
-    world.put(SERVICES, service(REFERENCE))
+    world.put(SERVICES, referring_service(REFERENCE))
     set_level(world, 3)
     await world.start()
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.libdnsapi._sources.pipelines.test_deployments import ready, warnings
-from tests.libdnsapi._sources.records.test_missing_addresses import NAME, ROUTED, Put, after, held, ingress
+from tests.libdnsapi._sources.pipelines.deployments import ready, warnings
+from tests.libdnsapi._sources.records.addresses import NAME, ROUTED, Put, after, held, ingress
 from tests.sources_controller.services import endpoint
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, INGRESSES, World, gateway
 

@@ -5,9 +5,8 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.runtime.events import EVENTS
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from tests.libdnsapi._sources.pipelines.deployments import INSIDE, OUTSIDE, ingress, names, ready, warnings
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
@@ -23,35 +22,11 @@ from tests.sources_controller.world import (
 )
 
 EXPOSE = "external-dns.alpha.kubernetes.io/expose"
-INSIDE, OUTSIDE = "10.0.0.1", "198.51.100.1"
 GRACE = timedelta(seconds=10)
-
-
-def ingress(name: str = "shop", *, tls: tuple[str, ...] = (), **metadata: object) -> Document:
-    return {
-        "metadata": {"name": name, "namespace": "apps", **metadata},
-        "spec": {"rules": [{"host": f"{name}.example.com"}], "tls": [{"hosts": list(tls)}]},
-        "status": {"loadBalancer": {"ingress": [{"ip": OUTSIDE}]}},
-    }
-
-
-def names(world: World) -> set[str]:
-    return {one["spec"]["name"] for one in world.record_sets()}
 
 
 def by_zone(world: World) -> set[tuple[str, str]]:
     return {(one["spec"]["zoneRef"]["name"], one["spec"]["name"]) for one in world.record_sets()}
-
-
-def warnings(world: World) -> list[str]:
-    events = (world.api.read(EVENTS, key) for key in world.api.keys(EVENTS))
-    return sorted(one["reason"] for one in events if one and one["type"] == "Warning")
-
-
-def ready(world: World, name: str = "main", namespace: str = "") -> Document:
-    found = world.api.read(DNS_PROVIDERS if namespace else CLUSTER_DNS_PROVIDERS, ObjectKey(namespace, name))
-    assert found is not None
-    return dict(found["status"]["conditions"][0])
 
 
 async def horizons(world: World, public: dict[str, Any], internal: dict[str, Any]) -> None:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.libdnsapi._sources.kinds.openshift import test_openshift as openshift
-from tests.libdnsapi._sources.kinds.traefik import test_traefik as traefik
+from tests.libdnsapi._sources.kinds.openshift import openshift_objects as openshift
+from tests.libdnsapi._sources.kinds.traefik import traefik_objects as traefik
 from tests.sources_controller.world import Document, World
 
 CLASS = "kubernetes.io/ingress.class"

@@ -7,8 +7,11 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
-from tests.libdnsapi._sources.pipelines.accounts.test_managed import discovered, managed  # noqa: F401 — a fixture
-from tests.libdnsapi._sources.records.test_parent_zones import (
+from tests.libdnsapi._sources.pipelines.accounts.managed import (
+    discovered,
+    managed,  # noqa: F401 — a fixture
+)
+from tests.libdnsapi._sources.records.child_zones import (
     CHILD,
     SERVERS,
     add_child,

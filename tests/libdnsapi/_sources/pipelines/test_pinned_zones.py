@@ -6,9 +6,9 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
-from tests.libdnsapi._sources.pipelines.test_deployments import warnings
-from tests.libdnsapi._sources.pipelines.test_private_zones import HOST, put_zone, used
-from tests.libdnsapi._sources.records.test_missing_addresses import after, held
+from tests.libdnsapi._sources.pipelines.deployments import warnings
+from tests.libdnsapi._sources.pipelines.zones import HOST, put_zone, used
+from tests.libdnsapi._sources.records.addresses import after, held
 from tests.sources_controller.services import endpoint, service
 from tests.sources_controller.world import DNS_ENDPOINTS, SERVICES, Document, World
 

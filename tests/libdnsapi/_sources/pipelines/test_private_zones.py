@@ -10,33 +10,17 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
-from tests.libdnsapi._sources.pipelines.accounts.test_managed import SPEC
-from tests.libdnsapi._sources.pipelines.test_deployments import ready, warnings
-from tests.libdnsapi._sources.pipelines.test_zone_filters import listed, started
+from tests.libdnsapi._sources.pipelines.accounts.managed import SPEC
+from tests.libdnsapi._sources.pipelines.deployments import ready, warnings
+from tests.libdnsapi._sources.pipelines.filters import listed, started
+from tests.libdnsapi._sources.pipelines.zones import HOST, put_zone, used
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import service
 from tests.sources_controller.world import SERVICES, Document, World
 
-HOST = "db.in.example.com"
-SERVERS = ["ns.example.net"]
-DELEGATION = {"domainName": "in.example.com", "delegatedAt": "in.example.com", "nameServers": SERVERS}
-STATUS: dict[str, Document] = {
-    "public": {"provider": {"data": {"hostedZoneID": "Z1"}}, "nameServers": SERVERS, "childZones": [DELEGATION]},
-    "private": {"provider": {"data": {"hostedZoneID": "Z2"}}, "visibility": "Private"},
-    "old": {"provider": {"data": {"hostedZoneID": "Z2", "vpcs": [{"id": "vpc-1", "region": "eu-west-1"}]}}},
-    "unknown": {},
-}
-"""`old` is a private Zone as an older core reports it."""
 OUTSIDE = {"id": "ZOUT", "name": "example.com"}
 INSIDE = {"id": "ZIN", "name": "example.com", "private": True}
 SECOND = {"id": "ZTWO", "name": "example.com", "private": True}
-
-
-def put_zone(world: World, name: str, says: str = "") -> None:
-    """Put a Zone with a name such as `private-child`; it reports the visibility in its name unless `says` is given."""
-    visibility, level, *_ = name.split("-")
-    world.zone({"parent": "example.com", "child": "in.example.com"}[level], name)
-    world.put(ZONES, {"metadata": {"name": name, "namespace": "dns"}, "status": STATUS[says or visibility]})
 
 
 async def selecting(world: World, zone_type: str | None, zones: str, *, also: str = "") -> None:
@@ -46,10 +30,6 @@ async def selecting(world: World, zone_type: str | None, zones: str, *, also: st
     world.cluster_provider("main", "", zones={"refs": refs}, config={"aws-zone-type": zone_type} if zone_type else {})
     world.put(SERVICES, service({"hostname": HOST, "ttl": "1"}))
     await world.start()
-
-
-def used(world: World) -> set[str]:
-    return {one["spec"]["zoneRef"]["name"] for one in world.record_sets() if "deletionTimestamp" not in one["metadata"]}
 
 
 @pytest.mark.parametrize(

@@ -12,11 +12,13 @@ from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION,
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from tests.core_controller.zoneunit.objects import condition
-from tests.libdnsapi._sources.pipelines.accounts.test_managed import SPEC
-from tests.libdnsapi._sources.pipelines.test_deployments import ready
+from tests.libdnsapi._sources.pipelines.accounts.renamed import every, manage, managed, remove
+from tests.libdnsapi._sources.pipelines.deployments import ready
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import named, service
 from tests.sources_controller.world import SERVICES, Document, World
+
+__all__ = ["managed"]
 
 NEW = service(named(), {"ip": "192.0.2.8"})
 
@@ -29,28 +31,6 @@ def owners(world: World) -> list[str]:
     return sorted(name.rpartition("/")[2] for name in names)
 
 
-def every(world: World, resource: ResourceType) -> list[Document]:
-    return [world.api.read(resource, key) for key in world.api.keys(resource)]
-
-
-async def remove(world: World, pipeline: str) -> None:
-    await world.delete(CLUSTER_DNS_PROVIDERS, "", pipeline)
-    await world.settle()
-
-
-async def manage(world: World, name: str, namespace: str = "", **spec: object) -> None:
-    """Apply a managed pipeline, and let its identity find the hosted zone."""
-    spec = SPEC | {"domainFilter": {"include": ["example.com"]}, "credentialsRef": {"name": name}} | spec
-    document = {"metadata": {"name": name, "namespace": namespace}, "spec": spec}
-    world.put(DNS_PROVIDERS if namespace else CLUSTER_DNS_PROVIDERS, document)
-    await world.settle()
-    status = {"observedGeneration": 1, "conditions": [condition("Ready", "True", "Ready")]}
-    for identity in every(world, ROUTE53_IDENTITIES):
-        zones = [{"id": "Z1", "name": "example.com"}]
-        world.put(ROUTE53_IDENTITIES, identity | {"status": status | {"hostedZones": zones}})
-    await world.settle()
-
-
 @pytest.fixture
 async def name(world: World) -> OneName:
     world.put(SERVICES, service(named()))
@@ -58,17 +38,6 @@ async def name(world: World) -> OneName:
     made = OneName(world)
     await made.run()
     return made
-
-
-@pytest.fixture
-async def managed(world: World) -> World:
-    world.settings = world.settings.model_copy(update={"pipeline_namespace": "infra"})
-    await world.delete(ZONES, "dns", "example-com")
-    await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")
-    world.put(SERVICES, service(named()))
-    await world.start()
-    await manage(world, "main")
-    return world
 
 
 @pytest.mark.parametrize(("policy", "last"), [("sync", 8), ("upsert-only", 8), ("create-only", 7)])

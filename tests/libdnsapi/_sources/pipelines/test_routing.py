@@ -1,31 +1,13 @@
 """Which pipelines and Zones a name goes to; routing some gives what routing all gives."""
 
-from dataclasses import replace
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from libdnsapi._sources.objects.endpoints import EndpointOptions, RequestedPipelines, SourceEndpoint, SourceKey
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable, TargetZone
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.references import ProviderRef
-from libdnsapi.api.meta import ObjectKey
-
-PROVIDER = ProviderRef(name="route53.dns.appthrust.io", version="v1alpha1")
-
-
-def zone(domain: str, name: str = "", namespace: str = "dns") -> TargetZone:
-    return TargetZone(ObjectKey(namespace, name or domain), domain, PROVIDER)
-
-
-def pipeline(name: str, *zones: TargetZone, namespace: str = "", **fields: object) -> Pipeline:
-    return replace(Pipeline(ObjectKey(namespace, name), name, zones), **fields)
-
-
-def table(*pipelines: Pipeline) -> PipelineTable:
-    return PipelineTable({one.key: one for one in pipelines})
+from tests.libdnsapi._sources.pipelines.zones import pipeline, table, zone
 
 
 def endpoint(name: str, namespace: str = "apps", providers: str = "", cluster: str = "") -> SourceEndpoint:

@@ -10,19 +10,16 @@ from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.zone_filter import admits_domain
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
+from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ZoneDiscovery
 from libdnsapi.testing.faults import Fault, refused
-from tests.libdnsapi._sources.pipelines.accounts.test_managed import SPEC
-from tests.libdnsapi._sources.pipelines.test_deployments import names, ready, warnings
+from tests.libdnsapi._sources.pipelines.accounts.managed import SPEC
+from tests.libdnsapi._sources.pipelines.deployments import names, ready, warnings
+from tests.libdnsapi._sources.pipelines.filters import PUBLIC, listed, pipeline, started
 from tests.sources_controller.services import service
 from tests.sources_controller.world import SERVICES, World
-
-PUBLIC = [{"id": "ZCOM", "name": "example.com"}, {"id": "ZORG", "name": "example.org"}]
-PRIVATE = [{"id": "ZINSIDE", "name": "example.com"}]
-HOSTS = "com.example.com,staging.example.com,org.example.org"
 
 
 @pytest.mark.parametrize(
@@ -75,32 +72,6 @@ def test_an_expression_must_match_the_zones_that_are_listed(spec: dict[str, Any]
     source = ClusterDNSProvider.model_validate({"metadata": {"name": "x"}, "spec": body})
 
     assert admits_domain(source, pipeline_of(source, (), {}, "infra"), "example.com") is admitted
-
-
-def pipeline(world: World, **spec: object) -> None:
-    world.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "main"}, "spec": {**SPEC, "domainFilter": {}, **spec}})
-
-
-async def started(world: World, **spec: object) -> None:
-    world.settings = world.settings.model_copy(update={"pipeline_namespace": "infra"})
-    pipeline(world, **spec)
-    world.put(SERVICES, service({"hostname": HOSTS}))
-    await world.start()
-
-
-async def listed(world: World, public: list[dict[str, str]] = PUBLIC) -> None:
-    (key,) = world.api.keys(ROUTE53_IDENTITIES)
-    identity = world.api.read(ROUTE53_IDENTITIES, key)
-    assert identity is not None
-    condition = {"type": "Ready", "status": "True", "reason": "Ready", "message": ""}
-    status = {
-        "observedGeneration": 1,
-        "conditions": [{**condition, "lastTransitionTime": "2026-01-01T00:00:00Z"}],
-        "hostedZones": public,
-        "privateHostedZones": PRIVATE,
-    }
-    world.put(ROUTE53_IDENTITIES, {**identity, "status": status})
-    await world.settle()
 
 
 @pytest.mark.parametrize(

@@ -11,8 +11,8 @@ from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._alias_zones import alias_zone
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, zone
-from tests.libdnsapi._sources.records.test_contents import alias, endpoint, merged
+from tests.libdnsapi._sources.pipelines.zones import pipeline, zone
+from tests.libdnsapi._sources.records.contents import alias, endpoint, merged
 from tests.sources_controller.services import ELB, named, service
 from tests.sources_controller.services import endpoint as dns_endpoint
 from tests.sources_controller.world import DNS_ENDPOINTS, PREFIX, SERVICES, World

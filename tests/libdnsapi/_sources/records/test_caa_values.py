@@ -6,7 +6,7 @@ from libdnsapi._sources.objects.endpoints import EndpointOptions
 from libdnsapi._sources.records.plan import Create, HostSnapshot
 from libdnsapi._sources.records.previews import plan_host
 from libdnsapi.api.dns.recordset import RecordSet
-from tests.libdnsapi._sources.records.test_plan import HOST, TABLE, endpoint, existing, plan
+from tests.libdnsapi._sources.records.endpoints import HOST, TABLE, endpoint, existing, plan
 
 GOOD = endpoint('0 issue "ca.example"', type_="CAA", source="good")
 ODD = endpoint('0 issue "c\\344.example"', type_="CAA")

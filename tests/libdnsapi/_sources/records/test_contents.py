@@ -1,12 +1,11 @@
 """What the record sets of a name hold: merged, exclusive, aliased."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
 from typing import Any
 
 import pytest
 
-from libdnsapi._sources.objects.endpoints import EndpointOptions, SourceEndpoint, SourceKey
+from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.contents import merge
 from libdnsapi.api.dns.bodies import RecordType
@@ -14,27 +13,10 @@ from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import RFC2136_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns._alias_zones import AliasZone, alias_zone
 from libdnsapi.dns._endpoint_entries import body_of
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, zone
+from tests.libdnsapi._sources.pipelines.zones import pipeline, zone
+from tests.libdnsapi._sources.records.contents import PLACEMENT, alias, endpoint, merged
 
 ELB = "lb-1.eu-west-1.elb.amazonaws.com"
-PLACEMENT = ZonePlacement(pipeline("main", zone("example.com")), zone("example.com"))
-
-
-def endpoint(type_: str, *values: str, name: str = "one", age: int = 1, **options: object) -> SourceEndpoint:
-    created = datetime(2026, 1, age, tzinfo=UTC)
-    source = SourceKey("Service", "apps", name)
-    return SourceEndpoint("www.example.com", RecordType(type_), values, source, created, EndpointOptions(**options))
-
-
-def merged(
-    *endpoints: SourceEndpoint, name: str = "www", placement: ZonePlacement = PLACEMENT
-) -> tuple[dict[str, Any], list[str]]:
-    found = merge(name, placement, endpoints)
-    return {one.type.value: one.fields for one in found.contents}, [finding.reason for _, finding in found.findings]
-
-
-def alias(target: str, zone_id: str, *, health: bool = True) -> dict[str, Any]:
-    return {"options": {"alias": {"dnsName": f"{target}.", "hostedZoneID": zone_id, "evaluateTargetHealth": health}}}
 
 
 @pytest.mark.spec("SRC-EP-027")

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.libdnsapi._sources.records.test_members import OPT_IN, members, weighted
-from tests.sources_controller.objects.test_name_grace import heir
+from tests.libdnsapi._sources.records.contents import OPT_IN, members, weighted
+from tests.sources_controller.objects.sources import heir
 from tests.sources_controller.services import ELB
 from tests.sources_controller.world import SERVICES, World
 

@@ -1,7 +1,6 @@
 """Objects with routing policies: who publishes them, how they merge, and that a name changes over without a gap."""
 
 from collections.abc import AsyncIterator
-from typing import Any
 
 import pytest
 
@@ -10,10 +9,11 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.api.reasons import WarningReason
-from tests.libdnsapi._sources.kinds.istio import test_istio
-from tests.libdnsapi._sources.kinds.openshift import test_openshift
-from tests.libdnsapi._sources.kinds.traefik import test_traefik
-from tests.libdnsapi._sources.pipelines.test_deployments import ingress, warnings
+from tests.libdnsapi._sources.kinds.istio import istio_objects
+from tests.libdnsapi._sources.kinds.openshift import openshift_objects
+from tests.libdnsapi._sources.kinds.traefik import traefik_objects
+from tests.libdnsapi._sources.pipelines.deployments import ingress, warnings
+from tests.libdnsapi._sources.records.contents import OPT_IN, members, weighted
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
@@ -27,15 +27,9 @@ from tests.sources_controller.world import (
     World,
     gateway,
     http_route,
-    values_of,
 )
 
-OPT_IN = {"aws-routing-policies": "true"}
 ONE, TWO = "192.0.2.1", "192.0.2.2"
-
-
-def weighted(identifier: str, weight: str = "1", **more: str) -> dict[str, str]:
-    return {"set_identifier": identifier, "aws_weight": weight, **more}
 
 
 def primary(identifier: str) -> dict[str, str]:
@@ -47,15 +41,6 @@ def entry(identifier: str, type_: str, target: str, **properties: str) -> Docume
         {"name": name if name == "alias" else f"aws/{name}", "value": text} for name, text in properties.items()
     ]
     return dict(endpoint(type_, target, setIdentifier=identifier, providerSpecific=specific)["spec"]["endpoints"][0])
-
-
-def members(world: World) -> dict[str, tuple[list[str], Any]]:
-    """Return values and weight by type and identifier."""
-    specs = (one["spec"] for one in world.record_sets())
-    return {
-        f"{one['type']} {one.get('setIdentifier', '')}".strip(): (values_of(one), one.get("options", {}).get("weight"))
-        for one in specs
-    }
 
 
 @pytest.fixture
@@ -89,10 +74,10 @@ async def test_every_kind_of_source_publishes_members() -> None:
         (INGRESSES, ingress()),
         (HTTP_ROUTES, http_route(hosts=("route.example.com",))),
         (DNS_ENDPOINTS, endpoint("A", ONE)),
-        (test_istio.ISTIO_GATEWAYS, test_istio.istio_gateway("istio.example.com", target=ONE)),
-        (test_istio.VIRTUAL_SERVICES, test_istio.virtual_service("istio.example.com", target=ONE)),
-        (test_traefik.HTTP, test_traefik.route("Host(`traefik.example.com`)", target=ONE)),
-        (test_openshift.ROUTES, test_openshift.route(test_openshift.router(host="openshift.example.com"))),
+        (istio_objects.ISTIO_GATEWAYS, istio_objects.istio_gateway("istio.example.com", target=ONE)),
+        (istio_objects.VIRTUAL_SERVICES, istio_objects.virtual_service("istio.example.com", target=ONE)),
+        (traefik_objects.HTTP, traefik_objects.route("Host(`traefik.example.com`)", target=ONE)),
+        (openshift_objects.ROUTES, openshift_objects.route(openshift_objects.router(host="openshift.example.com"))),
     ]
     world = World(source=list(KINDS))
     world.install(GATEWAYS, *(kind for kind, _ in objects[2:]))

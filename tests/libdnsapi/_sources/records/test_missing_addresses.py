@@ -1,7 +1,6 @@
 """A protected Zone keeps a record whose object lacks only the address of its load balancer."""
 
 from collections.abc import Callable
-from datetime import timedelta
 
 import pytest
 
@@ -10,15 +9,27 @@ from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOT
 from libdnsapi.api.meta import ResourceType
 from sources_controller.settings import KNOWN_SOURCES, SourcesSettings
 from tests.apiserver.manifests import changed
-from tests.libdnsapi._sources.pipelines.test_deployments import ready
-from tests.sources_controller.records.test_protection import edit_zone
+from tests.libdnsapi._sources.pipelines.deployments import ready
+from tests.libdnsapi._sources.records.addresses import (
+    ADDRESS,
+    CLEARED,
+    LIVE,
+    NAME,
+    PASSIVE,
+    ROUTED,
+    Put,
+    after,
+    held,
+    ingress,
+    named,
+)
+from tests.sources_controller.records.zones import edit_zone
 from tests.sources_controller.world import (
     ENDPOINT_SLICES,
     GATEWAYS,
     HTTP_ROUTES,
     INGRESSES,
     NODES,
-    PREFIX,
     SERVICES,
     Document,
     World,
@@ -27,26 +38,10 @@ from tests.sources_controller.world import (
     load_balancer,
 )
 
-NAME, ADDRESS = "www.example.com", "192.0.2.7"
 ISTIO_GATEWAYS = ResourceType("networking.istio.io", "v1", "Gateway", "gateways")
 VIRTUAL_SERVICES = ResourceType("networking.istio.io", "v1", "VirtualService", "virtualservices")
 INGRESS_ROUTES = ResourceType("traefik.io", "v1alpha1", "IngressRoute", "ingressroutes")
 OPENSHIFT_ROUTES = ResourceType("route.openshift.io", "v1", "Route", "routes")
-CLEARED = {"status": {"loadBalancer": {}}}
-LIVE = {"conditions": [{"type": "Programmed", "status": "True", "reason": "Programmed", "message": ""}]}
-LIVE["conditions"][0]["lastTransitionTime"] = "2026-01-01T00:00:00Z"
-PASSIVE = {"conditions": [LIVE["conditions"][0] | {"status": "False", "reason": "Passive"}]}
-Put = tuple[ResourceType, Document]
-
-
-def named(name: str = "web", **annotations: str) -> Document:
-    given = {PREFIX + key.replace("_", "-"): value for key, value in annotations.items()}
-    return {"metadata": {"name": name, "namespace": "apps", "annotations": given}}
-
-
-def ingress(name: str = "web", address: str = ADDRESS, host: str = NAME, **annotations: str) -> Document:
-    status = {"status": {"loadBalancer": {"ingress": [{"ip": address}]}}} if address else CLEARED
-    return named(name, **annotations) | {"spec": {"rules": [{"host": host}]}} | status
 
 
 def router(canonical: str = "router.example.net", admitted: str = "True") -> Document:
@@ -62,7 +57,6 @@ ISTIO = named("gw") | {"spec": {"selector": {"istio": "in"}, "servers": [{"hosts
 ANY_HOST = changed(ISTIO, spec__servers=[{"hosts": ["*"]}])
 VIRTUAL = VIRTUAL_SERVICES, named() | {"spec": {"hosts": [NAME], "gateways": ["gw"]}}
 TRAEFIK = named(target_from=FROM_BALANCER) | {"spec": {"routes": [{"match": f"Host(`{NAME}`)"}]}}
-ROUTED = [(GATEWAYS, gateway()), (HTTP_ROUTES, http_route(hosts=(NAME,)))]
 KINDS: dict[str, tuple[list[Put], Put]] = {
     "Ingress": ([(INGRESSES, ingress())], (INGRESSES, ingress(address=""))),
     "Service": ([(SERVICES, load_balancer(NAME))], (SERVICES, load_balancer(NAME) | CLEARED)),
@@ -92,21 +86,8 @@ async def publish(world: World, *objects: Put, **settings: object) -> dict[str, 
     return world.records()
 
 
-async def after(world: World, *objects: Put, minutes: int = 6) -> dict[str, list[str]]:
-    for one in objects:
-        world.put(*one)
-    await world.settle()
-    await world.clock.advance(timedelta(minutes=minutes))
-    await world.settle(8)
-    return world.records()
-
-
 def marked(world: World) -> bool:
     return any(KEPT_WITHOUT_ADDRESS_ANNOTATION in one["metadata"]["annotations"] for one in world.record_sets())
-
-
-def held(world: World) -> float | None:
-    return world.manager.metrics.registry.get_sample_value("dnsapi_sources_held")
 
 
 @pytest.mark.slow

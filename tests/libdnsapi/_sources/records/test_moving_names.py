@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.libdnsapi._sources.records.test_type_changes import ADDRESS, CDN, HOST, put, warnings
+from tests.libdnsapi._sources.records.type_changes import ADDRESS, CDN, HOST, put, warnings
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import named, service
 from tests.sources_controller.world import SERVICES, Document, World

@@ -8,38 +8,12 @@ import pytest
 from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
 from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi._sources.records.desired import desired
-from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Mark, Orphan, Update
-from libdnsapi._sources.records.previews import plan_host
+from libdnsapi._sources.records.plan import Create, Delete, Mark, Orphan, Update
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, table, zone
-
-HOST = HostKey("apps", "www.example.com")
-MAIN = pipeline("main", zone("example.com"))
-TABLE = table(MAIN)
-
-
-def endpoint(*values: str, type_: str = "A", source: str = "one") -> SourceEndpoint:
-    return SourceEndpoint(HOST.hostname, RecordType(type_), values, SourceKey("Service", "apps", source))
-
-
-def existing(*endpoints: SourceEndpoint, **metadata: object) -> RecordSet:
-    """Return the RecordSet that these endpoints were published as."""
-    body: dict[str, Any] = desired(HOST, endpoints, TABLE).record_sets[0].body()
-    body["metadata"] = {**body["metadata"], "uid": "u", "resourceVersion": "5", **metadata}
-    return RecordSet.model_validate(body)
-
-
-def plan(*endpoints: SourceEndpoint, **fields: object) -> list[Any]:
-    return plan_host(HostSnapshot(HOST, endpoints, fields.pop("table", TABLE), **fields)).actions
-
-
-def kinds(actions: list[Any]) -> list[type]:
-    return [type(action) for action in actions]
-
-
-OLD = endpoint("192.0.2.1")
+from tests.libdnsapi._sources.pipelines.zones import pipeline, table, zone
+from tests.libdnsapi._sources.records.endpoints import HOST, OLD, TABLE, endpoint, existing, kinds, plan
 
 
 @pytest.mark.spec("SRC-EP-031")

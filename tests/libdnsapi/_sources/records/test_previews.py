@@ -1,34 +1,31 @@
 """Pipelines that take over from ExternalDNS, and their previews."""
 
 from dataclasses import replace
-from typing import Any
 
 import pytest
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
 from libdnsapi._sources.pipelines.model import Pipeline
-from libdnsapi._sources.records.desired import desired
 from libdnsapi._sources.records.plan import Create, Delete, HostSnapshot, Update
 from libdnsapi._sources.records.previews import plan_host
-from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.api.dns.recordset import RecordSet
 from tests.core_controller.zoneunit.objects import condition
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, table, zone
-from tests.libdnsapi._sources.records.test_plan import HOST, MAIN, OLD, endpoint, existing, kinds, plan
+from tests.libdnsapi._sources.pipelines.zones import pipeline, table, zone
+from tests.libdnsapi._sources.records.endpoints import (
+    HOST,
+    MAIN,
+    OLD,
+    TAKES,
+    endpoint,
+    existing,
+    kinds,
+    made_by,
+    plan,
+    stored,
+)
 
-TAKES = replace(MAIN, take_over=MarkerSettings(txt_owner_id="prod"), policy="upsert-only")
 PREVIEW = replace(TAKES, preview=True)
 ALIAS = endpoint("lb-1.eu-west-1.elb.amazonaws.com", type_="CNAME")
 LEFT = {"warnings": [{"reason": "AliasLeftBehind", "message": ""}]}
-
-
-def stored(body: dict[str, Any], **status: object) -> RecordSet:
-    metadata = {**body["metadata"], "uid": "u", "resourceVersion": "5"}
-    return RecordSet.model_validate({**body, "metadata": metadata, "status": status})
-
-
-def made_by(maker: Pipeline, asked: SourceEndpoint = OLD, **status: object) -> RecordSet:
-    return stored(desired(HOST, [asked], table(maker)).record_sets[0].body(), **status)
 
 
 def test_a_take_over_asks_for_its_owners_marker_and_corrects_unless_it_only_creates() -> None:

@@ -5,8 +5,8 @@ import random
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.sources_controller.random_worlds import fresh, published
 from tests.sources_controller.services import ELB, endpoint, named, service
-from tests.sources_controller.test_random_worlds import fresh, published
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
     GATEWAYS,

@@ -5,8 +5,7 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.api.bridge.names import BRIDGE_GROUP
-from tests.libdnsapi._sources.records.test_plan import OLD
-from tests.libdnsapi._sources.records.test_previews import TAKES, made_by
+from tests.libdnsapi._sources.records.endpoints import OLD, TAKES, made_by
 
 
 @pytest.mark.parametrize(

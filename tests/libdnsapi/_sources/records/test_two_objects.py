@@ -17,7 +17,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RECORDSET_FINALIZER, ROUTE53_PROVIDER
-from tests.libdnsapi._sources.pipelines.test_routing import pipeline, table, zone
+from tests.libdnsapi._sources.pipelines.zones import pipeline, table, zone
 
 HOST = HostKey("apps", "www.example.com")
 ADDRESSES = {"A", "AAAA", "CNAME"}

@@ -9,14 +9,13 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.runtime.events import EVENTS
 from libdnsapi.testing.kubernetes import Fault, refused
+from tests.libdnsapi._sources.records.type_changes import ADDRESS, CDN, HOST, put, warnings
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import DNS_ENDPOINTS, SERVICES, Document, World
 
 pytestmark = pytest.mark.spec("ROUTE-LC-013")
 
-CDN = "cdn.example.net"
-ADDRESS, HOST = service(named()), service(named(target=CDN))
 BOTH = service(named(), {"ip": "192.0.2.7"}, {"ip": "2001:db8::7"})
 CHANGES = {
     # the kind, the object before and after, the types before and after
@@ -39,11 +38,6 @@ async def name() -> AsyncIterator[OneName]:
     await world.stop()
 
 
-async def put(name: OneName, document: Document, kind: ResourceType = SERVICES) -> None:
-    name.world.put(kind, document)
-    await name.run()
-
-
 async def block(name: OneName) -> None:
     """Publish an address, then ask for a CNAME that conflicts with somebody else's record."""
     await put(name, ADDRESS)
@@ -55,13 +49,6 @@ async def block(name: OneName) -> None:
 async def restart(world: World) -> None:
     await world.stop()
     await world.start()
-
-
-async def warnings(world: World) -> list[tuple[str, str]]:
-    """Return reason and note of the Events which say that an old record stays."""
-    await world.settle(11)
-    events = [world.api.read(EVENTS, key) for key in world.api.keys(EVENTS)]
-    return [(one["reason"], one["note"]) for one in events if one and "stays" in one["note"]]
 
 
 @every_change

@@ -11,7 +11,7 @@ from libdnsapi.testing.items import DOMAIN, a, item, leaving
 from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, RECORD, Calls, Cluster, Site
 from tests.libdnsapi.engine._zone.private import ALLOWED, ONE, TWO
 from tests.libdnsapi.engine.budget.account import Account
-from tests.libdnsapi.engine.budget.test_changes_first import NEW, publish, records
+from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 from tests.route53_controller.members import alias_to
 
 

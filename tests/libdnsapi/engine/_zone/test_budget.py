@@ -7,27 +7,13 @@ import pytest
 from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.errors import TooLargeError
 from libdnsapi.testing.kubernetes import Fault
+from tests.libdnsapi.engine._zone.slices import PER_SLICE, fill, slice_items
 from tests.libdnsapi.engine._zone.world import UNIT, World, a, slice_document, with_settings
 
 pytestmark = pytest.mark.slow
-
-PER_SLICE = 100
-
-
-async def fill(world: World, count: int) -> None:
-    """Place so many items in slices."""
-    for start in range(0, count, PER_SLICE):
-        document = slice_document(f"example-com-{start // PER_SLICE:03d}")
-        document["spec"]["recordSets"] = slice_items(start, min(count, start + PER_SLICE))  # type: ignore[index,call-overload]
-        world.kubernetes.seed(ZONE_UNIT_SLICES, document)
-    world.sync()
-
-
-def slice_items(start: int, end: int) -> list[JsonObject]:
-    return [a(f"n{number:05d}", f"192.0.2.{number % 250}") for number in range(start, end)]
 
 
 def total(world: World) -> int:

@@ -6,15 +6,12 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from route53_controller.aws import wire
+from tests.libdnsapi.engine._zone.items import txt
 from tests.libdnsapi.engine._zone.strangers import zone_with
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, World, a, cname, item, leaving
 
 CHALLENGE = f"_acme-challenge.{DOMAIN}"
 SPF = RecordSet(RecordKey(DOMAIN, "TXT"), 300, ('"v=spf1 -all"',))
-
-
-def txt(name: str, *values: str, **more: object) -> JsonObject:
-    return item(name, "TXT", ttl=300, txt={"values": list(values)}, claim="txt", **more)
 
 
 def ns(name: str, *servers: str) -> JsonObject:

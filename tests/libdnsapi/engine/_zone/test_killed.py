@@ -1,33 +1,13 @@
 """A controller that is killed in a bulk: the next one sends nothing twice and takes nothing for somebody else's."""
 
 from collections import Counter
-from collections.abc import Sequence
 from datetime import timedelta
 
 import pytest
 
-from route53_controller.aws.api import ChangeInfo, RecordSetChange
-from tests.libdnsapi.engine._zone.test_budget import fill
+from tests.libdnsapi.engine._zone.interruptions import KilledError, killed_at
+from tests.libdnsapi.engine._zone.slices import fill
 from tests.libdnsapi.engine._zone.world import World
-
-
-class KilledError(Exception):
-    """The process ends here."""
-
-
-def killed_at(world: World, call: int, *, arrives: bool) -> None:
-    """Have the process end in the place of the answer to this batch, which arrives at Route 53 or not."""
-    answer, calls = world.route53.change_record_sets, Counter[str]()
-
-    async def change_record_sets(zone_id: str, changes: Sequence[RecordSetChange]) -> ChangeInfo:
-        calls["all"] += 1
-        if calls["all"] != call:
-            return await answer(zone_id, changes)
-        if arrives:
-            await answer(zone_id, changes)
-        raise KilledError
-
-    world.route53.change_record_sets = change_record_sets  # type: ignore[method-assign]
 
 
 async def go_on(world: World) -> None:

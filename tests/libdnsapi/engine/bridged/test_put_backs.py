@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.engine._zone.plan.sending import replaced
 from libdnsapi.testing.items import a, cname, leaving
-from tests.libdnsapi.engine.bridged.test_refusals import BAD, NAMES, NEW, OLD, TAKE_OVER, WatchedZone
+from tests.libdnsapi.engine.bridged.watched_zone import BAD, NAMES, NEW, OLD, TAKE_OVER, WatchedZone
 
 OUTAGE = timedelta(minutes=20)
 

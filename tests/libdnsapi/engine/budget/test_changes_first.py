@@ -2,27 +2,10 @@
 
 import pytest
 
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.libdnsapi.engine._zone.world import a
 from tests.libdnsapi.engine.budget.account import CHANGE, Account
-
-NEW = "198.51.100.1"
-
-
-def records(count: int, edited: int = 0) -> list[JsonObject]:
-    return [a(f"r{n}", NEW, generation=2) if n < edited else a(f"r{n}") for n in range(count)]
-
-
-async def publish(account: Account, count: int, *, rest: bool = False) -> float:
-    """Give each zone its records, turn the budget on, and return the time."""
-    for zone in range(len(account.keys)):
-        await account.want(zone, *records(count))
-    for _ in range(100):
-        await account.after(0.5)
-    assert not any(map(account.has_pending, range(len(account.keys))))
-    account.limit(rest=rest)
-    return account.clock.monotonic()
+from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 
 
 @pytest.mark.repetition

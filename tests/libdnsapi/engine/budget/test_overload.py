@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.libdnsapi.engine.budget.account import Account
-from tests.libdnsapi.engine.budget.test_changes_first import NEW, publish, records
+from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 
 
 @pytest.mark.repetition

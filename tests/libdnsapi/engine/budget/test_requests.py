@@ -1,41 +1,10 @@
-import asyncio
-from datetime import timedelta
-
 import pytest
-from prometheus_client import CollectorRegistry
 
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import Caller, DeferredError
-from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.budget.metrics import BudgetMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
-from libdnsapi.testing.clock import FakeClock, settle
-
-
-class Clients:
-    """Callers of one budget; `served` has the names of those that were let through, in order."""
-
-    def __init__(self, rate: float = 5, burst: float = 10) -> None:
-        self.clock = FakeClock()
-        self.metrics = BudgetMetrics(CollectorRegistry(), "test")
-        self.budget = RequestBudget(Limits(rate, burst), self.clock, self.metrics.of("platform/main"))
-        self.served: list[str] = []
-        self.tasks: list[asyncio.Task[None]] = []
-
-    async def ask(self, name: str, count: int = 1, *, zone: str = "Z1", priority: Priority = Priority.USER) -> None:
-        for _ in range(count):
-            self.tasks.append(asyncio.create_task(self._ask(name, zone, priority)))
-        await settle()
-
-    async def _ask(self, name: str, zone: str, priority: Priority) -> None:
-        await self.budget.acquire(priority, zone)
-        self.served.append(name)
-
-    async def after(self, seconds: float) -> list[str]:
-        """Return who was served in the next seconds."""
-        before = len(self.served)
-        await self.clock.advance(timedelta(seconds=seconds))
-        return self.served[before:]
+from libdnsapi.testing.clock import settle
+from tests.libdnsapi.engine.budget.callers import Clients
 
 
 @pytest.mark.spec("R53-BU-001")

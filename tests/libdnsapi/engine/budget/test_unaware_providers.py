@@ -10,7 +10,7 @@ from libdnsapi.engine.budget._callers import Caller, DeferredError
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime._turns import CURRENT, Turn
 from libdnsapi.testing.clock import settle
-from tests.libdnsapi.engine.budget.test_requests import Clients
+from tests.libdnsapi.engine.budget.callers import Clients
 
 
 async def exhausted() -> tuple[Clients, Caller]:

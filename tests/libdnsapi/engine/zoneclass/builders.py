@@ -6,6 +6,8 @@ from pathlib import Path
 from e2e.kube import load_documents
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.route53.identity import Route53Identity
+from tests.route53_controller.identity.builders import identity
 
 PROVIDER_FILE = Path(__file__).parents[4] / "charts/dnsapi/charts/route53/files/provider.yaml"
 
@@ -40,3 +42,15 @@ def provider() -> Provider:
     (document,) = load_documents(PROVIDER_FILE.read_text())
     document["metadata"] |= {"uid": "uid-3", "generation": 1}
     return Provider.model_validate(document)
+
+
+def accepted_identity(status: str = "True", generation: int = 1) -> Route53Identity:
+    condition = {
+        "type": "Accepted",
+        "status": status,
+        "reason": "Accepted" if status == "True" else "DeniedByPolicy",
+        "message": "",
+        "observedGeneration": generation,
+        "lastTransitionTime": "2026-01-01T00:00:00Z",
+    }
+    return identity(status={"conditions": [condition]})

@@ -13,23 +13,11 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.zoneclass.plan import ClassPlan, acceptance, plan
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
-from tests.libdnsapi.engine.zoneclass.builders import zone_class
+from tests.libdnsapi.engine.zoneclass.builders import accepted_identity, zone_class
 from tests.route53_controller.identity.builders import identity
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 GOOD = ZonePolicy()
-
-
-def accepted_identity(status: str = "True", generation: int = 1) -> Route53Identity:
-    condition = {
-        "type": "Accepted",
-        "status": status,
-        "reason": "Accepted" if status == "True" else "DeniedByPolicy",
-        "message": "",
-        "observedGeneration": generation,
-        "lastTransitionTime": "2026-01-01T00:00:00Z",
-    }
-    return identity(status={"conditions": [condition]})
 
 
 def snapshot(

@@ -6,7 +6,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, cname, record_set, renamed, zone
-from tests.core_controller.zoneunit.plan.status.test_kstatus import told
+from tests.core_controller.zoneunit.plan.status.progress import told
 from tests.core_controller.zoneunit.reading import WWW, items, message, words, zone_message, zone_words
 from tests.core_controller.zoneunit.world import World
 

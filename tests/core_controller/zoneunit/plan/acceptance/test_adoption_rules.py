@@ -4,9 +4,9 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from tests.core_controller.zoneunit.edits import annotate, with_a_team
 from tests.core_controller.zoneunit.objects import ZONE, provider, record_set, renamed, zone
 from tests.core_controller.zoneunit.pieces import addresses
-from tests.core_controller.zoneunit.plan.deletion.test_retention import annotate, with_a_team
 from tests.core_controller.zoneunit.reading import TEAM_WWW, WWW, message, words
 from tests.core_controller.zoneunit.world import World
 

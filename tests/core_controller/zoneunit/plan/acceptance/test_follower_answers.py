@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.core_controller.zoneunit.families import CHILD, FIRST, SECOND, assign
-from tests.core_controller.zoneunit.plan.acceptance.test_follower_serving import (
+from tests.core_controller.zoneunit.plan.acceptance.followers import (
     APEX_TTL,
     FOLLOWER,
     STANDBY,

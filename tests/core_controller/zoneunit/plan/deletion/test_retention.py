@@ -9,15 +9,14 @@ from core_controller.zoneunit.snapshot import LedgerLimits, UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.testing.clock import FakeClock
+from tests.core_controller.zoneunit.edits import annotate, annotation, with_a_team
 from tests.core_controller.zoneunit.objects import (
     ZONE,
     Body,
-    allow,
     cname,
-    namespace,
     platform,
     record_set,
     renamed,
@@ -39,32 +38,14 @@ def annotated(body: Body, **annotations: str) -> Body:
     return resource, document | {"metadata": meta | annotation(**annotations)}
 
 
-def annotation(**annotations: str | None) -> JsonObject:
-    """Return what metadata holds of annotations of our group, underscores standing for hyphens."""
-    return {"annotations": {f"dns.appthrust.io/{name.replace('_', '-')}": v for name, v in annotations.items()}}
-
-
 def retaining(body: Body) -> Body:
     """Return the claim with the wish to leave its record set behind."""
     return annotated(body, deletion_policy="Retain")
 
 
-async def annotate(world: World, key: ObjectKey, **annotations: str | None) -> None:
-    resource = ZONES if key == ZONE else RECORD_SETS
-    await world.edit(resource, key, {"metadata": annotation(**annotations)})
-    await world.settle()
-
-
 async def step(world: World) -> None:
     await world.sync()
     await world.reconcile()
-
-
-async def with_a_team(world: World, *claims: Body) -> World:
-    """Return a world with a Zone that admits the namespace team, and claims that are programmed."""
-    world.put(namespace("team", dns="yes"), zone(allowedRecordSets=[allow()]), *claims)
-    await world.settle()
-    return world
 
 
 async def test_a_deleted_claim_leaves_its_record_set_behind_and_no_mark(served: World) -> None:

@@ -8,8 +8,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, Body, allow, namespace, provider, record_set, renamed, zone
 from tests.core_controller.zoneunit.pieces import addresses
-from tests.core_controller.zoneunit.plan.status.test_notices import warnings
-from tests.core_controller.zoneunit.reading import PROGRAMMED, message, words
+from tests.core_controller.zoneunit.reading import PROGRAMMED, message, warnings, words
 from tests.core_controller.zoneunit.world import World
 
 FIRST, SECOND = ObjectKey("a", "a"), ObjectKey("b", "aaaa")

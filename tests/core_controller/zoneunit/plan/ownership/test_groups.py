@@ -8,9 +8,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.contracts import NOTE, contract, platform_with
+from tests.core_controller.zoneunit.edits import forced, step
 from tests.core_controller.zoneunit.objects import ZONE, Body, allow, namespace, record_set, renamed, zone
-from tests.core_controller.zoneunit.plan.ownership.test_handover import step
-from tests.core_controller.zoneunit.plan.ownership.test_recreated import forced
 from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, items, message, words
 from tests.core_controller.zoneunit.world import World
 

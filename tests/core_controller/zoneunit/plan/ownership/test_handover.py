@@ -7,19 +7,13 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.testing.kubernetes import Fault, refused
+from tests.core_controller.zoneunit.edits import step
 from tests.core_controller.zoneunit.objects import allow, cname, namespace, record_set, renamed, zone
 from tests.core_controller.zoneunit.reading import WWW, items
 from tests.core_controller.zoneunit.world import World
 
 SUCCESSOR = ObjectKey("platform", "successor")
 STEPS = 60
-
-
-async def step(world: World, *, provide: bool) -> None:
-    await world.sync()
-    await world.reconcile()
-    if provide:
-        await world.provide()
 
 
 async def step_until(world: World, holds: Callable[[], bool], then: Callable[[], Awaitable[None]]) -> None:

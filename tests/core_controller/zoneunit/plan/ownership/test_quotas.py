@@ -14,15 +14,10 @@ from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.contract._specs.zones import check_quotas
 from tests.apiserver.manifests import changed
 from tests.core_controller.grants import world as grants_world
+from tests.core_controller.zoneunit.edits import REFUSED, quota
 from tests.core_controller.zoneunit.objects import ZONE, allow, cname, namespace, record_set, renamed, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, items, message, words
 from tests.core_controller.zoneunit.world import World
-
-REFUSED = {"Accepted": ("False", "QuotaExceeded")}
-
-
-def quota(name: str = "teams", **limits: int) -> JsonObject:
-    return {"name": name, "namespaces": {"selector": {"matchLabels": {"limited": "yes"}}}, **limits}
 
 
 async def set_quotas(world: World, *quotas: JsonObject) -> None:

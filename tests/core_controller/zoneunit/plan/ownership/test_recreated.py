@@ -7,21 +7,14 @@ import pytest
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from tests.core_controller.zoneunit.edits import forced
 from tests.core_controller.zoneunit.objects import ZONE, platform, provider, record_set, renamed, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, words, zone_words
 from tests.core_controller.zoneunit.world import World
 
 OTHER: JsonObject = {"addresses": ["192.0.2.99"]}
 WAITING = {"Accepted": ("Unknown", "Reconciling"), "Programmed": ("Unknown", "Reconciling")}
-
-
-async def forced(world: World, resource: ResourceType, key: ObjectKey) -> None:
-    """Take a claim away past its finalizer, as people do who are in a hurry; time passes."""
-    await world.settle()
-    await world.edit(resource, key, {"metadata": {"finalizers": []}})
-    await world.delete(resource, key)
-    await world.settle()
 
 
 async def look(world: World, times: int = 6) -> None:

@@ -5,7 +5,7 @@ import pytest
 from core_controller.zoneunit.plan.status.dnssec import signing_advice, signing_events
 from libdnsapi.api.dns.zone import Zone
 from tests.apiserver.manifests import ZONE, changed
-from tests.libdnsapi.dns.test_dnssec import DS, KEY, OTHER
+from tests.libdnsapi.dns.keys import DS, KEY, OTHER
 
 READY, UNSIGNED = {"state": "Ready", "keys": [KEY]}, {"state": "Unsigned", "keys": []}
 DENIED = {"state": "Unknown", "waitsFor": {"cause": "Repair", "needsPerson": True}}

@@ -1,16 +1,11 @@
 """Reconciling and Stalled exist only while they are true, and cost no write."""
 
-from libdnsapi.api._kstatus import KSTATUS_TYPES
-from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
-from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, allow, cname, namespace, record_set, renamed, zone
+from tests.core_controller.zoneunit.plan.status.progress import told
 from tests.core_controller.zoneunit.reading import TEAM_WWW, WWW
 from tests.core_controller.zoneunit.world import World
-
-
-def told(claim: Zone | RecordSet) -> list[str]:
-    return [f"{one.type}={one.status} {one.reason}" for one in claim.status.conditions if one.type in KSTATUS_TYPES]
 
 
 async def with_conflict(world: World) -> None:

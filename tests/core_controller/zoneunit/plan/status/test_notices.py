@@ -7,9 +7,9 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.runtime.events import PATIENCE, Event
+from libdnsapi.runtime.events import PATIENCE
 from tests.core_controller.zoneunit.objects import ZONE, Body, allow, cname, namespace, record_set, renamed, zone
-from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, message, words
+from tests.core_controller.zoneunit.reading import PROGRAMMED, WWW, message, told, warnings, words
 from tests.core_controller.zoneunit.world import World
 from tests.manifests import document
 
@@ -37,17 +37,6 @@ async def teams(served: World) -> World:
     served.put(*(namespace(name, dns="yes") for name in ("team-a", "team-b")))
     await served.edit(ZONES, ZONE, {"spec": {"allowedRecordSets": [allow()]}})
     return served
-
-
-def warnings(world: World, key: ObjectKey) -> dict[str, str]:
-    """Return the warnings of a RecordSet by reason."""
-    return {each.reason: each.message for each in world.record_set(key).status.warnings or ()}
-
-
-def told(world: World, key: ObjectKey, reason: str) -> list[Event]:
-    """Return the Warning Events about an object with a reason."""
-    about = [one for one in world.recorder.events if (one.regarding.namespace, one.regarding.name) == key]
-    return [one for one in about if (one.type, one.reason) == ("Warning", reason)]
 
 
 async def test_the_full_name_stands_in_status_and_message(served: World) -> None:

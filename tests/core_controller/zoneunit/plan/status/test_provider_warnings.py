@@ -5,7 +5,7 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, record_set
-from tests.core_controller.zoneunit.plan.status.test_notices import told, warnings
+from tests.core_controller.zoneunit.reading import told, warnings
 from tests.core_controller.zoneunit.world import World
 
 WWW = ObjectKey("platform", "www")

@@ -5,29 +5,15 @@ from typing import Any
 import pytest
 
 from libdnsapi._sources.kinds.istio.evaluation import IstioGateway, VirtualService, binds
-from libdnsapi.api.meta import ResourceType
 from sources_controller.settings import ALL_SOURCES
-from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES, World
-
-ISTIO_GATEWAYS = ResourceType("networking.istio.io", "v1", "Gateway", "gateways")
-VIRTUAL_SERVICES = ResourceType("networking.istio.io", "v1", "VirtualService", "virtualservices")
-SELECTOR = {"istio": "ingressgateway"}
-
-
-def istio_gateway(*hosts: str, **annotations: str) -> dict[str, Any]:
-    given = {PREFIX + key.replace("_", "-"): value for key, value in annotations.items()}
-    return {
-        "metadata": {"name": "gw", "namespace": "infra", "annotations": given},
-        "spec": {"selector": SELECTOR, "servers": [{"hosts": list(hosts)}]},
-    }
-
-
-def virtual_service(*hosts: str, gateways: tuple[str, ...] = ("infra/gw",), **annotations: str) -> dict[str, Any]:
-    given = {PREFIX + key.replace("_", "-"): value for key, value in annotations.items()}
-    return {
-        "metadata": {"name": "vs", "namespace": "apps", "annotations": given},
-        "spec": {"hosts": list(hosts), "gateways": list(gateways)},
-    }
+from tests.libdnsapi._sources.kinds.istio.istio_objects import (
+    ISTIO_GATEWAYS,
+    SELECTOR,
+    VIRTUAL_SERVICES,
+    istio_gateway,
+    virtual_service,
+)
+from tests.sources_controller.world import INGRESSES, SERVICES, World
 
 
 def service(ip: str = "192.0.2.1") -> dict[str, Any]:

@@ -4,31 +4,14 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 
 import pytest
 
-from libdnsapi.api.meta import ResourceType
 from sources_controller.settings import ALL_SOURCES, SourcesSettings
-from tests.sources_controller.objects.test_rights import READS, forbid
-from tests.sources_controller.world import CRDS, PREFIX, SERVICES, Document, World, load_balancer
+from tests.libdnsapi._sources.kinds.openshift.openshift_objects import HOST, ROUTES, route, router
+from tests.sources_controller.objects.sources import READS, forbid
+from tests.sources_controller.world import CRDS, SERVICES, Document, World, load_balancer
 
-ROUTES = ResourceType("route.openshift.io", "v1", "Route", "routes")
-HOST = "a.example.com"
 LIVE = {"apps/a CNAME": ["default.example.net"]}
 KEY_IF_SEEN = "{{ or .Spec.TLS.Key .Spec.TLS.Termination }}.example.com"
 Make = Callable[..., Awaitable[World]]
-
-
-def router(name: str = "default", admitted: str = "True", **fields: str) -> Document:
-    conditions = [{"type": "Admitted", "status": admitted}] if admitted else []
-    reported = {"host": HOST, "routerName": name, "routerCanonicalHostname": f"{name}.example.net"}
-    return {**reported, "conditions": conditions, **fields}
-
-
-def route(*routers: Document, host: str = HOST, **annotations: str) -> Document:
-    given = {PREFIX + key: value for key, value in annotations.items()}
-    return {
-        "metadata": {"name": "web", "namespace": "apps", "annotations": given},
-        "spec": {"host": host, "tls": {"termination": "edge", "key": "private"}},
-        "status": {"ingress": list(routers) or None},
-    }
 
 
 @pytest.fixture

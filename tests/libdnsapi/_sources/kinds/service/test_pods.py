@@ -1,12 +1,11 @@
 """The pods of headless Services."""
 
-from libdnsapi.api.meta import ResourceType
-from tests.libdnsapi._sources.objects.test_compatibility import FIELD, LEVEL, node, opt_in
-from tests.sources_controller.objects.test_rights import READS, forbid, ingress, refusals
+from tests.libdnsapi._sources.kinds.service.pods import PODS, members
+from tests.libdnsapi._sources.objects.compatibility import FIELD, LEVEL, node, opt_in
+from tests.sources_controller.objects.sources import READS, forbid, ingress, refusals
 from tests.sources_controller.services import named, service
 from tests.sources_controller.world import ENDPOINT_SLICES, INGRESSES, NODES, PREFIX, SERVICES, Document, World
 
-PODS = ResourceType("", "v1", "Pod", "pods")
 PRIVATE = {"apps/a A": ["10.0.0.1"]}
 PUBLIC = {"apps/a A": ["203.0.113.50"], "apps/db-0.a A": ["203.0.113.50"]}
 
@@ -14,12 +13,6 @@ PUBLIC = {"apps/a A": ["203.0.113.50"], "apps/db-0.a A": ["203.0.113.50"]}
 def pod(target: str = "203.0.113.50") -> Document:
     metadata = {"namespace": "apps", "name": "db-0", "annotations": {PREFIX + "target": target}}
     return {"metadata": metadata, "spec": {"hostname": "db-0", "subdomain": "other"}}
-
-
-def members(address: str = "10.0.0.1", name: str = "db-0", kind: str = "Pod") -> Document:
-    metadata = {"namespace": "apps", "name": "svc", "labels": {"kubernetes.io/service-name": "svc"}}
-    member = {"addresses": [address], "nodeName": "one", "targetRef": {"kind": kind, "name": name}}
-    return {"metadata": metadata, "addressType": "IPv4", "endpoints": [member]}
 
 
 def headless(world: World, **annotations: str) -> None:

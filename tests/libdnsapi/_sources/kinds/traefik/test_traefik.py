@@ -7,23 +7,11 @@ import pytest
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.dns._traefik_rules import RuleError, rule_hosts
 from sources_controller.settings import ALL_SOURCES
-from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES, Document, World, load_balancer
+from tests.libdnsapi._sources.kinds.traefik.traefik_objects import HTTP, KINDS, LEGACY, TARGET, TCP, UDP, route
+from tests.sources_controller.world import INGRESSES, SERVICES, Document, World, load_balancer
 
-KINDS = HTTP, TCP, UDP, LEGACY = (
-    ResourceType("traefik.io", "v1alpha1", "IngressRoute", "ingressroutes"),
-    ResourceType("traefik.io", "v1alpha1", "IngressRouteTCP", "ingressroutetcps"),
-    ResourceType("traefik.io", "v1alpha1", "IngressRouteUDP", "ingressrouteudps"),
-    ResourceType("traefik.containo.us", "v1alpha1", "IngressRoute", "ingressroutes"),
-)
-TARGET = "192.0.2.1"
 A = "Host(`a.example.com`)"
 Make = Callable[..., Awaitable[World]]
-
-
-def route(*rules: str, **annotations: str) -> Document:
-    given = {PREFIX + key.replace("_", "-"): value for key, value in ({"target": TARGET} | annotations).items()}
-    routes = [{"match": rule, "services": [{"name": "app"}]} if rule else {"services": []} for rule in rules]
-    return {"metadata": {"name": "web", "namespace": "apps", "annotations": given}, "spec": {"routes": routes}}
 
 
 @pytest.fixture

@@ -12,39 +12,10 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53._account import account_id
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.testing.faults import Fault, Verb, refused
-from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
+from tests.libdnsapi._sources.pipelines.accounts.managed import ROLE, SPEC, discovered, managed
+from tests.sources_controller.world import World
 
-ROLE = "arn:aws:iam::111122223333:role/external-dns"
-SPEC: dict[str, Any] = {
-    "type": "aws",
-    "config": {"aws-assume-role": ROLE, "aws-assume-role-external-id": "xid", "aws-region": "eu-west-1"},
-    "domainFilter": {"include": ["prod.example.com"], "exclude": ["internal.prod.example.com"]},
-    "allowedNamespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "apps"}}},
-    "allowedRecords": {},
-}
-FOUND = [
-    {"id": "Z1", "name": "prod.example.com"},
-    {"id": "Z2", "name": "internal.prod.example.com"},
-    {"id": "Z3", "name": "other.example.com"},
-]
-
-
-@pytest.fixture
-async def managed(world: World) -> World:
-    await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")
-    world.settings = world.settings.model_copy(update={"pipeline_namespace": "infra"})
-    world.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "prod"}, "spec": SPEC})
-    world.put(GATEWAYS, gateway())
-    world.put(HTTP_ROUTES, http_route(hosts=("www.prod.example.com",)))
-    await world.start()
-    return world
-
-
-async def discovered(world: World) -> None:
-    (key,) = world.api.keys(ROUTE53_IDENTITIES)
-    identity = world.api.read(ROUTE53_IDENTITIES, key)
-    world.put(ROUTE53_IDENTITIES, {**identity, "status": {"hostedZones": FOUND}})
-    await world.settle()
+__all__ = ["managed"]
 
 
 @pytest.mark.spec("ROUTE-CO-002", "ROUTE-MG-001")

@@ -10,7 +10,11 @@ from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec
-from tests.libdnsapi._sources.pipelines.accounts.test_managed_providers import apply, specs, started  # noqa: F401 — a fixture
+from tests.libdnsapi._sources.pipelines.accounts.managed import (
+    apply,
+    specs,
+    started,  # noqa: F401 — a fixture
+)
 from tests.sources_controller.world import World
 
 DOMAIN = "foo.example.org"

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
-from tests.libdnsapi._sources.pipelines.accounts.test_managed_providers import specs
+from tests.libdnsapi._sources.pipelines.accounts.managed import specs
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 CONFIG = {"webhook-instance": "unifi", "webhook-zones": "Foo.example.org.=_dnsapi/txt,\n b.test=@/A"}

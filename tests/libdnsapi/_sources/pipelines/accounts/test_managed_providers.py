@@ -9,34 +9,18 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns._described import DESCRIBED
 from libdnsapi.api.externaldns._types import PipelineType, Setting
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
+from libdnsapi.api.externaldns.dnsprovider import DNS_PROVIDERS
 from libdnsapi.api.externaldns.rfc2136 import server_of
-from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITIES
-from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
+from tests.libdnsapi._sources.pipelines.accounts.managed import apply, specs, started
+from tests.sources_controller.world import World
+
+__all__ = ["started"]
 
 CLOUDFLARE = {"type": "cloudflare", "domainFilter": {"include": ["foo.example.org"]}}
 SERVER = {"rfc2136-host": "ns1.example.org", "rfc2136-tsig-keyname": "key.", "rfc2136-zone": "Foo.example.org., b.test"}
 RFC2136 = {"type": "rfc2136", "config": SERVER}
-
-
-@pytest.fixture
-async def started(world: World) -> World:
-    await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")
-    world.put(GATEWAYS, gateway())
-    world.put(HTTP_ROUTES, http_route(hosts=("www.foo.example.org",)))
-    await world.start()
-    return world
-
-
-async def apply(world: World, spec: dict[str, Any]) -> None:
-    spec = {"credentialsRef": {"name": "mine"}, **spec}
-    world.put(DNS_PROVIDERS, {"metadata": {"namespace": "apps", "name": "foo"}, "spec": spec})
-    await world.settle()
-
-
-def specs(world: World, resource: ResourceType) -> list[Any]:
-    return [world.api.read(resource, key)["spec"] for key in world.api.keys(resource) if key.namespace == "apps"]
 
 
 async def test_the_zones_of_a_cloudflare_token_are_adopted_and_published_into(started: World) -> None:

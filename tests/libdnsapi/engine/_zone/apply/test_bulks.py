@@ -10,7 +10,7 @@ from libdnsapi.engine._pacing_limits import BETWEEN_EDITS, COLLECTING_EDITS_END,
 from libdnsapi.engine._zone.memory.ledger_cache import LedgerCache
 from libdnsapi.engine._zone.observe.polling import pause_after
 from libdnsapi.engine.errors import Failure
-from tests.libdnsapi.engine._zone.apply.test_sending import SLICE, with_slice
+from tests.libdnsapi.engine._zone.slices import SLICE, with_slice
 from tests.libdnsapi.engine._zone.world import SETTINGS, World, a, item, leaving, slice_document
 
 ITEMS = [a(f"n{number}") for number in range(SMALL + 1)]

@@ -9,23 +9,12 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.state import UnitState, item_hash
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.errors import KubernetesError, UnavailableError
 from libdnsapi.testing.kubernetes import Fault
 from route53_controller.aws.api import ChangeInfo, RecordSetChange
-from tests.libdnsapi.engine._zone.observe.test_reading_gives_way import Journal
-from tests.libdnsapi.engine._zone.world import SETTINGS, UNIT, World, a, leaving, slice_document
-
-SLICE = ObjectKey(UNIT.namespace, "example-com-000")
-
-
-async def with_slice(*items: JsonObject, settings: ZoneUnitSettings = SETTINGS) -> World:
-    world = World(settings=settings)
-    await world.run()
-    document = slice_document(SLICE.name)
-    document["spec"]["recordSets"] = list(items)  # type: ignore[index,call-overload]
-    world.put(ZONE_UNIT_SLICES, document)
-    return world
+from tests.libdnsapi.engine._zone.interruptions import Journal
+from tests.libdnsapi.engine._zone.slices import SLICE, with_slice
+from tests.libdnsapi.engine._zone.world import World, a, leaving, slice_document
 
 
 def watch_calls(world: World) -> list[list[str]]:

@@ -10,8 +10,8 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.errors import Failure
-from tests.libdnsapi.engine._zone.apply.test_sending import SLICE, with_slice
-from tests.libdnsapi.engine._zone.observe.test_reading_gives_way import Journal
+from tests.libdnsapi.engine._zone.interruptions import Journal
+from tests.libdnsapi.engine._zone.slices import SLICE, with_slice
 from tests.libdnsapi.engine._zone.world import UNIT, World, a, leaving
 
 

@@ -3,28 +3,12 @@
 import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.testing.conformance.provider import TestedZone
-from libdnsapi.testing.items import DOMAIN, a, cname, item, leaving, rdata, txt, unit_document
-from tests.libdnsapi.engine._zone.plan.warnings.test_neighbours import DRIFT, theirs, warned, zone_with
+from libdnsapi.testing.items import DOMAIN, a, cname, item, leaving, txt, unit_document
+from tests.libdnsapi.engine._zone.observe.referrers import HOST, OTHER, REFERRERS, TARGET, WWW, dangling
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import DRIFT, theirs, warned, zone_with
 from tests.libdnsapi.engine._zone.world import World
-
-HOST = f"host.sub.{DOMAIN}"
-TARGET, WWW = a("host.sub"), cname("www", HOST)
-EXCHANGES = [{"preference": 1, "exchange": name} for name in (HOST, "mx.example.net")]
-REFERRERS = {
-    "CNAME": WWW,
-    "MX": item("www", "MX", ttl=300, mx={"records": EXCHANGES}),
-    "SRV": rdata("_sip._tcp", "SRV", f"1 1 5060 {HOST}.", claim="www"),
-}
-OTHER = ObjectKey("dns", "secret")
-
-
-async def dangling(world: TestedZone, *items: JsonObject) -> list[str]:
-    await world.set_items(*items)
-    await world.run()
-    return [name for name, text in warned(world).items() if text.startswith("DanglingTarget")]
 
 
 @pytest.mark.parametrize("www", REFERRERS.values(), ids=REFERRERS)

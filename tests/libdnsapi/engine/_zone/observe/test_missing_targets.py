@@ -11,8 +11,8 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.conformance.provider import TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving, rdata, txt, unit_document
-from tests.libdnsapi.engine._zone.observe.test_dangling import HOST, OTHER, REFERRERS, TARGET, WWW, dangling
-from tests.libdnsapi.engine._zone.plan.warnings.test_neighbours import DRIFT, theirs, warned, zone_with
+from tests.libdnsapi.engine._zone.observe.referrers import HOST, OTHER, REFERRERS, TARGET, WWW, dangling
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import DRIFT, theirs, warned, zone_with
 from tests.simulation.judge.resolver import Served, resolve
 from tests.simulation.world.records import Key, Record
 

@@ -21,9 +21,8 @@ from tests.libdnsapi.engine._zone.plan.cases import (
     Case,
     Sent,
 )
-from tests.libdnsapi.engine._zone.plan.evidence.test_ownership import DECIDED_BY, KINDS
-from tests.libdnsapi.engine._zone.plan.evidence.test_phases import WAYS
-from tests.libdnsapi.engine._zone.plan.names.test_decisions import STAYS
+from tests.libdnsapi.engine._zone.plan.evidence.tables import DECIDED_BY, KINDS, WAYS
+from tests.libdnsapi.engine._zone.plan.names.decisions import STAYS
 
 
 def released(case: Case) -> names.NameContext:

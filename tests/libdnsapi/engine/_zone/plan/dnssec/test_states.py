@@ -23,7 +23,7 @@ from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.apiserver.manifests import changed
-from tests.libdnsapi.dns.test_dnssec import DS, KEY, OTHER
+from tests.libdnsapi.dns.keys import DS, KEY, OTHER
 from tests.libdnsapi.engine._zone.plan.rush import snapshot_of
 
 NOW, HOUR = datetime(2026, 3, 1, tzinfo=UTC), timedelta(hours=1)

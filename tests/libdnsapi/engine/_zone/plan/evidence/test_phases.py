@@ -20,34 +20,7 @@ from tests.libdnsapi.engine._zone.plan.cases import (
     Case,
     Sent,
 )
-
-LOST, PARTLY = Answer.NONE, Answer.REFUSED_AFTER_A_PART
-WAYS = {
-    "the intent is stored": (Case(OLD, [Sent(answer=LOST, over=False)]), Phase.UNANSWERED),
-    "it shows, but the call may still arrive": (Case(NEW, [Sent(answer=LOST, over=False)]), Phase.UNANSWERED),
-    "it is accepted": (Case(NEW, [Sent(over=False)]), Phase.PENDING),
-    "a restart forgot that it was over": (Case(NEW, [Sent(over=False, age=900)]), Phase.PENDING),
-    "it is refused after a part": (Case(NEW, [Sent(answer=PARTLY, over=False)], traits=LISTING), Phase.PENDING),
-    "reads could show it, but do not": (Case(OLD, [Sent(over=False)], traits=LISTING), Phase.PENDING),
-    "reads show it while it is pending": (Case(NEW, [Sent(over=False)], traits=LISTING), Phase.LISTED),
-    "the call can no longer arrive": (Case(NEW, [Sent(answer=LOST, age=900)]), Phase.UNPROVEN),
-    "the name is read after a refusal": (Case(OLD, [Sent(answer=PARTLY)]), Phase.UNPROVEN),
-    "the read shows the earlier state": (Case(OLD, [Sent()]), Phase.LAGGING),
-    "the read lacks a new record set": (Case(None, [Sent(None)]), Phase.LAGGING),
-    "the read has a deleted record set": (Case(OLD, [Sent(OLD, None)]), Phase.LAGGING),
-    "the read shows it": (Case(NEW, [Sent()]), Phase.APPLIED),
-    "the read shows a later edit": (Case(THEIRS, [Sent()]), Phase.APPLIED),
-    "reads cannot lag so long": (Case(OLD, [Sent(age=600)]), Phase.APPLIED),
-    "the provider keeps altering it": (Case(OLD, [Sent()], is_repeat=True), Phase.APPLIED),
-    "a weak provider may still show it": (Case(OLD, [Sent(age=29)], traits=WEAK), Phase.LAGGING),
-    "a weak provider never shows it": (Case(OLD, [Sent(age=30)], traits=WEAK), Phase.IGNORED),
-    "a weak provider drops it again": (Case(OLD, [Sent()], traits=WEAK, is_repeat=True), Phase.IGNORED),
-    "it shows after all": (Case(NEW, [Sent(age=300)], traits=WEAK), Phase.APPLIED),
-    "its item was deleted meanwhile": (
-        Case(None, [Sent(None, age=599)], replace(MARKED, leaving=True), WEAK),
-        Phase.LAGGING,
-    ),
-}
+from tests.libdnsapi.engine._zone.plan.evidence.tables import LOST, PARTLY, WAYS
 
 
 @pytest.mark.parametrize(("case", "phase"), WAYS.values(), ids=WAYS)

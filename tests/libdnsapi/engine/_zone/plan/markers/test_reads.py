@@ -7,9 +7,9 @@ import pytest
 from libdnsapi.testing import items
 from libdnsapi.testing.conformance._markers import OURS, THEIRS, texts
 from libdnsapi.testing.conformance._take_over import BY_MARKER
-from tests.libdnsapi.engine._zone.plan.markers.test_removal import kept, marked, removing, text_names, written
-from tests.libdnsapi.engine._zone.plan.names.test_conflicts import zone_with
-from tests.libdnsapi.engine._zone.plan.names.test_take_over_from_external_dns import marker, record
+from tests.libdnsapi.engine._zone.plan.markers.zones import kept, marked, removing, text_names, written
+from tests.libdnsapi.engine._zone.plan.names.marked_records import marker, record
+from tests.libdnsapi.engine._zone.strangers import zone_with
 from tests.libdnsapi.engine._zone.world import a
 
 

@@ -13,52 +13,15 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.plan.markers import removal
 from libdnsapi.engine.adapter import Guard, NameChange, RecordKey, RecordSet, Traits
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.conformance._markers import OURS, REQUEST, THEIRS, texts
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, a, leaving, slice_document, txt
 from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, Site
-from tests.libdnsapi.testing.test_memory_provider import STRONG, setup_of
-from tests.libdnsapi.testing.test_weak_providers import memory_of
+from tests.libdnsapi.engine._zone.plan.markers.zones import Zone, kept, marked, removing, short, text_names, written
+from tests.libdnsapi.testing.setups import STRONG, memory_of
 
 TAKES_OVER: JsonObject = {"enabled": True, "whenMissing": "Create", "marker": {"txtOwnerId": "prod"}}
 GUARDS = pytest.mark.parametrize("guard", Guard)
-Zone = dict[str, str]
-"""`NAME TYPE [IDENTIFIER]` and the values, separated by `|`."""
-
-
-async def written(zone: Zone, traits: Traits = STRONG, **settings: object) -> TestedZone:
-    world = await TestedZone.open(setup_of(traits), **settings)
-    for text, values in zone.items():
-        name, type_, *identifier = text.split()
-        key = RecordKey(f"{name}.{DOMAIN}".removeprefix("@."), type_, *identifier)
-        quoted = (f'"{value}"' if type_ == "TXT" else value for value in values.split("|"))
-        memory_of(world).put(world.zone_id, RecordSet(key, 300, tuple(quoted)))
-    await world.annotate(reconcile_request="written")
-    await world.run()
-    world.forget_calls()
-    return world
-
-
-def marked(count: int) -> Zone:
-    return {key: value for n in range(count) for key, value in ((f"n{n} A", "192.0.2.1"), (f"a-n{n} TXT", OURS))}
-
-
-def short(name: str) -> str:
-    return name.removesuffix(DOMAIN).removesuffix(".") or "@"
-
-
-async def text_names(world: TestedZone) -> set[str]:
-    return {short(key.name) for key in await world.standing() if key.type == "TXT"}
-
-
-def kept(world: TestedZone) -> dict[str, str]:
-    return {short(each.name): each.reason for each in world.markers().kept or ()}
-
-
-async def removing(world: TestedZone, request: str = REQUEST) -> None:
-    await world.annotate(remove_markers=request)
-    await world.run()
 
 
 async def test_only_the_active_cluster_takes_over_from_external_dns_and_removes_markers() -> None:

@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance._markers import OURS, REQUEST, texts
 from libdnsapi.testing.items import leaving
-from tests.libdnsapi.engine._zone.plan.names.test_take_over_members import (
+from tests.libdnsapi.engine._zone.plan.names.marked_members import (
     BLUE,
     GREEN,
     NOT_MARKED,

@@ -6,9 +6,9 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns._markers import marker_names
 from libdnsapi.testing.items import DOMAIN, a, cname, item, leaving, rdata, txt
-from tests.libdnsapi.engine._zone.observe.test_dangling import dangling
-from tests.libdnsapi.engine._zone.plan.names.test_groups import PROGRAMMED
-from tests.libdnsapi.engine._zone.plan.warnings.test_neighbours import warned
+from tests.libdnsapi.engine._zone.observe.referrers import dangling
+from tests.libdnsapi.engine._zone.plan.names.groups import PROGRAMMED
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import warned
 from tests.libdnsapi.engine._zone.world import World
 from tests.route53_controller.members import alias_to
 

@@ -11,7 +11,7 @@ from libdnsapi.engine.adapter import Guard, NameChange, Traits
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import DOMAIN, a, leaving, ns, rdata
-from tests.libdnsapi.testing.test_memory_provider import setup_of
+from tests.libdnsapi.testing.setups import setup_of
 
 TRAITS = Traits(guard=Guard.CONTENT, atomic=True)
 DRIFT = timedelta(minutes=15)

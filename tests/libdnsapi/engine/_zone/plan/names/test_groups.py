@@ -4,52 +4,25 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Failure
-from route53_controller.aws.api import ChangeAction, RecordSetChange
-from route53_controller.dialect import ROUTE53
+from tests.libdnsapi.engine._zone.plan.names.groups import (
+    CONFLICT,
+    DEFERRED,
+    PROGRAMMED,
+    member,
+    publish,
+    published,
+    refuse,
+    standing,
+    stranger_puts,
+)
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, World, a, cname, leaving, slice_document
 
-CONFLICT, PROGRAMMED, DEFERRED = "False ProviderConflict", "True Programmed", "False ProviderChangeDeferred"
 SIMPLE = a("www", claim="simple")
-
-
-def member(name: str, options: JsonObject | None = None, **more: object) -> JsonObject:
-    return a("www", claim=name, setIdentifier=name, options=options or {"weight": 1}, **more)
-
-
-async def publish(world: World, *items: JsonObject) -> list[list[str]]:
-    """Return the batches that this causes, with `-` for a deletion and `+` for a creation."""
-    before = len(world.route53.batches)
-    await world.set_items(*items)
-    await world.run(settled=timedelta(seconds=20))
-    return [[told(change) for change in changes] for _, changes in world.route53.batches[before:]]
-
-
-def told(change: RecordSetChange) -> str:
-    return f"{'+' if change.action is ChangeAction.CREATE else '-'}{change.record_set.key.set_identifier or 'simple'}"
-
-
-async def published(*items: JsonObject) -> World:
-    world = World()
-    await publish(world, *items)
-    return world
-
-
-def stranger_puts(world: World, item: JsonObject) -> None:
-    world.route53.put(world.zone_id, ROUTE53.desired(RecordSetItem.model_validate(item), DOMAIN))
-
-
-def standing(world: World) -> set[str]:
-    return {key.set_identifier or "simple" for key in world.route53.records(world.zone_id)}
-
-
-def refuse(world: World, name: str, text: str) -> None:
-    world.route53.refuse = lambda change: text if told(change) == f"+{name}" else ""
 
 
 async def test_members_are_created_edited_and_deleted_one_by_one() -> None:

@@ -9,7 +9,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.items import ns
-from tests.libdnsapi.engine._zone.test_killed import KilledError, killed_at
+from tests.libdnsapi.engine._zone.interruptions import KilledError, killed_at
 from tests.libdnsapi.engine._zone.world import World, a, cname, leaving
 
 WWW = "www.example.com"

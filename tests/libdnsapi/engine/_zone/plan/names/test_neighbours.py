@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from tests.libdnsapi.engine._zone.test_field_cases import txt
+from tests.libdnsapi.engine._zone.items import txt
 from tests.libdnsapi.engine._zone.world import DOMAIN, World, a, cname, leaving
 
 WWW = f"www.{DOMAIN}"

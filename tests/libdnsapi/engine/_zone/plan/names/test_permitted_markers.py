@@ -6,7 +6,8 @@ import pytest
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance._markers import THEIRS
-from tests.libdnsapi.engine._zone.plan.names.test_take_over_members import (
+from tests.libdnsapi.engine._zone.items import protect, publish
+from tests.libdnsapi.engine._zone.plan.names.marked_members import (
     CONFLICT,
     NOT_MARKED,
     PROGRAMMED,
@@ -15,8 +16,6 @@ from tests.libdnsapi.engine._zone.plan.names.test_take_over_members import (
     record,
     written,
 )
-from tests.libdnsapi.engine._zone.plan.names.test_tenants import protect
-from tests.libdnsapi.engine._zone.plan.zone.test_shared_zones import publish
 from tests.libdnsapi.engine._zone.world import World, a
 
 PROD = json.dumps({"txtOwnerId": "prod"})

@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.adapter import RecordKey
-from tests.libdnsapi.engine._zone.plan.names.test_groups import (
+from tests.libdnsapi.engine._zone.plan.names.groups import (
     DEFERRED,
     PROGRAMMED,
     member,

@@ -10,34 +10,22 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from route53_controller.aws.api import AliasRecord
-from tests.libdnsapi.engine._zone.plan.names.test_conflicts import zone_with
+from tests.libdnsapi.engine._zone.plan.names.marked_records import HERITAGE, _full, marker, record
+from tests.libdnsapi.engine._zone.strangers import zone_with
 from tests.libdnsapi.engine._zone.world import World, a, cname, item, leaving
 
-HERITAGE = '"heritage=external-dns,external-dns/owner=prod,external-dns/resource=ingress/app/web"'
 ENCRYPTED = '"h8UQ6jelUFUsEIn7SbFktc2MYXPx/q8lySqI4VwNVfVaB8sKjSj7nZ8nCyJ8bC1XyEgqw7Ng6RcD5Gc="'
 MATCHING: JsonObject = {"enabled": True, "whenMissing": "Create"}
 ELB, ELB_ZONE = "lb-1.eu-west-1.elb.amazonaws.com.", "Z32O12XQLNTSW2"
-
-
-def record(name: str, type_: str, *values: str) -> RecordSet:
-    return RecordSet(RecordKey(_full(name), type_), 300, values)
 
 
 def alias(name: str, type_: str) -> RecordSet:
     return RecordSet(RecordKey(_full(name), type_), None, extra=AliasRecord(ELB.removesuffix("."), ELB_ZONE, True))
 
 
-def marker(name: str, value: str = HERITAGE) -> RecordSet:
-    return record(name, "TXT", value)
-
-
 def aliased(name: str, type_: str = "A") -> JsonObject:
     target: JsonObject = {"dnsName": ELB, "hostedZoneID": ELB_ZONE, "evaluateTargetHealth": True}
     return item(name, type_, claim=f"{name}-{type_.lower()}", options={"alias": target}, adoption=MATCHING)
-
-
-def _full(name: str) -> str:
-    return "example.com" if name == "@" else f"{name}.example.com"
 
 
 APP = record("app", "A", "192.0.2.1")

@@ -2,25 +2,12 @@
 
 import pytest
 
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.items import cname
-from tests.libdnsapi.engine._zone.plan.zone.test_shared_zones import (
-    ADOPTS,
-    CONFLICT,
-    PROGRAMMED,
-    WWW,
-    edit_by_hand,
-    publish,
-)
+from tests.libdnsapi.engine._zone.items import ADOPTS, CONFLICT, PROGRAMMED, WWW, edit_by_hand, protect, publish
 from tests.libdnsapi.engine._zone.world import UNIT, World, a
 
 THEIRS = "198.51.100.7"
-
-
-async def protect(world: World) -> None:
-    await world.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"protection": {}}}})
-    await world.run()
 
 
 async def with_their_record(*, protected: bool = True) -> World:

@@ -10,7 +10,7 @@ from libdnsapi.engine._zone import reconciler
 from libdnsapi.engine._zone.plan import planner
 from libdnsapi.engine._zone.plan.names import records
 from route53_controller.aws.api import ChangeAction, ChangeInfo, RecordSetChange
-from tests.libdnsapi.engine._zone.plan.sending.test_refused_batches import alias
+from tests.libdnsapi.engine._zone.items import alias
 from tests.libdnsapi.engine._zone.world import DOMAIN, World, a
 from tests.simulation.world.quota import FULL_ZONE
 

@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.api._chosen_deletions import Choice, write_choices
 from libdnsapi.testing.items import a
-from tests.libdnsapi.engine._zone.plan.sending.test_protected_holds import TWELVE, due, held, play, waiting, zone_with
+from tests.libdnsapi.engine._zone.plan.sending.holds import TWELVE, due, held, play, waiting, zone_with
 
 
 @pytest.mark.repetition

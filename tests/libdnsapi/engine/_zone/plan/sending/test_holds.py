@@ -9,11 +9,8 @@ from libdnsapi.api.meta import NAMESPACES, JsonObject
 from libdnsapi.engine.adapter import Guard, Traits
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import a, leaving
-from tests.libdnsapi.testing.test_memory_provider import setup_of
-
-TERMINATING: JsonObject = {
-    "metadata": {"name": "app", "deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["k"]}
-}
+from tests.libdnsapi.engine._zone.plan.sending.holds import TERMINATING
+from tests.libdnsapi.testing.setups import setup_of
 
 
 async def published(count: int) -> tuple[TestedZone, list[JsonObject]]:

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.libdnsapi.engine._zone.plan.names.test_groups import member, publish
-from tests.libdnsapi.engine._zone.plan.sending.test_protected_holds import TWELVE, due, held, protect, waiting
+from tests.libdnsapi.engine._zone.plan.names.groups import member, publish
+from tests.libdnsapi.engine._zone.plan.sending.holds import TWELVE, due, held, protect, waiting
 from tests.libdnsapi.engine._zone.world import World
 
 

@@ -10,7 +10,7 @@ from libdnsapi.engine._pacing_limits import COLLECTING
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import ChangeAction, ChangeInfo, RecordSetChange
 from route53_controller.aws.codes import FORBIDDEN_CODES
-from tests.libdnsapi.engine._zone.test_field_cases import txt
+from tests.libdnsapi.engine._zone.items import alias, txt
 from tests.libdnsapi.engine._zone.world import DOMAIN, World, a, item, leaving
 
 
@@ -20,11 +20,6 @@ def refuses(name: str, type_: str, message: str) -> Callable[[RecordSetChange], 
         return message if created and (change.record_set.key.name, change.record_set.key.type) == (name, type_) else ""
 
     return complain
-
-
-def alias(name: str, type_: str, target: str, zone_id: str, claim: str) -> JsonObject:
-    options = {"alias": {"dnsName": f"{target}.{DOMAIN}.", "hostedZoneID": zone_id, "evaluateTargetHealth": False}}
-    return item(name, type_, claim=claim, options=options)
 
 
 WWW = f"www.{DOMAIN}"

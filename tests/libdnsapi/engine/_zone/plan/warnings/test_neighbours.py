@@ -1,34 +1,11 @@
 """A name below somebody else's delegation or DNAME gets a warning, at any provider."""
 
-from datetime import timedelta
-
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet, Traits
-from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
+from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.items import DOMAIN, a, item, leaving, rdata, txt
-from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
-
-DRIFT = timedelta(minutes=15)
-TRAITS = Traits(guard=Guard.CONTENT, atomic=True, grants_zones=True)
-
-
-def theirs(name: str, type_: str, target: str = "elsewhere.example.net.") -> RecordSet:
-    return RecordSet(RecordKey(f"{name}.{DOMAIN}".lstrip("."), type_), 300, (target,))
-
-
-async def zone_with(*record_sets: RecordSet) -> tuple[TestedZone, MemoryProvider]:
-    memory = MemoryProvider(TRAITS)
-    zone = memory.add_zone(DOMAIN)
-    for record_set in record_sets:
-        memory.put(zone.id, record_set)
-    return await TestedZone.open(ProviderSetup(MemoryDialect(TRAITS), memory)), memory
-
-
-def warned(world: TestedZone) -> dict[str, str]:
-    found = ((entry, warning) for entry in world.item_statuses() for warning in entry.warnings or ())
-    return {entry.record_set_name: f"{warning.reason}: {warning.message}" for entry, warning in found}
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import DRIFT, theirs, warned, zone_with
 
 
 @pytest.mark.parametrize(

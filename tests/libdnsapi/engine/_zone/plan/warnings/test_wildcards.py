@@ -5,8 +5,8 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance.provider import TestedZone
 from libdnsapi.testing.items import a, leaving, txt
-from tests.libdnsapi.engine._zone.plan.sending.test_protected_holds import protect
-from tests.libdnsapi.engine._zone.plan.warnings.test_neighbours import warned, zone_with
+from tests.libdnsapi.engine._zone.plan.sending.holds import protect
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import warned, zone_with
 
 WILDCARD = a("*", claim="wildcard")
 NOTE = txt("note.shop", claim="note")

@@ -13,7 +13,7 @@ from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _find_ds_wait
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from tests.libdnsapi.dns.test_dnssec import DS, KEY
+from tests.libdnsapi.dns.keys import DS, KEY
 
 NOW, DOMAIN = datetime(2026, 3, 1, tzinfo=UTC), "example.net"
 READY = SigningReport(state="Ready", keys=(KEY,), ds=(DS,), answers=(NOW,))

@@ -12,7 +12,7 @@ from libdnsapi.dns._follower_answers import lacks_address
 from libdnsapi.engine._zone.model.hosts import UncoveredHosts
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.service import Route53Service
-from tests.libdnsapi.engine._zone.plan.zone.test_follower_apex import CHANGE, COMPARISON, ONE, Apex
+from tests.libdnsapi.engine._zone.plan.zone.apex import CHANGE, COMPARISON, ONE, Apex
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, a
 
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import AsyncMock
 
@@ -11,46 +10,11 @@ import pytest
 from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.names import SHARED_TAG
-from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.conformance.failures import KilledError
 from route53_controller.service import Route53Service
-from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, World, a
-
-ONE, TWO = "ns1.second.test", "ns2.second.test"
-CHANGE = "ChangeResourceRecordSets"
-COMPARISON = timedelta(minutes=15)
-
-
-class Apex(World):
-    async def ask(self, *servers: str) -> None:
-        await self.edit(ZONE_UNITS, UNIT, {"spec": {"zone": {"additionalNameServers": [*servers] or None}}})
-
-    async def want(self, *servers: str) -> None:
-        await self.ask(*servers)
-        await self.run()
-
-    async def tick(self, seconds: int) -> None:
-        for _ in range(seconds):
-            await self.step()
-            self.clock.jump(timedelta(seconds=1))
-
-    @property
-    def records(self) -> RecordSet:
-        (zone,) = self.route53.zones.values()
-        return zone.records[RecordKey(DOMAIN, "NS")]
-
-    @property
-    def others(self) -> list[str]:
-        return sorted(value[:-1] for value in self.records.values if "second" in value.lower())
-
-    @property
-    def report(self) -> ApexServers:
-        return self.unit.status.zone.apex_servers
-
-    def by_hand(self, *servers: str, keeps_own: bool = True) -> None:
-        own = (value for value in self.records.values if keeps_own and "second" not in value)
-        self.route53.put(self.zone_id, replace(self.records, values=(*own, *(f"{each}." for each in servers))))
+from tests.libdnsapi.engine._zone.plan.zone.apex import CHANGE, COMPARISON, ONE, TWO, Apex
+from tests.libdnsapi.engine._zone.world import UNIT, a
 
 
 @pytest.fixture

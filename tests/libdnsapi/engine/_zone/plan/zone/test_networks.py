@@ -9,8 +9,8 @@ import pytest
 
 from libdnsapi.engine.adapter import Network
 from libdnsapi.engine.errors import Failure
+from tests.libdnsapi.engine._zone.interruptions import KilledError
 from tests.libdnsapi.engine._zone.private import ONE, THEIRS, THREE, TWO, WRONG, PrivateWorld
-from tests.libdnsapi.engine._zone.test_killed import KilledError
 from tests.libdnsapi.engine._zone.world import DOMAIN, a
 
 HOUR = timedelta(hours=1)

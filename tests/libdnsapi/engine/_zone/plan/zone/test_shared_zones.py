@@ -7,15 +7,13 @@ import pytest
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import SHARED_TAG
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import Failure
+from tests.libdnsapi.engine._zone.items import ADOPTS, CONFLICT, PROGRAMMED, WWW, edit_by_hand, publish
 from tests.libdnsapi.engine._zone.world import UNIT, World, a, leaving, unit_document
 
-WWW = "www.example.com"
-CONFLICT, PROGRAMMED = "False ProviderConflict", "True Programmed"
 COMPARISON = timedelta(minutes=13)
 SHARED: JsonObject = {"tags": {SHARED_TAG: "true"}}
-ADOPTS: JsonObject = {"enabled": True}
 
 
 async def two_clusters() -> tuple[World, World]:
@@ -28,18 +26,9 @@ async def two_clusters() -> tuple[World, World]:
     return blue, green
 
 
-async def publish(world: World, *items: JsonObject) -> None:
-    await world.set_items(*items)
-    await world.run()
-
-
 async def compare(*worlds: World) -> None:
     for world in worlds * 2:
         await world.pass_time(COMPARISON)
-
-
-def edit_by_hand(world: World, address: str) -> None:
-    world.route53.put(world.zone_id, RecordSet(RecordKey(WWW, "A"), 300, (address,)))
 
 
 def mark(world: World) -> JsonObject:
