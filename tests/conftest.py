@@ -16,9 +16,27 @@ __all__ = ["only_loopback", "only_loopback_at_the_end", "plain_children"]
 
 # Pytest explains a failed assert only in test files, and in the modules that are named here.
 pytest.register_assert_rewrite(
+    "tests.charts.rights",
+    "tests.examples.provider",
+    "tests.golden.provider_checks",
+    "tests.golden.related_checks",
+    "tests.harness.probes",
     "tests.kubectl_dns.commands.activate.clusters",
     "tests.kubectl_dns.commands.init.options",
     "tests.kubectl_dns.commands.plan.quotas",
+    "tests.libdnsapi._sources.pipelines.deployments",
+    "tests.libdnsapi._sources.pipelines.filters",
+    "tests.libdnsapi.engine.budget.callers",
+    "tests.libdnsapi.testing.setups",
+    "tests.route53_controller.aws.wire.record_sets",
+    "tests.simulation.seeds",
+    "tests.simulation.stories.commands",
+    "tests.simulation.stories.protection.zones",
+    "tests.simulation.stories.providers.changes",
+    "tests.simulation.stories.sources.hosts",
+    "tests.webhook.acme.requests",
+    "tests.webhook.lookup.clusters",
+    "tests.webhook.validators.requests",
 )
 
 guard()

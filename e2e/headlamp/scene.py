@@ -9,7 +9,7 @@ from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
-from e2e.suite.test_record_types import examples
+from e2e.suite.documented import examples
 
 TEAM, DOMAIN = "team-a", "example.com"
 ZONE = {"namespace": manifests.PLATFORM, "name": "shared"}

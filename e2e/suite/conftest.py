@@ -18,6 +18,8 @@ from e2e.suite.cluster import Cluster
 from e2e.suite.provider import Provider
 from e2e.watching import WatchingKube
 
+pytest.register_assert_rewrite("e2e.suite.teams", "e2e.suite.users")
+
 collect_ignore = ["test_rollouts.py"] if "DNSAPI_STACK" in os.environ else []
 """On the local stack the services are processes: there is nothing to roll out."""
 

@@ -9,7 +9,7 @@ from e2e.leaks import leaks_in
 from e2e.stack import Stack, demo
 from e2e.stack.providers import azure
 from e2e.suite.cluster import Cluster
-from e2e.suite.test_sources_managed import ADDRESS, DOMAIN, NAME, published
+from e2e.suite.managed_pipelines import ADDRESS, DOMAIN, NAME, published
 
 pytest_plugins = ("e2e.suite.sources_process",)
 IDS = {"azure-subscription-id": SUBSCRIPTION, "azure-tenant-id": TENANT, "azure-client-id": CLIENT}

@@ -8,7 +8,7 @@ from e2e.emulators.client import state
 from e2e.stack import Stack, demo
 from e2e.stack.providers import bridge
 from e2e.suite.cluster import Cluster
-from e2e.suite.test_sources_managed import ADDRESS, DOMAIN, NAME, corrected
+from e2e.suite.managed_pipelines import ADDRESS, DOMAIN, NAME, corrected
 
 pytest_plugins = ("e2e.suite.sources_process",)
 

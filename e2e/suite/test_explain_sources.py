@@ -10,7 +10,7 @@ from e2e.polling import eventually
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import document
 from e2e.suite.sources_examples import Applied
-from e2e.suite.test_kubectl_dns import dns
+from e2e.suite.users import dns
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources", "zone")

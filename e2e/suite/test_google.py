@@ -11,7 +11,7 @@ from e2e.leaks import leaks_in
 from e2e.stack import Stack, demo
 from e2e.stack.providers import google
 from e2e.suite.cluster import Cluster
-from e2e.suite.test_sources_managed import ADDRESS, DOMAIN, NAME, published
+from e2e.suite.managed_pipelines import ADDRESS, DOMAIN, NAME, published
 
 pytest_plugins = ("e2e.suite.sources_process",)
 

@@ -1,11 +1,7 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """`kubectl dns init | kubectl apply` at every provider, followed by the commands that it prints."""
 
-import shlex
-import subprocess
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
-from dataclasses import dataclass, field
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -15,77 +11,17 @@ from e2e.emulators import client
 from e2e.emulators.azure.world import CLIENT, GROUP, SECRET, SUBSCRIPTION, TENANT
 from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import PROJECT
-from e2e.kube import Document, load_documents
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
-from e2e.stack import Stack, demo
+from e2e.stack import Stack
 from e2e.stack.providers import azure, bridge, cloudflare, google, processes, rfc2136
 from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.sources import Implementer, document, hosted_zone
-from e2e.suite.test_kubectl_dns import dns
+from e2e.suite.users import ADDRESS, NEW, OLD, User, run, user_of
 
 pytest_plugins = ("e2e.suite.sources_process",)
-NEW, OLD, ADDRESS = "new.init.example", "old.init.example", "192.0.2.10"
-
-
-def run(command: str, given: str = "") -> subprocess.CompletedProcess[str]:
-    words = shlex.split(command)
-    if words[1] == "dns":
-        return dns(*words[2:])
-    return subprocess.run(words, input=given, capture_output=True, text=True, check=False)  # noqa: S603 — kubectl
-
-
-@dataclass
-class User:
-    """Somebody who sets up zones with the same options, and remembers what was applied."""
-
-    cluster: Cluster
-    options: str
-    applied: list[Document] = field(default_factory=list)
-    advice: str = ""
-
-    def apply(self, arguments: str) -> subprocess.CompletedProcess[str]:
-        """Pipe init to kubectl apply."""
-        printed = run(f"kubectl dns init {self.options} {arguments}")
-        assert printed.returncode == 0, printed.stderr
-        self.advice = printed.stderr
-        self.applied += load_documents(printed.stdout)
-        return run("kubectl apply -f -", printed.stdout)
-
-    def init(self, arguments: str) -> Document:
-        """Do the same, expect no error or warning, and return the Zone."""
-        done = self.apply(arguments)
-        assert (done.returncode, done.stderr) == (0, "")
-        return [one for one in self.applied if one["kind"] == "Zone"][-1]
-
-    def follow(self, start: str, file: str = "") -> None:
-        """Run the printed command that begins with these words. `file` is the content of its FILE."""
-        lines = self.advice.replace("\\\n", "").splitlines()
-        (command,) = (line for line in map(str.strip, lines) if line.startswith(start))
-        done = run(command.replace("=FILE", "=/dev/stdin"), file)
-        assert done.returncode == 0, done.stderr
-
-    def publish(self, domain: str) -> None:
-        """Publish a first record in the newest Zone, as the providers' pages do."""
-        namespace = self.applied[-1]["metadata"]["namespace"]
-        done = run(f"kubectl dns create test.{domain} A {ADDRESS} -n {namespace} --wait")
-        assert done.returncode == 0, done.stderr
-
-
-@contextmanager
-def user_of(cluster: Cluster, namespace: str, options: str) -> Iterator[User]:
-    exists = cluster.kube.find("v1", "Namespace", "", namespace) is not None
-    user = User(cluster, f"{options} -n {namespace}{' --no-create-namespace' * exists}")
-    try:
-        yield user
-    finally:
-        records = [
-            one | {"apiVersion": DNS, "kind": "RecordSet"} for one in cluster.kube.list(DNS, "RecordSet", namespace)
-        ]
-        demo.remove(cluster.kube, [*user.applied, *records], print)
-        cluster.kube.delete("v1", "Secret", namespace, "init")
 
 
 def publish_in_both(user: User, zone_id: str, secret: str, zones: Callable[[], list[str]]) -> None:

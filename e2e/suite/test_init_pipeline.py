@@ -1,8 +1,6 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """What the rules and the pipeline of `kubectl dns init` publish, also when they replace those of the last release."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -12,46 +10,16 @@ from e2e.kube import Document, load_documents
 from e2e.polling import eventually
 from e2e.repetitions import repeated
 from e2e.stack import Stack, charts, demo, installation
-from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.providers import cloudflare
 from e2e.suite import manifests
-from e2e.suite.cluster import WITHIN, Cluster
-from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
-from e2e.suite.test_init import ADDRESS, run, user_of
+from e2e.suite.cluster import Cluster
+from e2e.suite.sources import EXTERNAL_DNS, document
+from e2e.suite.users import ADDRESS, ROUTE53, await_live, deployed, ingress, run, user_of
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")
 RELEASED = Path(__file__).parent / "fixtures" / "init-0.6.0.yaml"
-ROUTE53 = f"--provider route53 --aws-account-id {ACCOUNT_ID}"
 BALANCER = "shop-1234567890.us-east-1.elb.amazonaws.com"
-
-
-def ingress(namespace: str, host: str, **annotations: str) -> Document:
-    name = host.partition(".")[0]
-    return document("networking.k8s.io/v1", "Ingress", namespace, name, {"rules": [{"host": host}]}, **annotations)
-
-
-@contextmanager
-def deployed(cluster: Cluster, address: str, *objects: Document) -> Iterator[None]:
-    """Apply source objects, and give them an address. Afterwards delete them."""
-    try:
-        for applied in cluster.apply(*objects):
-            Implementer(cluster.kube, (address,)).implement(applied)
-        yield
-    finally:
-        cluster.delete(*objects)
-
-
-def await_live(cluster: Cluster, namespace: str, count: int) -> set[str]:
-    """Wait until a namespace has so many RecordSets, and all are Programmed. Return their uids."""
-    record_sets = eventually(
-        lambda: cluster.kube.list(DNS, "RecordSet", namespace),
-        lambda listed: len(listed) == count,
-        within=WITHIN,
-        what=f"{count} RecordSets",
-    )
-    cluster.programmed(*(listed | {"apiVersion": DNS, "kind": "RecordSet"} for listed in record_sets))
-    return {listed["metadata"]["uid"] for listed in record_sets}
 
 
 def apply_cleanly(command: str, text: str) -> None:

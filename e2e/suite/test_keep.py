@@ -10,7 +10,7 @@ from e2e.kube import Document, load_documents
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
-from e2e.suite.test_kubectl_dns import claim, dns
+from e2e.suite.users import claim, dns
 
 RBAC = "rbac.authorization.k8s.io"
 OWNER = "e2e-zone-owner"

@@ -5,7 +5,6 @@ import json
 import re
 import shlex
 import subprocess
-import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -18,17 +17,12 @@ from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
+from e2e.suite.users import claim, dns
 
 TENANT = "e2e-tenant"
 CAA = {"records": [{"flags": 0, "tag": "issue", "value": "ca.example.net"}]}
 WHOLE = ("api", "webhook", "dnsapi-core", "dnsapi-route53", "accounts", "certificate")
 """What `kubectl dns check` finds in order on every cluster where the suite runs."""
-
-
-def dns(*arguments: str, given: str = "") -> subprocess.CompletedProcess[str]:
-    """Run the program with the suite's kubeconfig."""
-    command = [sys.executable, "-m", "dnsapi", *arguments]
-    return subprocess.run(command, input=given, capture_output=True, text=True, check=False)  # noqa: S603 — ours
 
 
 @pytest.fixture
@@ -50,14 +44,6 @@ def zone(cluster: Cluster, team: str, domain: str) -> Iterator[Document]:
     for one in cluster.kube.list(found["apiVersion"], "RecordSet", team):
         cluster.delete({**found, "kind": "RecordSet", "metadata": one["metadata"]})
     cluster.delete(found)
-
-
-def claim(zone: Document, namespace: str, name: str, record: str = "", **spec: object) -> Document:
-    """Return an A RecordSet of a shared Zone; None leaves a field out."""
-    given = {"type": "A", "ttl": 300, "a": {"addresses": ["192.0.2.1"]}, **spec, "name": record or name}
-    content = {field: value for field, value in given.items() if value is not None}
-    reference = {"namespace": zone["metadata"]["namespace"], "name": zone["metadata"]["name"]}
-    return manifests.record_set(namespace, name, reference, content)
 
 
 def explained(name: str, team: str) -> list[tuple[int, str, str | None, list[str]]]:

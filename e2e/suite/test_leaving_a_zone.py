@@ -11,8 +11,7 @@ from e2e.stack import demo
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
-from e2e.suite.test_init import ADDRESS, run
-from e2e.suite.test_init_pipeline import ROUTE53, await_live, deployed, ingress
+from e2e.suite.users import ADDRESS, ROUTE53, await_live, deployed, ingress, run
 from e2e.switch.reader import Reader
 
 pytest_plugins = ("e2e.suite.sources_process",)

@@ -12,20 +12,9 @@ from e2e.pace import slowness
 from e2e.stack import demo
 from e2e.stack.providers import route53
 from e2e.suite.cluster import Cluster
+from e2e.suite.documented import EXPECTED, ZONE
 
 PROMISED_SECONDS = 5.0
-ZONE = "quickstart.example.com."
-
-EXPECTED = {
-    (f"www.{ZONE}", "A"): {"192.0.2.10", "192.0.2.11"},
-    (f"www.{ZONE}", "AAAA"): {"2001:db8::10"},
-    (ZONE, "TXT"): {'"v=spf1 include:_spf.example.net ~all"'},
-    (f"blog.{ZONE}", "CNAME"): {f"www.{ZONE}"},
-    (ZONE, "MX"): {"10 mail1.example.net.", "20 mail2.example.net."},
-    (ZONE, "CAA"): {'0 issue "letsencrypt.org"'},
-    (f"labs.{ZONE}", "NS"): {"ns1.example.net.", "ns2.example.net."},
-    (ZONE, "A"): {"ALIAS dualstack.quickstart-1234567890.us-east-1.elb.amazonaws.com."},
-}
 
 
 @pytest.fixture(scope="module")

@@ -11,9 +11,9 @@ from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
+from e2e.suite.documented import PAGE
 from e2e.suite.sources import EXTERNAL_DNS, hosted_zone
 from e2e.suite.sources_examples import Applied
-from e2e.suite.test_restore import PAGE
 from e2e.switch.installation import marker_text
 from e2e.switch.reader import Reader
 from e2e.switch.workloads import publish

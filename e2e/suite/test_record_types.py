@@ -1,26 +1,14 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """The examples of the tenants' page and a classless reverse zone, through admission, core and Route 53."""
 
-import re
-
 import pytest
-import yaml
 
-from e2e.kube import Document
-from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster, listed_name
+from e2e.suite.documented import examples
 from e2e.suite.values import answered, asked
 
 pytestmark = pytest.mark.repetition
-
-ROW = re.compile(r"^\| ([A-Z]+) \| `(.+?)` \| `(.+)` \|$", re.MULTILINE)
-
-
-def examples(team: str) -> dict[str, Document]:
-    rows = ROW.findall((ROOT / "docs/how-to/records.md").read_text())
-    specs = (yaml.safe_load(f"type: {type_}\nname: {name}\nttl: 300\n{body}") for type_, name, body in rows)
-    return {one["type"]: manifests.record_set(team, one["type"].lower(), {"name": "zone"}, one) for one in specs}
 
 
 def test_each_example_is_published_and_a_ds_waits_for_its_delegation(cluster: Cluster, team: str, domain: str) -> None:

@@ -16,11 +16,11 @@ from e2e.stack import CORE, ROUTE53, Stack, await_service
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
+from e2e.suite.documented import PAGE
 from e2e.switch.reader import Reader
 from e2e.switch.zones import Record, Route53Zone
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
-PAGE = ROOT / "docs" / "how-to" / "restore.md"
 KINDS = ("RecordSet", "Zone", "ZoneUnit", "ZoneUnitSlice")
 TAKE_OVER_SECONDS = 240.0
 """A crashed leader's lease runs out first."""

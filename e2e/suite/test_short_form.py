@@ -16,7 +16,7 @@ from e2e.stack import Stack, charts, installation
 from e2e.stack.providers import rfc2136
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import EXTERNAL_DNS
-from e2e.suite.test_init import run, user_of
+from e2e.suite.users import run, user_of
 
 pytest_plugins = ("e2e.suite.sources_process",)
 DOMAIN, USER, RBAC = "short.example", "short-form", "rbac.authorization.k8s.io"

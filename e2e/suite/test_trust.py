@@ -14,7 +14,11 @@ from e2e.stack.acme import API_SERVICE
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.sources import EXTERNAL_DNS, PREFIX, document
-from e2e.suite.test_team import EDIT, member, zone  # noqa: F401 — `zone` is a fixture
+from e2e.suite.teams import (
+    EDIT,
+    member,
+    zone,  # noqa: F401 — `zone` is a fixture
+)
 from e2e.switch.reader import Reader
 from tools.kinds import KINDS
 from tools.trust_rows import SOURCE_OBJECT, TRUST_ROWS, Form, Writer

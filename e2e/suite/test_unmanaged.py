@@ -9,7 +9,7 @@ from e2e.kube import load_documents
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
-from e2e.suite.test_kubectl_dns import dns
+from e2e.suite.users import dns
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 

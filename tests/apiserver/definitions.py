@@ -1,10 +1,23 @@
-"""Installing our CRDs into the session's API server."""
+"""Our CRDs in the session's API server, and ExternalDNS's definition of DNSEndpoint."""
 
-from e2e.kube import Kube
+from e2e.kube import Document, Kube
 from e2e.stack import charts, installation
 
 _installed: set[tuple[str, str]] = set()
 """The uid and resource version of each of our CRDs, as they were last applied."""
+CRD = ("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "dnsendpoints.externaldns.k8s.io")
+OPEN = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+THEIRS: Document = {
+    "apiVersion": CRD[0],
+    "kind": CRD[1],
+    "metadata": {"name": CRD[3], "annotations": {"api-approved.kubernetes.io": "unapproved, theirs"}},
+    "spec": {
+        "group": "externaldns.k8s.io",
+        "scope": "Namespaced",
+        "names": {"kind": "DNSEndpoint", "plural": "dnsendpoints"},
+        "versions": [{"name": "v1alpha1", "served": True, "storage": True, "schema": {"openAPIV3Schema": OPEN}}],
+    },
+}
 
 
 def install(kube: Kube, namespaces: tuple[str, ...] = ()) -> None:

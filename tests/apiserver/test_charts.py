@@ -1,32 +1,20 @@
 """The API server takes everything that the chart renders (server-side dry run) and refuses nothing of its CEL."""
 
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.repetitions import repeated
 from e2e.stack import installation
-from e2e.toolchain.helm import find_helm
+from tests.apiserver.charts import VALUE_NAMES, bound, render
 from tests.apiserver.definitions import install
-from tests.charts.conftest import rendered
 from tests.charts.values import VALUES
-
-CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
-FOREIGN = {"PodMonitor", "PrometheusRule", "Certificate"}
-"""Kinds of other projects, whose CRDs this API server does not have."""
-VALUE_NAMES = repeated(VALUES, first=["defaults", "everything set", "sources", "certificates"])
 
 
 @pytest.fixture(scope="module", autouse=True)
 def installed(kube: Kube) -> None:
     install(kube, namespaces=("dns-system", "team-a", "team-b"))
-
-
-def render(values: dict[str, Any], folder: Path) -> list[Document]:
-    return [one for one in rendered(find_helm(), folder, values) if one["kind"] not in FOREIGN]
 
 
 @pytest.mark.parametrize("name", VALUE_NAMES)
@@ -97,18 +85,6 @@ def test_who_has_a_default_role_in_a_namespace_may_do_there_what_the_pages_say(
     eventually(lambda: rights_of(kube, role), may.issubset, what=f"rights by the role {role}")
 
     assert rights_of(kube, role) == may
-
-
-def bound(role: str) -> Document:
-    """Return the binding of somebody named like the role, in team-a."""
-    group = "rbac.authorization.k8s.io"
-    return {
-        "apiVersion": f"{group}/v1",
-        "kind": "RoleBinding",
-        "metadata": {"namespace": "team-a", "name": role},
-        "roleRef": {"apiGroup": group, "kind": "ClusterRole", "name": role},
-        "subjects": [{"apiGroup": group, "kind": "User", "name": role}],
-    }
 
 
 def rights_of(kube: Kube, user: str) -> set[str]:

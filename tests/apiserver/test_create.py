@@ -16,11 +16,11 @@ from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from tests.apiserver import ledger_provider
+from tests.apiserver.charts import bound, render
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API, changed
 from tests.apiserver.program import await_right, condition, needs_kubectl, tell
 from tests.apiserver.pull_requests import OWNER, TEAMS, zone, zone_class
-from tests.apiserver.test_charts import bound, render
 from tests.apiserver.webhooks import admission
 from tests.kubectl_dns.calls import Ended, called
 from tests.webhook.objects import zone_grant

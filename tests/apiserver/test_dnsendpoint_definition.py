@@ -10,22 +10,10 @@ from e2e.kube import Document, Kube, load_documents
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.toolchain.helm import find_helm
+from tests.apiserver.definitions import CRD, THEIRS
 
 CHART = str(Path(__file__).parents[2] / "charts/dnsapi/charts/sources")
-CRD = ("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "dnsendpoints.externaldns.k8s.io")
 ON, OFF = "--set=dnsEndpoints.enabled=true", "--set=dnsEndpoints.enabled=false"
-OPEN = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
-THEIRS: Document = {
-    "apiVersion": CRD[0],
-    "kind": CRD[1],
-    "metadata": {"name": CRD[3], "annotations": {"api-approved.kubernetes.io": "unapproved, theirs"}},
-    "spec": {
-        "group": "externaldns.k8s.io",
-        "scope": "Namespaced",
-        "names": {"kind": "DNSEndpoint", "plural": "dnsendpoints"},
-        "versions": [{"name": "v1alpha1", "served": True, "storage": True, "schema": {"openAPIV3Schema": OPEN}}],
-    },
-}
 Helm = Callable[..., str]
 
 

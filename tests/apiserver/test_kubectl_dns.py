@@ -12,10 +12,10 @@ import yaml
 from e2e.kube import Kube
 from e2e.polling import eventually
 from libdnsapi.api._providers import BUILT_IN
+from tests.apiserver.charts import render
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed
 from tests.apiserver.program import Program, await_right, condition, needs_kubectl, tell, tenant
-from tests.apiserver.test_charts import render
 
 pytestmark = pytest.mark.apiserver
 OWNER, TEAM = "dns-listed", "team-listed"

@@ -22,9 +22,8 @@ from e2e.acme.objects import ACME_API
 from e2e.kube import MERGE, Document, Kube
 from e2e.pages import commands, manifests, pasted, words
 from e2e.stack import installation
-from tests.apiserver.definitions import install
+from tests.apiserver.definitions import THEIRS, install
 from tests.apiserver.documented import FIRST_INGRESS, REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
-from tests.apiserver.test_dnsendpoint_definition import THEIRS
 
 ROOT = Path(__file__).parents[2]
 HOW_TO = ROOT / "docs" / "how-to"

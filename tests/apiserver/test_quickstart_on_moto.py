@@ -10,7 +10,7 @@ from e2e.kube import Kube, load_documents
 from e2e.route53_records import Route53Reader
 from e2e.stack import demo
 from e2e.stack.layout import ROOT
-from e2e.suite.test_quickstart import EXPECTED, ZONE
+from e2e.suite.documented import EXPECTED, ZONE
 from tests.apiserver import definitions
 from tests.apiserver.on_moto import controllers_on_moto
 

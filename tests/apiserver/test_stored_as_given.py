@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from e2e.kube import Document, Kube, load_documents
+from tests.apiserver.charts import CHART, VALUE_NAMES, render
 from tests.apiserver.definitions import install
-from tests.apiserver.test_charts import CHART, VALUE_NAMES, render
 from tests.charts.values import VALUES
 
 

@@ -21,6 +21,7 @@ from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, item
 from tests.fakes.jumping_clock import JumpingClock
 
@@ -112,3 +113,7 @@ def without_sockets(*, private: bool = False, clock: Clock | None = None) -> Azu
     fields = {"session": None, "url": "", "token": world.issue(), "world": world}
     service = service_with(DirectClient, clock or RacingClock(), private=private, **fields)
     return Azure(world, world.add_zone(DOMAIN, private=private), service)
+
+
+async def served(azure: Azure) -> TestedZone:
+    return await TestedZone.open(ProviderSetup(DIALECT, azure.service, adoption={"resourceID": azure.zone.id}))

@@ -8,8 +8,7 @@ from e2e.emulators.azure.throttling import busy, throttled
 from e2e.emulators.azure.world import ApiError
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving
-from tests.azure_controller.builders import PROFILE, PROVIDERS, Azure, alias, without_sockets
-from tests.azure_controller.test_service import served
+from tests.azure_controller.builders import PROFILE, PROVIDERS, Azure, alias, served, without_sockets
 from tests.fakes.jumping_clock import JumpingClock
 
 OLD, NEW = a("www"), cname("www", claim="new")

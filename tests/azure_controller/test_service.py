@@ -13,7 +13,7 @@ from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving, ns, txt
-from tests.azure_controller.builders import PROVIDERS, Azure, alias, desired, scope_of, texts, without_sockets
+from tests.azure_controller.builders import PROVIDERS, alias, desired, scope_of, served, texts, without_sockets
 from tests.azure_controller.sdk import with_sockets
 
 MISSING = f"{PROVIDERS}/dnsZones/{DOMAIN}/A/missing"
@@ -22,10 +22,6 @@ MISSING = f"{PROVIDERS}/dnsZones/{DOMAIN}/A/missing"
 def fill(zone: Zone, count: int) -> None:
     for number in range(count):
         zone.store(f"n{number:04}", "A", {"TTL": 300, "ARecords": [{"ipv4Address": "192.0.2.1"}]})
-
-
-async def served(azure: Azure) -> TestedZone:
-    return await TestedZone.open(ProviderSetup(DIALECT, azure.service, adoption={"resourceID": azure.zone.id}))
 
 
 @pytest.mark.parametrize("private", [False, True])

@@ -11,7 +11,7 @@ import yaml
 from e2e.kube import Document
 from e2e.toolchain.helm import find_oldest_helm
 from tests.charts.conftest import ALERTS_ON, CHART, Render, RenderError, rendered
-from tests.charts.test_rbac import DNS, EVENTS, EXPECTED, FOLLOW, leases, rights
+from tests.charts.rights import DNS, EVENTS, EXPECTED, FOLLOW, leases, rights
 from tests.charts.values import VALUES, arguments, deployed, named, of_kind
 from tools.values_durations import SERVICES
 

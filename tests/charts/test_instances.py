@@ -10,10 +10,9 @@ from e2e.kube import Document
 from libdnsapi.api.bridge.names import controller_name, lease_name
 from tests.charts.alerts import CASES, of_component
 from tests.charts.conftest import ALERTS_ON, Render, RenderError, rendered, rules_file
-from tests.charts.test_alerts import answered, question
-from tests.charts.test_networks import open_ports
-from tests.charts.test_rbac import LEASES, rights
-from tests.charts.values import VALUES, WEBHOOK, arguments, deployed, named, of_kind
+from tests.charts.promtool import answered, question
+from tests.charts.rights import LEASES, rights
+from tests.charts.values import VALUES, WEBHOOK, arguments, deployed, named, of_kind, open_ports
 from tools.values_durations import SERVICES
 
 TWO = VALUES["two instances of the bridge"]

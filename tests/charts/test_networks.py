@@ -6,11 +6,7 @@ import pytest
 
 from e2e.kube import Document
 from tests.charts.conftest import Render
-from tests.charts.values import VALUES, named, of_kind
-
-
-def open_ports(policy: Document) -> list[int]:
-    return [port["port"] for rule in policy["spec"]["ingress"] for port in rule["ports"]]
+from tests.charts.values import VALUES, named, of_kind, open_ports
 
 
 def test_pods_are_reached_on_the_ports_that_they_serve_and_on_no_other(render: Render) -> None:

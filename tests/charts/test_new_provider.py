@@ -14,7 +14,7 @@ import yaml
 from e2e.kube import Document
 from tests.charts.conftest import ALERTS_ON, RenderError, rendered
 from tests.charts.dummy_provider import FOLDER, ROW
-from tests.charts.test_rbac import rights
+from tests.charts.rights import rights
 from tests.charts.values import arguments, named, of_kind
 from tools.generated import ROOT
 

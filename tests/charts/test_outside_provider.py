@@ -8,9 +8,9 @@ import pytest
 
 from libdnsapi.api._providers import ProviderRow
 from tests.charts.conftest import Render, RenderError
-from tests.charts.test_rbac import EXPECTED, ROUTE53, leases, rights
+from tests.charts.rights import EXPECTED, ROUTE53, leases, rights
 from tests.charts.values import arguments, named
-from tests.examples.test_provider import FILE, ZONEFILES
+from tests.examples.provider import FILE, ZONEFILES
 from tools.outside_provider import main
 from tools.providers.agreement import check_row
 

@@ -200,3 +200,7 @@ def arguments(documents: list[Document], component: str) -> list[str]:
     """Return the command line of a component."""
     found: list[str] = deployed(documents, component)["containers"][0]["args"]
     return found
+
+
+def open_ports(policy: Document) -> list[int]:
+    return [port["port"] for rule in policy["spec"]["ingress"] for port in rule["ports"]]

@@ -6,8 +6,8 @@ from e2e.emulators.cloudflare.errors import CloudflareError, may_not_list_zones,
 from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.api.dns.identity import ZoneDiscovery
 from libdnsapi.engine.errors import ServiceError
+from tests.cloudflare_controller.accounts import OTHER, identity, setting
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN
-from tests.cloudflare_controller.test_identity import OTHER, identity, setting
 
 
 def discovering(

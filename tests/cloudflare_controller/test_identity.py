@@ -1,77 +1,16 @@
 """Which token works, in which account, and until when."""
 
-import base64
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
-from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 import pytest
-from prometheus_client import CollectorRegistry
 from pydantic import ValidationError
 
-from cloudflare_controller.identity import CloudflareIdentities
 from cloudflare_controller.settings import API_URL, CloudflareSettings
-from e2e.emulators.cloudflare.app import serving
-from e2e.emulators.cloudflare.world import World
-from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
-from libdnsapi.api.meta import SECRETS, ObjectKey
-from libdnsapi.engine.context import AdapterContext
+from libdnsapi.api.cloudflare.identity import CloudflareIdentityStatus
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
-from libdnsapi.runtime.informer import Informer
-from libdnsapi.testing.clock import FakeClock
-from libdnsapi.testing.kubernetes import FakeKubernetes
+from tests.cloudflare_controller.accounts import OTHER, identity, setting
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN
-
-OTHER = "b" * 32
-
-
-def identity(account: str | None = None, status: CloudflareIdentityStatus | None = None) -> CloudflareIdentity:
-    spec = {"accessToken": {"secretRef": {"name": "cloudflare", "key": "api-token"}}}
-    found = CloudflareIdentity.model_validate(
-        {
-            "metadata": {"namespace": "platform", "name": "main", "uid": "1", "generation": 1},
-            "spec": spec | ({"accountID": account} if account else {}),
-        }
-    )
-    return found.model_copy(update={"status": status}) if status else found
-
-
-@dataclass
-class Setting:
-    world: World
-    adapter: CloudflareIdentities
-    registry: CollectorRegistry = field(default_factory=CollectorRegistry)
-
-    async def check(self, account: str | None = None) -> CheckedCredentials:
-        return await self.adapter.check(identity(account))
-
-    def ends(self) -> float | None:
-        labels = {"identity": "platform/main"}
-        return self.registry.get_sample_value("cloudflare_token_expiry_timestamp_seconds", labels)
-
-
-@asynccontextmanager
-async def setting() -> AsyncIterator[Setting]:
-    clock, world, registry = FakeClock(), World(), CollectorRegistry()
-    kubernetes = FakeKubernetes(clock=clock)
-    secrets = Informer(kubernetes, SECRETS, CredentialSecret, trim=secret_trim(()))
-    data = {"api-token": base64.b64encode(f"{TOKEN}\n".encode()).decode()}
-    secrets.store.observe(
-        kubernetes.seed(SECRETS, {"metadata": {"namespace": "platform", "name": "cloudflare"}, "data": data})
-    )
-    context = AdapterContext(
-        IdentitySecrets({"platform": secrets}, "Cloudflare"), clock, registry, lambda: None, lambda _: None
-    )
-    async with serving(world) as url:
-        settings = CloudflareSettings(api_url=url, request_burst=100, _cli_parse_args=False)  # type: ignore[call-arg]
-        adapter = CloudflareIdentities(settings, context)
-        try:
-            yield Setting(world, adapter, registry)
-        finally:
-            await adapter.aclose()
 
 
 async def test_a_users_token_is_ready_in_its_only_account() -> None:

@@ -1,6 +1,5 @@
 """The engine with Cloudflare's adapter, in zones as people really have them."""
 
-from dataclasses import dataclass
 from datetime import timedelta
 
 import pytest
@@ -12,37 +11,12 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import UNIT, a, cname, item, leaving, txt
-from tests.cloudflare_controller.builders import ACCOUNT, DIALECT, DOMAIN, Cloudflare, without_sockets
+from tests.cloudflare_controller.accounts import adopted, delegation
+from tests.cloudflare_controller.builders import DIALECT, without_sockets
 
 OTHER_PROVIDER: Record = {"name": "@", "type": "NS", "content": "ns1.example.net"}
 WORKER: Record = {"name": "app", "type": "AAAA", "content": "100::", "proxied": True, "meta": {"read_only": True}}
 DS: Record = {"type": "DS", "data": {"key_tag": 2371, "algorithm": 13, "digest_type": 2, "digest": "AB" * 32}}
-
-
-@dataclass
-class Adopted:
-    """A zone that exists at Cloudflare, and a Zone that adopts it."""
-
-    cf: Cloudflare
-    world: TestedZone
-
-    async def publish(self, *items: JsonObject) -> None:
-        await self.world.set_items(*items)
-        await self.world.run()
-
-    def contents(self) -> list[tuple[str, str]]:
-        return sorted((record["type"], record["content"]) for record in self.cf.zone.records.values())
-
-
-async def adopted(*records: Record, domain: str = DOMAIN) -> Adopted:
-    cf = without_sockets()
-    cf.world.zones.clear()
-    cf.zone = cf.world.add_zone(domain, ACCOUNT)
-    for record in records:
-        cf.world.put(cf.zone, **{"ttl": 300, **record})
-    return Adopted(
-        cf, await TestedZone.open(ProviderSetup(DIALECT, cf.service, domain, adoption={"zoneID": cf.zone.id}))
-    )
 
 
 async def test_a_caa_value_with_an_umlaut_is_published_and_goes_with_its_record_set() -> None:
@@ -54,10 +28,6 @@ async def test_a_caa_value_with_an_umlaut_is_published_and_goes_with_its_record_
     assert [record["data"] for record in here.cf.zone.records.values()] == [value]
     await here.publish(leaving(caa))
     assert here.contents() == []
-
-
-def delegation(name: str, server: str, generation: int = 1) -> JsonObject:
-    return item(name, "NS", generation=generation, content={"ttl": 300, "ns": {"nameServers": [server]}})
 
 
 @pytest.mark.parametrize("address", [a("@"), cname("@")])

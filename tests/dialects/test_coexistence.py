@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns.exclusions import allows_beside_cname
-from tests.dialects.test_round_trip import admission
+from tests.dialects.admission import admission
 
 
 @pytest.mark.parametrize("row", BUILT_IN, ids=lambda row: row.name)

@@ -3,15 +3,12 @@
 import asyncio
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from functools import cache
-from pathlib import Path
 
 import dns.message
 import dns.name
 import dns.rdata
 import dns.tsig
 import pytest
-import yaml
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
@@ -19,10 +16,7 @@ from e2e.emulators.route53.errors import SyntaxProblemError
 from e2e.emulators.route53.rdata import check_value, to_decimal_escapes
 from e2e.emulators.route53.spelling import respell
 from e2e.repetitions import repeated
-from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.contract.cel.interpreter import InterpretingEngine
-from libdnsapi.contract.versions import compile_contract
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet, UnwritableError
 from libdnsapi.testing.conformance import declared_types
 from rfc2136_controller import updates
@@ -31,12 +25,11 @@ from route53_controller.aws import shapes
 from route53_controller.dialect import ROUTE53
 from tests.cloudflare_controller.builders import DIALECT, DOMAIN, without_sockets
 from tests.dialects import rdata_values
+from tests.dialects.admission import CHARTS, admission
 from tests.dialects.contents import SPECS, STORED_CAA, meant
 from tests.webhook.objects import creation, record_set
 from webhook.validators import recordset
-from webhook.validators.snapshot import Snapshot
 
-CHARTS = Path(__file__).parents[2] / "charts/dnsapi/charts"
 Trip = tuple[RecordSet, Iterable[dns.rdata.Rdata]]
 """What the provider lists, and what it answers in DNS."""
 
@@ -81,12 +74,6 @@ PROVIDERS: dict[str, tuple[Dialect, Callable[[RecordSet], Trip]]] = {
     "route53": (ROUTE53, through_route53),
     "rfc2136": (Rfc2136Dialect(), through_dns),
 }
-
-
-@cache
-def admission(provider: str) -> Snapshot:
-    declared = Provider.model_validate(yaml.safe_load((CHARTS / provider / "files/provider.yaml").read_text()))
-    return Snapshot(contracts={declared.metadata.name: compile_contract(declared, InterpretingEngine())})
 
 
 def is_admitted(spec: dict[str, object], provider: str) -> bool:

@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.golden.provider_checks import *  # noqa: F403 — the tests and their fixtures
 from tests.golden.scenes import PROTECTED_MOMENTS, RECORDED, repeated_scenes
-from tests.golden.test_providers import *  # noqa: F403 — the tests and their fixtures
 
 FOLDERS = [folder for folder in RECORDED if folder.endswith("/rfc2136")]
 

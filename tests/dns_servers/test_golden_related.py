@@ -5,8 +5,7 @@ from types import SimpleNamespace
 import pytest
 
 from rfc2136_controller import service
-from tests.golden.scenes import related_scenes
-from tests.golden.test_related import (  # noqa: F401 — the tests and their fixture
+from tests.golden.related_checks import (  # noqa: F401 — the tests and their fixture
     LEADER,
     PARENT,
     SECURE,
@@ -15,6 +14,7 @@ from tests.golden.test_related import (  # noqa: F401 — the tests and their fi
     test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison,
     test_stored_copies_follow_an_edit_and_an_override_does_not,
 )
+from tests.golden.scenes import related_scenes
 
 
 @pytest.fixture

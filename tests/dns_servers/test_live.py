@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from tests.harness.test_live import check_probes
+from tests.harness.probes import check_probes
 
 
 async def test_bind_answers_the_probes_as_expected(tmp_path: Path) -> None:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 ARCHITECTURE = ROOT / "ARCHITECTURE.md"
 FEATURES = sorted((ROOT / "docs" / "internals").glob("*.md"))

@@ -13,8 +13,7 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.apiserver.manifests import changed
-from tests.docs.test_many_teams_guide import GUIDE, make_records, translate
-from tests.docs.test_quota_recipe import ROOT, YAML
+from tests.docs.pages import GUIDE, ROOT, YAML, make_records, translate
 from tests.kubectl_dns.many_teams import publish, share_zone
 from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE

@@ -8,7 +8,7 @@ import pytest
 
 from e2e.pages import commands, inline, words
 from tests.apiserver.documented import FIRST_INGRESS, REFUSED_NAME
-from tests.docs.test_links import PAGES, ROOT
+from tests.docs.pages import PAGES, ROOT
 from tests.makefiles import TARGETS
 
 WORKFLOWS = "\n".join(file.read_text() for file in [*(ROOT / ".github" / "workflows").glob("*.yaml"), ROOT / ".ci/run"])

@@ -1,11 +1,11 @@
 """CONTRIBUTING.md sends people to places that exist, and its exercise works."""
 
 import re
+import runpy
 from typing import Any
 
 from libdnsapi.dns import advice
-from tests.docs.test_links import ROOT
-from tests.libdnsapi.dns import test_advice
+from tests.docs.pages import ROOT
 
 PAGE = (ROOT / "CONTRIBUTING.md").read_text()
 TABLE = PAGE.partition("## Where to add things")[2].partition("\n## ")[0]
@@ -29,7 +29,7 @@ def test_each_name_is_in_the_file_that_the_table_gives() -> None:
 
 
 def test_the_test_of_the_first_change_passes_with_its_rule() -> None:
-    names: dict[str, Any] = vars(advice) | vars(test_advice)
+    names: dict[str, Any] = vars(advice) | runpy.run_path(str(ROOT / "tests/libdnsapi/dns/test_advice.py"))
     for block in PYTHON_BLOCK.findall(EXERCISE):
         exec(block, names)  # noqa: S102 — our own page
     test = names["test_a_ttl_of_more_than_a_week_gets_a_warning"]

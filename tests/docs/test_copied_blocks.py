@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from markdown_it import MarkdownIt
 
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 from tools.manual.clipboard import copied, is_session
 
 PAGES = sorted([ROOT / "README.md", *(ROOT / "docs").rglob("*.md")])

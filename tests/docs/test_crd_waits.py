@@ -2,7 +2,7 @@
 
 import re
 
-from tests.docs.test_links import PAGES, ROOT
+from tests.docs.pages import PAGES, ROOT
 
 FILES = {*PAGES, *ROOT.glob("charts/*/README.md"), *ROOT.glob(".github/workflows/*.yaml")}
 

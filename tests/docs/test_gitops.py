@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from libdnsapi.api.meta import JsonObject
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 CONFIGURATION = ROOT / "examples" / "gitops" / "kustomize-names.yaml"
 OBJECTS = """

@@ -2,7 +2,7 @@
 
 import re
 
-from tests.docs.test_links import PAGES, ROOT
+from tests.docs.pages import PAGES, ROOT
 
 MONITOR = ROOT / "docs" / "how-to" / "monitor.md"
 OTHER = re.compile(r"dns-api|Go implementation")

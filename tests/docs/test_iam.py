@@ -1,20 +1,11 @@
 """The IAM policies to copy grant what the controller calls, each action on the kind of resource that it acts on."""
 
 import ast
-import json
-import re
-from typing import cast
 
 from e2e.emulators.route53.actions import OPERATIONS
-from libdnsapi.api.meta import JsonObject
 from route53_controller.aws.api import VPC_ACTIONS, ChangeAction, DnssecAction
-from tests.docs.test_links import ROOT
+from tests.docs.pages import CONDITION, DNSSEC, KEY_POLICY, PERMISSIONS, PRIVATE, ROOT, TRUST, granted
 
-BLOCKS = [
-    json.loads(block)
-    for block in re.findall(r"```json\n(.*?)```", (ROOT / "docs/providers/route53.md").read_text(), re.DOTALL)
-]
-PERMISSIONS, CONDITION, PRIVATE, DNSSEC, KEY_POLICY, TRUST = BLOCKS
 FOR_SIGNING = {"GetDNSSEC", *DnssecAction}
 CLIENT = ROOT / "route53_controller" / "aws" / "client.py"
 ON_ANYTHING = {"ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"}
@@ -27,16 +18,6 @@ def called() -> set[str]:
     named = (call.args[0] for call in calls if isinstance(call.func, ast.Name) and call.func.id == "AwsCall")
     names = {first.value for first in named if isinstance(first, ast.Constant) and isinstance(first.value, str)}
     return {name for name in names if ":" not in name} | {*VPC_ACTIONS.values(), *DnssecAction}
-
-
-def granted(policy: JsonObject) -> dict[str, str]:
-    """Return the resource of each action that the policy grants."""
-    found: dict[str, str] = {}
-    statements = cast("list[JsonObject]", policy["Statement"])
-    for statement in statements:
-        actions = statement["Action"] if isinstance(statement["Action"], list) else [statement["Action"]]
-        found |= {str(action).removeprefix("route53:"): str(statement["Resource"]) for action in actions}
-    return found
 
 
 def test_the_policy_grants_what_is_called_and_nothing_else() -> None:

@@ -13,23 +13,9 @@ from e2e.pages import words
 from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.start.main import program
 from libdnsapi.api.dns.zone import ZONES
-from tests.docs.test_links import ROOT
-from tests.golden.cluster import claim
+from tests.docs.pages import GUIDE, NAMES, make_records, translate
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.world.world import ZONE
-
-GUIDE = (ROOT / "docs" / "how-to" / "many-teams.md").read_text()
-NAMES = ("api", "docs", "mail", "shop", "www")
-
-
-def translate(text: str) -> str:
-    """Use the names of the simulation, and leave out times, tokens and padding."""
-    text = text.replace("dns-platform/example.com", str(ZONE)).replace("dns-platform", ZONE.namespace)
-    return " ".join(re.sub(r"token \S+|\d{4}-\S+Z", "", text).split())
-
-
-def make_records(team: str, *names: str) -> list[dict]:
-    return [claim(name, namespace=team, at=f"{name}.{team}.apps") for name in names]
 
 
 @pytest.mark.slow

@@ -5,7 +5,7 @@ from fnmatch import fnmatch
 
 import yaml
 
-from tests.docs.test_links import ROOT, anchors
+from tests.docs.pages import ROOT, anchors
 from tools.manual.repository import TOP_PAGES
 from tools.manual.search import STUBS
 

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from e2e.pages import pasted, words
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 HOW_TO = ROOT / "docs" / "how-to"
 PAGES = [ROOT / "README.md", ROOT / "docs" / "providers" / "route53.md", *sorted(HOW_TO.glob("*.md"))]

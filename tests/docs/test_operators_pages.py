@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.docs.test_links import PAGES, ROOT
+from tests.docs.pages import PAGES, ROOT
 from tools.metrics import names
 from tools.values_schema import SETTINGS, component_schema, umbrella_schema
 

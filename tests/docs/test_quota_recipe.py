@@ -9,13 +9,11 @@ import yaml
 
 from e2e.pages import words
 from libdnsapi.api.dns.zone import ZONES
-from tests.docs.test_links import ROOT
-from tests.docs.test_many_teams_guide import GUIDE, NAMES, make_records, translate
+from tests.docs.pages import GUIDE, NAMES, ROOT, YAML, make_records, translate
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.world.world import ZONE
 
 RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## More room for one team")[2]
-YAML = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 
 
 @pytest.mark.slow

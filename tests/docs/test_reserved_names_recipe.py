@@ -10,8 +10,7 @@ from kubectl_dns.commands.check.findings import names_in_use
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
-from tests.docs.test_links import ROOT
-from tests.docs.test_many_teams_guide import GUIDE, make_records, translate
+from tests.docs.pages import GUIDE, ROOT, make_records, translate
 from tests.golden.cluster import claim
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.helpers import answers

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from libdnsapi.api._retain_advice import KEEP_RECORD, KEEP_ZONE_RECORDS, REPLACE_ZONE
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 
 @pytest.mark.parametrize("advice", [KEEP_RECORD, KEEP_ZONE_RECORDS, REPLACE_ZONE])

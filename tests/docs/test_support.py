@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from e2e.controlplane.binaries import OLDEST
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "support.md").read_text()
 RAN, WOULD_RUN = PAGE.split("## What only a workflow would run")

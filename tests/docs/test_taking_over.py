@@ -15,8 +15,8 @@ from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
 from route53_controller.aws import shapes
 from route53_controller.aws.wire.record_sets import desired_record_set, matches
+from tests.docs.pages import ROOT
 from tests.docs.takeovers import DOMAIN, KEPT, LEFT, item, plain
-from tests.docs.test_links import ROOT
 
 pytestmark = pytest.mark.needs("jq")
 

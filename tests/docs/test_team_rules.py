@@ -9,7 +9,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.dns.patterns import matches_fully, pattern_problem
 from libdnsapi.dns.policy import policy_refusal
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 BELOW = {
     "www": "A",

@@ -11,7 +11,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns._open_rules import warn_of_open_rules
 from libdnsapi.dns.policy import zone_refusal
-from tests.docs.test_links import PAGES, ROOT
+from tests.docs.pages import PAGES, ROOT
 from tests.libdnsapi._acme.objects import NAME_LABEL, zone
 
 

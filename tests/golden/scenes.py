@@ -5,6 +5,7 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 
 from e2e.claims import title
@@ -188,3 +189,9 @@ def provider_scene(folder: str, moment: str, *, arrived: bool = False) -> Scene:
     found = [settled[one] if isinstance(one, str) else one for one in document["objects"]]
     objects = [(_KINDS[one["kind"]], one) for one in found]
     return Scene(datetime.fromisoformat(document["recordedAt"]), objects, [document["arrived" if arrived else "zone"]])
+
+
+SCENES = {
+    **{name: partial(scene, name) for name in ("settled", "in-flight", "put-off")},
+    **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in RECORDED for moment in RECORDED[one]},
+}

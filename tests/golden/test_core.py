@@ -1,7 +1,6 @@
 """Core takes over what an earlier version stored: it wants nothing, and what it does not write stays as it was."""
 
 from datetime import timedelta
-from functools import partial
 
 import pytest
 
@@ -15,6 +14,7 @@ from tests.golden.scenes import (
     LEDGER_KINDS,
     PROTECTED_MOMENTS,
     RECORDED,
+    SCENES,
     TOKEN,
     UNANSWERED,
     WAITING,
@@ -23,14 +23,9 @@ from tests.golden.scenes import (
     pipeline_scene,
     provider_scene,
     repeated_scenes,
-    scene,
 )
 
 UNIT = ObjectKey("dns", "example-com")
-SCENES = {
-    **{name: partial(scene, name) for name in ("settled", "in-flight", "put-off")},
-    **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in RECORDED for moment in RECORDED[one]},
-}
 PROTECTED = [folder for folder in RECORDED if set(PROTECTED_MOMENTS) <= set(RECORDED[folder])]
 
 

@@ -7,8 +7,7 @@ import jsonschema_rs
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from tests.golden.scenes import EVERYDAY, LAST, RELATED, WITH_PIPELINES, Scene, pipeline_scene, related_scenes
-from tests.golden.test_core import SCENES
+from tests.golden.scenes import EVERYDAY, LAST, RELATED, SCENES, WITH_PIPELINES, Scene, pipeline_scene, related_scenes
 from tools.crds import definition
 from tools.kinds import KINDS
 

@@ -4,26 +4,33 @@ tests/dns_servers/test_golden.py runs some of these tests with a real DNS server
 """
 
 import re
-from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import AsyncExitStack
 from datetime import timedelta
-from pathlib import Path
-from typing import Any
 
 import pytest
 
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
-from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
-from tests.golden.installation import Installation, installation
-from tests.golden.scenes import RELATED, WAITING
+from tests.golden.installation import Installation
+from tests.golden.related_checks import (
+    LEAVING,
+    PARENT,
+    SECURE,
+    SETTLING,
+    TakeOver,
+    take_over,
+    test_a_grant_lists_a_deletion_until_its_record_and_the_copies_go,
+    test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison,
+    test_stored_copies_follow_an_edit_and_an_override_does_not,
+)
 
-TakeOver = Callable[..., Awaitable[Installation]]
-PARENT, LEADER = "route53-parent", "route53"
-SETTLING, SECURE, LEAVING, FOLLOWING = RELATED
+__all__ = [
+    "take_over",
+    "test_a_grant_lists_a_deletion_until_its_record_and_the_copies_go",
+    "test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison",
+    "test_stored_copies_follow_an_edit_and_an_override_does_not",
+]
+
 CLOUDS = ("route53", "cloudflare", "google")
 SOON = timedelta(minutes=5)
 
@@ -34,61 +41,10 @@ def sites() -> tuple[str, ...]:
     return (PARENT, *CLOUDS, "route53-private", "azure", "bridge")
 
 
-@pytest.fixture
-async def take_over(sites: tuple[str, ...], tmp_path: Path) -> AsyncIterator[TakeOver]:
-    async with AsyncExitStack() as stack:
-        yield lambda name, *fewer: stack.enter_async_context(installation(name, tmp_path, fewer or sites))
-
-
 async def ds_names(world: Installation) -> set[str]:
     """Return the children whose DS the parent's provider has."""
     page = await world.sites[PARENT].provider.page(world.zone_of(PARENT).status.provider.data["hostedZoneID"])
     return {one.key.name.partition(".")[0] for one in page.record_sets if one.key.type == "DS"}
-
-
-def _remove_reports_about_following(target: dict[str, object], status: dict[str, Any]) -> None:
-    """A follower's ledger gets `follows`, and with it a new generation."""
-    has_controller = status["zone"].pop("answers", None) is not None
-    if target.pop("follows", None) and has_controller:
-        del status["zone"]["unmanaged"]
-        for observed in (status, *status["conditions"]):
-            observed["observedGeneration"] -= 1
-
-
-def without_new_fields(world: Installation) -> list[object]:
-    """Return the objects that get a field which the release did not have, without that field."""
-    found = []
-    for resource in (ZONES, ZONE_UNITS, ZONE_GRANTS):
-        for document in (world.api.read(resource, key) for key in world.api.keys(resource)):
-            spec, status = document["spec"], document.get("status", {})
-            status.get("zone", status).pop("unmanagedRecordSets", None)
-            if resource is ZONE_UNITS:
-                _remove_reports_about_following(spec["zone"], status)
-            for child in status.get("zone", status).get("childZones", ()):
-                child.update(basis=None, ttl=None)
-            found.append((spec | {"nameServers": None} if resource is ZONE_GRANTS else spec, status))
-    return found
-
-
-@pytest.mark.parametrize("name", RELATED)
-async def test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_comparison(
-    take_over: TakeOver, name: str
-) -> None:
-    world = await take_over(name)
-    stored = without_new_fields(world)
-
-    await world.work(rounds=8)
-    assert without_new_fields(world) == stored
-    written = {"zones/status", "zoneunits/status", "zonegrants"} | ({"zoneunits"} if name == FOLLOWING else set())
-    assert {plural for _, plural in world.api.writes()} == written
-    world.api.requests.clear()
-    await world.work_after(timedelta(minutes=20), rounds=3)
-
-    assert world.changes() == {}
-    assert not world.api.writes()
-    for site in world.sites.values():
-        assert site.calls.calls["page"] >= 2
-        assert site.calls.calls["signing"] or name == FOLLOWING
 
 
 async def test_a_zone_settles_at_its_stored_deadline_and_its_ds_follows(take_over: TakeOver) -> None:
@@ -136,31 +92,3 @@ async def test_the_token_that_the_release_showed_confirms_the_removal_of_a_ds(ta
     await world.work()
 
     assert world.zone_of(PARENT).status.dnssec.waits_for.cause == "CachedDS"
-
-
-@pytest.mark.slow
-async def test_stored_copies_follow_an_edit_and_an_override_does_not(take_over: TakeOver) -> None:
-    world = await take_over(FOLLOWING)
-    record_sets = world.api.keys(RECORD_SETS)
-
-    for name in ("api", "www"):
-        await world.edit(RECORD_SETS, ObjectKey("app", f"{LEADER}-{name}"), {"spec": {"ttl": 120}})
-    await world.work()
-
-    assert world.api.keys(RECORD_SETS) == record_sets
-    sent = {name: sorted(site.sent) for name, site in world.sites.items()}
-    assert sent == {name: ["api"] if name == "route53-private" else ["api", "www"] for name in world.sites}
-
-
-@pytest.mark.slow
-async def test_a_grant_lists_a_deletion_until_its_record_and_the_copies_go(take_over: TakeOver) -> None:
-    world = await take_over(FOLLOWING)
-    grant = ObjectKey("app", f"dns.{LEADER}")
-    (listed,) = world.api.read(ZONE_GRANTS, grant)["spec"]["deletions"]["records"]
-    assert listed["name"] == WAITING
-
-    await world.work()
-    await world.work_after(timedelta(hours=24), rounds=10)
-
-    assert "deletions" not in world.api.read(ZONE_GRANTS, grant)["spec"]
-    assert {name: site.sent for name, site in world.sites.items()} == {name: [WAITING] for name in world.sites}

@@ -17,7 +17,7 @@ from cloudflare_controller.dialect import DIALECT
 from e2e.emulators.cloudflare.app import serving
 from e2e.emulators.cloudflare.world import World
 from e2e.live.__main__ import PROVIDERS, _live, _options
-from e2e.live.checks import Check, Outcome, probes, scenarios
+from e2e.live.checks import Check, Outcome, scenarios
 from e2e.live.fence import Fence, OutsideError, new_label
 from e2e.live.probes import ProbeZone
 from e2e.live.report import hidden, private_texts
@@ -27,9 +27,8 @@ from e2e.repetitions import repeated
 from libdnsapi.engine.adapter import NameChange, Network, NetworkAction, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing import conformance
-from tools.providers.package import PACKAGES
+from tests.harness.probes import PACKAGE, check_probes
 
-PACKAGE = {package.row.name: package for package in PACKAGES}
 LABEL, ACCOUNT, TOKEN = "dnsapi-live-0123456789ab", "c" * 32, "hunter2-hunter2"
 IDENTITY = {"kind": "CloudflareIdentity", "spec": {"accessToken": {"secretRef": {"name": "mine", "key": "token"}}}}
 SECRET = {"kind": "Secret", "metadata": {"name": "mine"}, "stringData": {"token": TOKEN}}
@@ -200,15 +199,6 @@ def test_a_real_zone_is_named_completely(options: list[str]) -> None:
 @pytest.mark.parametrize("provider", [name for name in PROVIDERS if name != "rfc2136"])
 async def test_each_emulator_answers_its_probes_as_expected(provider: str, tmp_path: Path) -> None:
     await check_probes(provider, tmp_path)
-
-
-async def check_probes(provider: str, folder: Path) -> None:
-    own, package = import_module(f"e2e.live.providers.{provider}"), PACKAGE[provider]
-    async with own.emulated(folder) as target, connected(package, target) as found:
-        run = Run(Fence(found.service, found.zone, new_label()), package.controller.dialect)
-        await run.perform(list(probes(package, own.PROBES, found.identity)))
-    assert [result for result in run.results if result.outcome is not Outcome.PASSED] == []
-    assert (len(run.results), run.is_clean) == (len(own.PROBES), True)
 
 
 @pytest.mark.slow

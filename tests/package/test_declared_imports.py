@@ -14,7 +14,7 @@ import grimp
 import pytest
 from packaging.requirements import Requirement
 
-from tests.package.test_import_cycles import PROJECT
+from tests.package.project import PROJECT
 
 PRODUCT = PROJECT["tool"]["importlinter"]["root_packages"]
 DEVELOPMENT = ("benchmarks", "e2e", "tests", "tools", "libdnsapi.testing")

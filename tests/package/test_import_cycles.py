@@ -1,6 +1,5 @@
 """No product module imports itself through others. Imports in functions and for the type checker count too."""
 
-import tomllib
 from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
@@ -8,7 +7,7 @@ from pathlib import Path
 import grimp
 import pytest
 
-PROJECT = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text())
+from tests.package.project import PROJECT
 
 
 def needed(graph: grimp.ImportGraph, module: str) -> Iterator[str]:

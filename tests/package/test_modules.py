@@ -3,7 +3,7 @@
 import subprocess
 import sys
 
-from tests.package.test_import_cycles import PROJECT
+from tests.package.project import PROJECT
 
 IMPORT_ALL = """
 import importlib, pkgutil, sys

@@ -1,21 +1,12 @@
 """Which keys a DS can refer to, and what a CDS asks for."""
 
-import dns.rdata
-import dns.rdataset
 import pytest
 
 from libdnsapi.engine.dnssec import Signing, Switch
-from rfc2136_controller.dnssec import Answer, signing_of
+from rfc2136_controller.dnssec import signing_of
+from tests.rfc2136_controller.dnssec_answers import EXPIRY, NEW, OLD, REVOKED, ZSK, answer
 
-OLD, NEW, ZSK, REVOKED = "257 3 13 AQID", "257 3 13 BAUG", "256 3 13 BwgJ", "385 3 13 CgsM"
 DS, DELETE = f"1 13 2 {'ab' * 32}", "0 0 0 00"
-EXPIRY = 2000
-
-
-def answer(type_: str, values: list[str], signers: list[str]) -> Answer:
-    tags = (dns.rdata.from_text("IN", "DNSKEY", key).key_id() for key in signers)
-    signatures = (dns.rdata.from_text("IN", "RRSIG", f"{type_} 13 2 60 {EXPIRY} 1 {tag} test. AQID") for tag in tags)
-    return Answer(dns.rdataset.from_text_list("IN", type_, 60, values), tuple(signatures))
 
 
 def read(signers: list[str], *cds: str, signs_records: bool = True, now: int = EXPIRY) -> Signing:

@@ -3,7 +3,7 @@
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from route53_controller.dialect import ROUTE53
-from tests.route53_controller.aws.wire.test_record_sets import DOMAIN, item
+from tests.route53_controller.aws.wire.record_sets import DOMAIN, item
 
 ALIAS: JsonObject = {"alias": {"dnsName": "lb.example.net.", "hostedZoneID": "ZELB", "evaluateTargetHealth": True}}
 ALIAS_TYPES = ("A", "AAAA", "TXT", "CNAME", "MX", "CAA", "SRV", "PTR", "DS", "HTTPS", "SVCB", "TLSA", "SSHFP", "NAPTR")

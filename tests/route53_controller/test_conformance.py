@@ -1,19 +1,16 @@
 """The scenarios of all adapters with Route 53's, against the emulator in memory."""
 
-from pathlib import Path
-
 import pytest
 
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
-from libdnsapi.testing.conformance import ProviderSetup, declared_types
+from libdnsapi.testing.conformance import ProviderSetup
 from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
 from tests.fakes.route53 import FakeRoute53
+from tests.route53_controller.record_types import TYPES
 
 pytestmark = pytest.mark.slow
-
-TYPES = declared_types(Path(__file__).parents[2] / "route53_controller/provider.yaml")
 
 
 @pytest.fixture

@@ -1,6 +1,5 @@
 """The same stories in every run of the tests. `make simulate` draws new ones."""
 
-from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
@@ -8,9 +7,9 @@ import yaml
 
 from e2e.repetitions import repeated
 from tests.simulation.authors.kinds import KINDS
-from tests.simulation.hunt import SHORTENING
 from tests.simulation.mutations import MUTATIONS, Mutation, kept_story
-from tests.simulation.search import ALL_KINDS, Search, search
+from tests.simulation.search import ALL_KINDS, search
+from tests.simulation.seeds import play
 
 STORIES = 20
 SEEDS = yaml.safe_load(Path(__file__).with_name("seeds.yaml").read_text())
@@ -31,13 +30,6 @@ def choose_marks(kind: str) -> list[pytest.MarkDecorator]:
     if kind in IN_CI and kind not in WITH_SEVERAL_SEEDS:
         return []
     return [pytest.mark.repetition]
-
-
-def play(kind: str, seeds: Sequence[int]) -> Search:
-    found = search(kind, seeds)
-    assert found.failure is None, found.failure.report(SHORTENING)
-    assert found.counts["stories"] == len(seeds)
-    return found
 
 
 @pytest.mark.parametrize("kind", repeated(WITH_SEVERAL_SEEDS, first=IN_CI.intersection(WITH_SEVERAL_SEEDS)))

@@ -1,46 +1,26 @@
 """Admission of members of groups, with the built-in Providers."""
 
 import pytest
-from pydantic import JsonValue
 
 from kubectl_dns.generated.built_in import PROVIDERS
 from libdnsapi.api._acme import WILDCARD_COPY_LABEL
-from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import RECORDSET_FINALIZER, ROUTE53_PROVIDER
-from libdnsapi.contract.cel.interpreter import InterpretingEngine
-from libdnsapi.contract.versions import compile_contract
 from tests.route53_controller.members import ALIAS, CHECK, POLICIES
 from tests.webhook.objects import creation, record_set, update, zone
+from tests.webhook.route53 import ALIASED, BUILT_IN, member, refusal
 from webhook.answer import message
 from webhook.lookup.tallies import known_record_set
 from webhook.lookup.trims import trim_record_set
 from webhook.validators import previews, recordset
 from webhook.validators.snapshot import Snapshot
 
-BUILT_IN = Snapshot(
-    contracts={
-        name: compile_contract(Provider.model_validate(each), InterpretingEngine()) for name, each in PROVIDERS.items()
-    }
-)
-ALIASED: JsonObject = {"spec__ttl": None, "spec__a": None}
 UNCHECKED: JsonObject = {"alias": {"dnsName": "lb.example.net.", "hostedZoneID": "ZELB", "evaluateTargetHealth": False}}
 CNAME: JsonObject = {"spec__type": "CNAME", "spec__a": None, "spec__cname": {"target": "blue.example.net"}}
 NS: JsonObject = {"spec__type": "NS", "spec__a": None, "spec__ns": {"nameServers": ["ns.example.net"]}}
 DS: JsonObject = {"spec__type": "DS", "spec__a": None, "spec__rdata": {"values": [f"1 13 2 {'AB' * 32}"]}}
-
-
-def member(
-    identifier: str | None, options: JsonValue, provider: str = ROUTE53_PROVIDER, **more: JsonValue
-) -> JsonObject:
-    reference: JsonValue = {"name": provider, "version": "v1alpha1"}
-    return record_set(spec__provider=reference, spec__setIdentifier=identifier, spec__options=options, **more)
-
-
-def refusal(document: JsonObject) -> str:
-    return message(recordset.validate_spec(creation(document), BUILT_IN).problems)
 
 
 @pytest.mark.parametrize(

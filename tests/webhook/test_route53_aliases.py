@@ -8,7 +8,7 @@ from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ROUTE53_PROVIDER
 from tests.route53_controller.members import ALIAS_TYPES, CHECK, alias_to
-from tests.webhook.test_members import ALIASED, member, refusal
+from tests.webhook.route53 import ALIASED, member, refusal
 
 
 def alias(type_: str, target: str = "d.example.com.", **more: JsonValue) -> JsonObject:

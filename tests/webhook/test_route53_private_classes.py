@@ -10,7 +10,7 @@ from libdnsapi.api.names import ROUTE53_PROVIDER
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from tests.webhook.objects import creation, zone_class
-from tests.webhook.test_route53_provider import FILE, REFERENCE
+from tests.webhook.route53 import FILE, REFERENCE
 from webhook.answer import message
 from webhook.validators import zoneclass
 from webhook.validators.snapshot import Snapshot

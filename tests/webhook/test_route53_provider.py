@@ -1,7 +1,5 @@
 """Reviews with the built-in Route 53 Provider."""
 
-from pathlib import Path
-
 import pytest
 import yaml
 from pydantic import JsonValue
@@ -12,14 +10,13 @@ from libdnsapi.api.names import ROUTE53_PROVIDER
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from tests.webhook.objects import creation, record_set, zone, zone_class
+from tests.webhook.route53 import FILE, REFERENCE
 from webhook.answer import message
 from webhook.validators import provider, recordset
 from webhook.validators import zone as zones
 from webhook.validators import zoneclass as classes
 from webhook.validators.snapshot import Snapshot
 
-FILE = Path(__file__).parents[2] / "charts" / "dnsapi" / "charts" / "route53" / "files" / "provider.yaml"
-REFERENCE: JsonValue = {"name": ROUTE53_PROVIDER, "version": "v1alpha1"}
 ALIAS: JsonValue = {
     "alias": {
         "dnsName": "lb.eu-central-1.elb.amazonaws.com.",

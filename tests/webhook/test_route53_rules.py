@@ -12,8 +12,7 @@ from route53_controller.dialect import ROUTE53
 from route53_controller.tags import tags_refusal
 from tests.route53_controller.members import ALIAS, CHECK, alias_to
 from tests.webhook.objects import creation, update, zone_class
-from tests.webhook.test_members import ALIASED, BUILT_IN, member, refusal
-from tests.webhook.test_route53_provider import REFERENCE
+from tests.webhook.route53 import ALIASED, BUILT_IN, REFERENCE, member, refusal
 from webhook.answer import message
 from webhook.validators import recordset, zoneclass
 

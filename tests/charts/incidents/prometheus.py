@@ -12,7 +12,7 @@ from typing import Any, Self
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.testing.world import NAMES
-from tests.charts.test_alerts import promtool
+from tests.charts.promtool import promtool
 from tests.simulation.world.process import Process
 from tests.simulation.world.world import Stage
 

@@ -14,7 +14,7 @@ from route53_controller import dnssec as route53
 from route53_controller.aws.api import Dnssec, SigningKey
 from tests.charts.incidents.prometheus import SimulatedPrometheus, alert
 from tests.cloudflare_controller.builders import without_sockets
-from tests.rfc2136_controller.test_dnssec import EXPIRY, ZSK, answer
+from tests.rfc2136_controller.dnssec_answers import EXPIRY, ZSK, answer
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.dnssec.simulation import DnssecSimulation
 

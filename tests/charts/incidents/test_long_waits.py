@@ -7,8 +7,8 @@ import pytest
 
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.charts.incidents.conftest import Watch
+from tests.charts.incidents.failures import NOT_PROGRAMMED, failing
 from tests.charts.incidents.prometheus import SimulatedPrometheus, alert
-from tests.charts.incidents.test_zones import NOT_PROGRAMMED, failing
 from tests.simulation.helpers import WWW, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.calls import Calls

@@ -7,7 +7,7 @@ from tests.charts.incidents.prometheus import alert
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.sources.test_kept_records import ANSWERS, WEB
+from tests.simulation.stories.sources.hosts import ANSWERS, WEB
 
 UNREACHABLE = alert("DnsapiWebhookUnreachable", "critical")
 HELD = alert("DnsapiSourcesHeld", "warning")

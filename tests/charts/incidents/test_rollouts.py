@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.charts.alerts import HERE, Series
-from tests.charts.test_alerts import answered
+from tests.charts.promtool import answered
 
 SCRAPE_SECONDS = 47
 """Rules are evaluated every minute."""

@@ -11,11 +11,12 @@ from kubectl_dns.commands.check import findings
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from tests.charts.incidents.conftest import Watch
+from tests.charts.incidents.failures import NOT_PROGRAMMED, failing
 from tests.charts.incidents.prometheus import alert
 from tests.kubectl_dns.calls import called
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.protection.test_commands import SimulatedCluster
+from tests.simulation.stories.commands import SimulatedCluster
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.quota import FULL_ZONE
 from tests.simulation.world.records import Records
@@ -23,13 +24,8 @@ from tests.simulation.world.world import ZONE
 
 MISSING = alert("DnsapiZoneMissing", "critical", zone=str(ZONE))
 RESTORE = alert("DnsapiRestoreUnfinished", "warning", zone=str(ZONE))
-NOT_PROGRAMMED = alert("DnsapiZoneNotProgrammed", "warning", zone=str(ZONE))
 COMPARISON = 11
 """Minutes within which a controller reads each zone."""
-
-
-def failing(team: str, reason: str) -> dict[str, str]:
-    return alert("DnsapiRecordSetsFailing", "warning", zone=str(ZONE), team=team, reason=reason)
 
 
 def conflict(s: Simulation, team: str, name: str) -> dict[str, str]:

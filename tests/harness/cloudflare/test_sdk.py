@@ -15,7 +15,7 @@ from e2e.emulators.cloudflare.endpoints import ROUTES
 from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.cloudflare.world import World, Zone
 from tests.cloudflare_controller.builders import ACCOUNT, DOMAIN, TOKEN
-from tests.cloudflare_controller.test_types import DS, EXAMPLES, SERVER, Example
+from tests.cloudflare_controller.examples import DS, EXAMPLES, SERVER, Example
 
 WWW = f"www.{DOMAIN}"
 A = {"name": WWW, "type": "A", "ttl": 300, "content": "192.0.2.1"}

@@ -1,9 +1,7 @@
 """Programs from archives, by a server of our own: checksums, half a download, a server that does not answer."""
 
 import hashlib
-import io
 import socket
-import tarfile
 import threading
 from collections.abc import Iterator
 from functools import partial
@@ -16,6 +14,7 @@ from e2e.toolchain import archives
 from e2e.toolchain.archives import Archive, checked, get, member
 from e2e.toolchain.progress import ProgramError
 from e2e.toolchain.ways import UnreachableError
+from tests.harness.toolchain.downloads import archive
 
 
 class Quiet(SimpleHTTPRequestHandler):
@@ -34,15 +33,6 @@ def url(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
         threading.Thread(target=server.serve_forever).start()
         yield f"http://127.0.0.1:{server.server_port}"
         server.shutdown()
-
-
-def archive(name: str, content: bytes) -> bytes:
-    packed = io.BytesIO()
-    with tarfile.open(fileobj=packed, mode="w:gz") as tar:
-        entry = tarfile.TarInfo(name)
-        entry.size = len(content)
-        tar.addfile(entry, io.BytesIO(content))
-    return packed.getvalue()
 
 
 def test_a_program_comes_out_of_an_archive_whose_checksum_is_right(url: str, tmp_path: Path) -> None:

@@ -11,8 +11,7 @@ from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.debian import DebianProgram
 from e2e.toolchain.gobuild import GoBuild
 from e2e.toolchain.ways import MissingError
-from tests.harness.toolchain.test_archives import archive
-from tests.harness.toolchain.test_ways import program
+from tests.harness.toolchain.downloads import archive, program
 
 
 @pytest.fixture(autouse=True)

@@ -8,6 +8,7 @@ import pytest
 from e2e.toolchain import ways
 from e2e.toolchain.progress import ProgramError
 from e2e.toolchain.ways import Installed, MissingError, UnreachableError, find
+from tests.harness.toolchain.downloads import program
 
 
 @dataclass
@@ -28,12 +29,6 @@ class Scripted:
         if self.ends:
             raise self.ends
         return program(self.target)
-
-
-def program(path: Path) -> Path:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.touch(mode=0o755)
-    return path
 
 
 @pytest.fixture(autouse=True)

@@ -37,7 +37,7 @@ from tests.libdnsapi.runtime.connections import (
     trusting,
 )
 from tests.libdnsapi.runtime.process import Process
-from tests.package.test_import_cycles import PROJECT
+from tests.package.project import PROJECT
 
 LIFETIME = timedelta(minutes=5)
 

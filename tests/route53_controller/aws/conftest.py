@@ -6,6 +6,8 @@ import pytest
 
 from e2e.emulators.route53.launch import emulator
 from e2e.emulators.route53.remote import Remote
+from route53_controller.aws.api import Route53
+from tests.fakes.route53 import FakeRoute53
 from tests.route53_controller.aws.adapter import Adapter
 
 
@@ -29,3 +31,15 @@ async def adapter(remote: Remote) -> AsyncIterator[Adapter]:
     made = Adapter(remote)
     yield made
     await made.connections.aclose()
+
+
+@pytest.fixture(params=["fake", "emulator"])
+async def route53(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Route53]:
+    if request.param == "fake":
+        yield FakeRoute53()
+        return
+    remote = request.getfixturevalue("remote")
+    remote.settings(insyncDelaySeconds=0)
+    adapter = Adapter(remote)
+    yield adapter.client()
+    await adapter.connections.aclose()

@@ -7,7 +7,7 @@ from libdnsapi.engine.failures import failure_message
 from route53_controller.aws.codes import error_from_response
 from route53_controller.aws.credentials import RoleStep
 from tests.route53_controller.aws.adapter import Adapter, failure
-from tests.route53_controller.aws.test_codes import answer
+from tests.route53_controller.aws.world import answer
 
 USER = "User: arn:aws:iam::123456789012:user/dns is not authorized to"
 GET = f"{USER} perform: route53:GetHostedZone on resource: arn:aws:route53:::hostedzone/Z1"

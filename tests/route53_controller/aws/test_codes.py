@@ -3,10 +3,7 @@ import pytest
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.failures import CONSEQUENCES, Recovery, consequence, failure_message
 from route53_controller.aws.codes import error_from_response, sanitised, split_messages
-
-
-def answer(code: str, message: str = "", status: int = 400, **more: object) -> dict[str, object]:
-    return {"Error": {"Code": code, "Message": message}, "ResponseMetadata": {"HTTPStatusCode": status}, **more}
+from tests.route53_controller.aws.world import answer
 
 
 @pytest.mark.spec("R53-BU-007")

@@ -1,26 +1,11 @@
 """The same scenarios against the fake and against the adapter with the emulator: the fake stays honest."""
 
-from collections.abc import AsyncIterator
-
 import pytest
 
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from route53_controller.aws.api import AliasRecord, ChangeAction, ChangeStatus, RecordSetChange, Route53
-from tests.fakes.route53 import FakeRoute53
-from tests.route53_controller.aws.adapter import Adapter, create, failure
-
-
-@pytest.fixture(params=["fake", "emulator"])
-async def route53(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Route53]:
-    if request.param == "fake":
-        yield FakeRoute53()
-        return
-    remote = request.getfixturevalue("remote")
-    remote.settings(insyncDelaySeconds=0)
-    adapter = Adapter(remote)
-    yield adapter.client()
-    await adapter.connections.aclose()
+from tests.route53_controller.aws.adapter import create, failure
 
 
 def record(name: str, *values: str, type_: str = "A", ttl: int = 300) -> RecordSet:

@@ -1,7 +1,5 @@
 """Signing at Route 53, through the SDK and against the emulator."""
 
-from dataclasses import dataclass
-
 import pytest
 
 from e2e.emulators.route53.faults import Fault
@@ -12,59 +10,30 @@ from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.model.dnssec import SigningCall
 from libdnsapi.engine.adapter import InvalidPayloadError, RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.clock import SystemClock
-from route53_controller.aws.api import Dnssec, DnssecAction, DnssecChange, SigningKey
+from route53_controller.aws.api import Dnssec, DnssecAction, SigningKey
 from route53_controller.dialect import ROUTE53
 from route53_controller.dnssec import signing_of, step_off, step_on
 from route53_controller.service import Route53Service
 from tests.harness.dnssec_answers import ask, validated
 from tests.route53_controller.aws.adapter import ACCOUNT, Adapter, create, failure
+from tests.route53_controller.aws.zones import KMS, STEPS, SigningZone
 
 DOMAIN = "a.example.com"
-KMS = f"arn:aws:kms:us-east-1:{ACCOUNT}:key/one"
-STEPS = [action.value for action in DnssecAction if action is not DnssecAction.ACTIVATE]
 DS = f"1 13 2 {'ab' * 32}"
 
 
-@dataclass
-class Zone:
-    service: Route53Service
-    id: str
-
-    async def switch(self, *, signed: bool, key: str = KMS) -> Signing:
-        """Call as the engine does, also after a lost answer."""
-        for _ in STEPS:
-            if (seen := await self.service.signing(self.id)).switch is (Switch.ON if signed else Switch.OFF):
-                return seen
-            try:
-                await self.service.is_over(self.id, await self.service.set_signing(self.id, key, signed=signed))
-            except ServiceError as error:
-                if error.failure is not Failure.UNKNOWN_OUTCOME:
-                    raise
-        pytest.fail("the switch does not end")
-
-    async def on_and_off(self) -> None:
-        await self.switch(signed=True)
-        await self.switch(signed=False)
-
-    async def by_hand(self, action: DnssecAction, name: str, kms: str = "") -> None:
-        await self.service.aws.change_dnssec(self.id, DnssecChange(action, name, kms))
-
-    async def keys(self) -> dict[str, str]:
-        return {key.name: key.status for key in (await self.service.aws.get_dnssec(self.id)).keys}
-
-
 @pytest.fixture
-async def zone(adapter: Adapter) -> Zone:
+async def zone(adapter: Adapter) -> SigningZone:
     adapter.remote.settings(apexTtl=2)
     service = Route53Service(adapter.client())
-    return Zone(service, (await service.create_zone(DOMAIN, "token")).zone.id)
+    return SigningZone(service, (await service.create_zone(DOMAIN, "token")).zone.id)
 
 
-async def test_every_kind_of_answer_validates_with_the_reported_ds(zone: Zone, remote: Remote) -> None:
+async def test_every_kind_of_answer_validates_with_the_reported_ds(zone: SigningZone, remote: Remote) -> None:
     records = [
         ("*.w", "A", "192.0.2.1"),
         ("in", "CNAME", f"none.{DOMAIN}."),
@@ -97,14 +66,14 @@ async def test_every_kind_of_answer_validates_with_the_reported_ds(zone: Zone, r
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lost", STEPS)
-async def test_no_step_is_made_twice_after_a_lost_answer(zone: Zone, remote: Remote, lost: str) -> None:
+async def test_no_step_is_made_twice_after_a_lost_answer(zone: SigningZone, remote: Remote, lost: str) -> None:
     remote.arm(Fault(action=lost, kind="truncated-body"))
     await zone.on_and_off()
     assert [call.action for call in remote.journal() if call.action in STEPS] == STEPS
     assert await zone.keys() == {}
 
 
-async def test_the_key_of_another_tool_is_used_and_kept(zone: Zone) -> None:
+async def test_the_key_of_another_tool_is_used_and_kept(zone: SigningZone) -> None:
     await zone.by_hand(DnssecAction.CREATE, "terraform", f"{KMS}-other")
     assert len((await zone.switch(signed=True, key="")).ds) == 1
     assert await zone.switch(signed=False) == Signing(Switch.OFF)
@@ -112,7 +81,7 @@ async def test_the_key_of_another_tool_is_used_and_kept(zone: Zone) -> None:
     assert "key signing keys" in (await failure(zone.service.delete_zone(zone.id))).message
 
 
-async def test_of_two_inactive_keys_that_of_the_class_is_activated(zone: Zone) -> None:
+async def test_of_two_inactive_keys_that_of_the_class_is_activated(zone: SigningZone) -> None:
     for name, kms in (("old", f"{KMS}-old"), ("new", KMS)):
         await zone.by_hand(DnssecAction.CREATE, name, kms)
         await zone.by_hand(DnssecAction.DEACTIVATE, name)
@@ -121,13 +90,15 @@ async def test_of_two_inactive_keys_that_of_the_class_is_activated(zone: Zone) -
 
 
 @pytest.mark.parametrize(("key", "advice"), [("", "dnssec.kmsKeyARN"), (KMS.replace("east", "west"), "in us-east-1")])
-async def test_a_missing_or_wrong_kms_key_gets_advice_without_its_arn(zone: Zone, key: str, advice: str) -> None:
+async def test_a_missing_or_wrong_kms_key_gets_advice_without_its_arn(zone: SigningZone, key: str, advice: str) -> None:
     message = failure_message(await failure(zone.switch(signed=True, key=key)))
     assert advice in message
     assert ACCOUNT not in message
 
 
-async def test_a_disabled_kms_key_is_a_failure_that_keeps_the_ds_and_allows_leaving(zone: Zone, remote: Remote) -> None:
+async def test_a_disabled_kms_key_is_a_failure_that_keeps_the_ds_and_allows_leaving(
+    zone: SigningZone, remote: Remote
+) -> None:
     before = await zone.switch(signed=True)
     remote.settings(disabledKmsKeys=[KMS])
     seen = await zone.service.signing(zone.id)
@@ -137,7 +108,7 @@ async def test_a_disabled_kms_key_is_a_failure_that_keeps_the_ds_and_allows_leav
     assert await zone.switch(signed=False) == Signing(Switch.OFF)
 
 
-async def test_a_ds_that_route_53_still_sees_is_waited_for(zone: Zone, remote: Remote) -> None:
+async def test_a_ds_that_route_53_still_sees_is_waited_for(zone: SigningZone, remote: Remote) -> None:
     ds, parent = (await zone.switch(signed=True)).ds, (await zone.service.create_zone("example.com", "parent")).zone
     delegation = RecordSet(RecordKey(DOMAIN, "NS"), 5, ("ns.example.net.",)), RecordSet(RecordKey(DOMAIN, "DS"), 5, ds)
     await zone.service.aws.change_record_sets(parent.id, create(*delegation))
@@ -149,7 +120,9 @@ async def test_a_ds_that_route_53_still_sees_is_waited_for(zone: Zone, remote: R
 
 @pytest.mark.slow
 @pytest.mark.parametrize("denied", ["GetDNSSEC", *STEPS])
-async def test_a_denied_call_names_the_right_and_disturbs_nothing(zone: Zone, adapter: Adapter, denied: str) -> None:
+async def test_a_denied_call_names_the_right_and_disturbs_nothing(
+    zone: SigningZone, adapter: Adapter, denied: str
+) -> None:
     adapter.remote.arm(Fault(action=denied, kind="deny"))
     assert "GetCallerIdentity" in adapter.remote.reset_counters()
     assert zone.service.reserve(zone.id, 1)
@@ -181,7 +154,7 @@ def test_the_class_names_the_key_and_a_wrong_one_is_not_repeated() -> None:
     assert ACCOUNT not in str(caught.value)
 
 
-async def test_a_zone_that_has_become_shared_since_the_plan_stays_signed(zone: Zone) -> None:
+async def test_a_zone_that_has_become_shared_since_the_plan_stays_signed(zone: SigningZone) -> None:
     before, key = await zone.switch(signed=True), ObjectKey("dns", "zone")
     calls = SigningCalls(lambda _: None, lambda _: None, SystemClock(), ZoneUnitSettings("controller", "provider"))
     stop = SigningCall(zone.id, wanted=False, occasion=(), circumstances=(), switches=True, has_tags=True)

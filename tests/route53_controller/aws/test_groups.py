@@ -5,41 +5,26 @@ from itertools import combinations_with_replacement
 
 import pytest
 
-from libdnsapi.engine.adapter import NameChange, Priority, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from route53_controller.aws.api import Route53
 from route53_controller.dialect import ROUTE53
-from route53_controller.service import Route53Service
 from tests.fakes.route53 import FakeRoute53
 from tests.route53_controller.aws.adapter import failure
-from tests.route53_controller.aws.test_contract import route53
+from tests.route53_controller.aws.conftest import route53
+from tests.route53_controller.aws.zones import GroupZone
 from tests.route53_controller.members import ALIAS, CHECK, POLICIES, member
 
 __all__ = ["route53"]
-WWW = "www.example.com"
-
-
-class Zone:
-    """A new hosted zone, as the engine calls it."""
-
-    def __init__(self, route53: Route53, zone_id: str) -> None:
-        self.service, self.id = Route53Service(route53), zone_id  # type: ignore[arg-type]
-
-    async def send(self, *after: RecordSet, before: tuple[RecordSet, ...] = ()) -> None:
-        await self.service.submit(self.id, [NameChange((*after, *before)[0].key.name, before, after)])
-
-    async def read(self) -> tuple[RecordSet, ...]:
-        return (await self.service.look_up(self.id, [WWW], 1000, lambda: True, Priority.USER))[WWW]
 
 
 @pytest.fixture
-async def zone(route53: Route53) -> Zone:
+async def zone(route53: Route53) -> GroupZone:
     if isinstance(route53, FakeRoute53):
         route53.missing_health_checks.add(CHECK)
-    return Zone(route53, (await route53.create_hosted_zone("example.com", "groups")).zone.id)
+    return GroupZone(route53, (await route53.create_hosted_zone("example.com", "groups")).zone.id)
 
 
-async def test_route_53_refuses_exactly_the_pairs_that_clash(zone: Zone) -> None:
+async def test_route_53_refuses_exactly_the_pairs_that_clash(zone: GroupZone) -> None:
     primary = {"failover": "Primary", **ALIAS}
     kinds = [POLICIES[1], primary, *POLICIES[3:7], POLICIES[-1], {"weight": 1, "ttl": 61}, {"weight": 1, **ALIAS}, {}]
     pairs = [pair for pair in combinations_with_replacement(kinds, 2) if any(pair)]
@@ -54,7 +39,7 @@ async def test_route_53_refuses_exactly_the_pairs_that_clash(zone: Zone) -> None
         assert refused == ([(other.key.set_identifier, True)] if ROUTE53.clash(one, other) else []), (one, other)
 
 
-async def test_a_deletion_repeats_the_policy(zone: Zone) -> None:
+async def test_a_deletion_repeats_the_policy(zone: GroupZone) -> None:
     blue, green = member("blue", weight=1), member("grün & <co>", weight=2)
     await zone.send(blue, green)
 
@@ -64,7 +49,7 @@ async def test_a_deletion_repeats_the_policy(zone: Zone) -> None:
     assert await zone.read() == (member(None),)
 
 
-async def test_a_group_of_100_is_read_whole_across_pages_and_takes_no_more(zone: Zone) -> None:
+async def test_a_group_of_100_is_read_whole_across_pages_and_takes_no_more(zone: GroupZone) -> None:
     group = tuple(member(f"m{number:03} ü&", weight=number) for number in range(100))
     await zone.send(*group)
 
@@ -73,7 +58,7 @@ async def test_a_group_of_100_is_read_whole_across_pages_and_takes_no_more(zone:
     assert [(each.set_identifier, each.cause) for each in error.refusals] == [("more", Cause.OTHER)]
 
 
-async def test_a_missing_health_check_is_named_and_blames_no_sibling(zone: Zone) -> None:
+async def test_a_missing_health_check_is_named_and_blames_no_sibling(zone: GroupZone) -> None:
     error = await failure(zone.send(member("blue", weight=1), member("green", weight=1, healthCheckID=CHECK)))
 
     (refusal,) = error.refusals
@@ -82,7 +67,7 @@ async def test_a_missing_health_check_is_named_and_blames_no_sibling(zone: Zone)
     assert await zone.read() == ()
 
 
-async def test_with_several_health_checks_nobody_is_blamed(zone: Zone) -> None:
+async def test_with_several_health_checks_nobody_is_blamed(zone: GroupZone) -> None:
     checked = (member("blue", weight=1, healthCheckID="other"), member("green", weight=1, healthCheckID=CHECK))
     error = await failure(zone.send(*checked))
 

@@ -9,7 +9,7 @@ from e2e.live.fence import Fence, new_label
 from libdnsapi.engine.dnssec import Switch
 from route53_controller.service import Route53Service
 from tests.route53_controller.aws.adapter import Adapter
-from tests.route53_controller.aws.test_dnssec import KMS, Zone
+from tests.route53_controller.aws.zones import KMS, SigningZone
 
 
 @pytest.mark.slow
@@ -18,7 +18,7 @@ async def test_the_named_zone_stays_signed_and_the_new_one_goes(adapter: Adapter
     remote, service = adapter.remote, Route53Service(adapter.client())
     remote.settings(insyncDelaySeconds=0)
     named = (await service.create_zone("example.com", "token")).zone
-    await Zone(service, named.id).switch(signed=True)
+    await SigningZone(service, named.id).switch(signed=True)
     remote.arm(Fault(action=denied, kind="deny", count=99))
     start = remote.journal()[-1].sequence
 

@@ -6,8 +6,8 @@ from libdnsapi.engine.adapter import Network, RecordKey, RecordSet
 from libdnsapi.engine.errors import Cause, Failure
 from route53_controller.dialect import ROUTE53
 from tests.route53_controller.aws.adapter import Adapter, failure
-from tests.route53_controller.aws.test_groups import Zone
-from tests.route53_controller.aws.wire.test_record_sets import DOMAIN, item
+from tests.route53_controller.aws.wire.record_sets import DOMAIN, item
+from tests.route53_controller.aws.zones import GroupZone
 from tests.route53_controller.members import alias_to, member
 
 CLOUDFRONT = "d111111abcdef8.cloudfront.net.", "Z2FDTNDATAQYW2"
@@ -15,13 +15,13 @@ VALUES = {"A": "192.0.2.1", "CNAME": "example.net.", "HTTPS": "1 .", "MX": "1 mx
 
 
 @pytest.fixture
-async def zone(adapter: Adapter) -> Zone:
+async def zone(adapter: Adapter) -> GroupZone:
     client = adapter.client()
-    return Zone(client, (await client.create_hosted_zone(DOMAIN, "rules")).zone.id)
+    return GroupZone(client, (await client.create_hosted_zone(DOMAIN, "rules")).zone.id)
 
 
 @pytest.mark.parametrize("target", [f"*.apps.{DOMAIN}", f"_pool.{DOMAIN}"])
-async def test_an_alias_is_read_back_as_it_was_wanted(zone: Zone, target: str) -> None:
+async def test_an_alias_is_read_back_as_it_was_wanted(zone: GroupZone, target: str) -> None:
     options = alias_to(f"{target}.", zone.id)
     for type_, value in VALUES.items():
         record = RecordSet(RecordKey(target, type_), 60, (value,))
@@ -32,18 +32,18 @@ async def test_an_alias_is_read_back_as_it_was_wanted(zone: Zone, target: str) -
         await zone.send(before=(found, record))
 
 
-async def test_a_primary_without_a_health_check_is_refused_and_blames_no_sibling(zone: Zone) -> None:
+async def test_a_primary_without_a_health_check_is_refused_and_blames_no_sibling(zone: GroupZone) -> None:
     error = await failure(zone.send(member("main", failover="Primary"), member("spare", failover="Secondary")))
     assert [(each.set_identifier, each.cause) for each in error.refusals] == [("main", Cause.MALFORMED)]
 
 
-async def test_the_health_of_cloudfront_cannot_be_evaluated(zone: Zone) -> None:
+async def test_the_health_of_cloudfront_cannot_be_evaluated(zone: GroupZone) -> None:
     error = await failure(zone.send(member("main", failover="Primary", **alias_to(*CLOUDFRONT, evaluates=True))))
     assert "CloudFront" in error.message
     await zone.send(member("main", failover="Primary", **alias_to(*CLOUDFRONT)))
 
 
-async def test_unknown_regions_and_wrong_tags_are_refused(zone: Zone) -> None:
+async def test_unknown_regions_and_wrong_tags_are_refused(zone: GroupZone) -> None:
     errors = (
         await failure(zone.send(member("main", latencyRegion="eu-east-1"))),
         await failure(zone.service.create_private_zone(DOMAIN, "private", Network("vpc-1", "eu-east-1"))),

@@ -15,7 +15,7 @@ from libdnsapi.testing.items import a, cname, leaving, ns, rdata
 from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
 from tests.route53_controller.aws.adapter import Adapter
-from tests.route53_controller.test_conformance import TYPES
+from tests.route53_controller.record_types import TYPES
 
 REVERSE = "2.0.192.in-addr.arpa"
 

@@ -10,12 +10,11 @@ from route53_controller.aws.api import Route53
 from route53_controller.aws.codes import error_from_response
 from route53_controller.service import Route53Service
 from tests.route53_controller.aws.adapter import Adapter, failure
-from tests.route53_controller.aws.test_contract import route53  # noqa: F401 — the fixture
 
 ONE, TWO = Network("vpc-1", "eu-central-1"), Network("vpc-2", "eu-west-1")
 
 
-async def test_a_private_zone_has_vpcs_and_no_name_servers(route53: Route53) -> None:  # noqa: F811 — the fixture
+async def test_a_private_zone_has_vpcs_and_no_name_servers(route53: Route53) -> None:
     created = (await route53.create_hosted_zone("example.com", "reference", ONE)).zone
     assert (created.private, created.vpcs, created.name_servers) == (True, (ONE,), ())
     await route53.change_vpc(created.id, NetworkAction.ASSOCIATE, TWO)
@@ -38,7 +37,7 @@ async def test_a_private_zone_has_vpcs_and_no_name_servers(route53: Route53) -> 
     ],
 )
 async def test_a_call_that_does_not_fit_the_vpcs_is_refused(
-    route53: Route53,  # noqa: F811 — the fixture
+    route53: Route53,
     action: NetworkAction,
     vpc: Network,
     code: str,

@@ -125,3 +125,7 @@ class World:
     async def after(self, seconds: float) -> None:
         """Let time pass."""
         await self.clock.advance(timedelta(seconds=seconds))
+
+
+def answer(code: str, message: str = "", status: int = 400, **more: object) -> dict[str, object]:
+    return {"Error": {"Code": code, "Message": message}, "ResponseMetadata": {"HTTPStatusCode": status}, **more}

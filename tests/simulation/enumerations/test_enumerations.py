@@ -7,8 +7,8 @@ import pytest
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.enumerations.run import try_each_call
 from tests.simulation.enumerations.worlds import AT_ONE_NAME, FAULTS, SUBJECTS, list_stories, list_worlds
+from tests.simulation.seeds import play
 from tests.simulation.story import Step, Story, step
-from tests.simulation.test_seeds import play
 
 FIRST = 1
 FAULTS_IN_CI = (step("machine.kill_at", "write", after=True), step("provider.lose_answer"))

@@ -4,30 +4,16 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._acme.issuers import CLUSTER_ISSUERS, Issuer
-from libdnsapi.api.dns.zone import ZONES
-from tests.libdnsapi._acme.objects import NAME, issuer, order, rule, solver, zone
+from libdnsapi._acme.issuers import Issuer
+from tests.libdnsapi._acme.objects import NAME, issuer, order, solver
 from tests.libdnsapi._acme.world import AcmeWorld
 from tests.sources_controller.world import Document
-from tests.webhook.acme.test_orders import CNAME, DELEGATION, HTTP, MAIN, PATH
+from tests.webhook.acme.requests import ADMITTED, CNAME, DELEGATION, FIRST, HTTP, MAIN, SECOND, SHARED, answers
 from tests.webhook.objects import changed, creation, status_update, update
-from tests.webhook.running import running
-from webhook.review import Review
 
-FIRST, SECOND = issuer("first", solver(MAIN)), issuer("acme", HTTP)
-ADMITTED, SHARED = "admitted", "ClusterIssuer acme shares its ACME account with first"
 URL = "https://ca.example/account/1"
 OWN_TARGET = MAIN | {"recordName": "tokens.team-b.example.com"}
 TARGET_OF_A = MAIN | {"recordName": f"tokens.{NAME}"}
-
-
-async def answers(world: AcmeWorld, folder: Path, issuers: list[Document], *reviews: Review) -> list[str]:
-    world.put(ZONES, zone(rules=[rule(), rule("team-b", r"(.+\.)?team-b")]))
-    for one in issuers:
-        world.put(CLUSTER_ISSUERS, one)
-    async with running(world.api, folder) as webhook:
-        found = [await webhook.review(PATH, one) for one in reviews]
-    return [ADMITTED if one["allowed"] else one["status"]["message"] for one in found]
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,7 @@ from libdnsapi.api.names import ACME_CHALLENGE_LABEL
 from tests.libdnsapi._acme.objects import KEY, NAME, OTHER_KEY, challenge, issuer, order, rule, solver, zone
 from tests.libdnsapi._acme.world import AcmeWorld
 from tests.sources_controller.world import Document
-from tests.webhook.acme.test_accounts import ADMITTED, SECOND, SHARED, answers
-from tests.webhook.acme.test_solver import asked, late_message
+from tests.webhook.acme.requests import ADMITTED, SECOND, SHARED, answers, asked, late_message
 from tests.webhook.objects import changed, condition, creation
 from webhook.acme.solver import STANDBY_WAIT
 from webhook.lookup.trims import trim_zone

@@ -5,19 +5,16 @@ from pathlib import Path
 import pytest
 
 from libdnsapi._acme.issuers import CLUSTER_ISSUERS, AcmeIssuer
-from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.libdnsapi._acme.objects import FQDN, NAME, order, solver, zone
 from tests.libdnsapi._acme.world import AcmeWorld
 from tests.sources_controller.world import Document
+from tests.webhook.acme.requests import CNAME, DELEGATION, HTTP, MAIN, PATH
 from tests.webhook.objects import creation
 from tests.webhook.running import running
 from webhook.acme.orders import Order, ordered_record
 
-PATH = "/validate-acme-cert-manager-io-v1-order"
-HTTP = {"http01": {}}
 X = {"recordName": "x.example.org"}
 NO_NAMES = "The ClusterIssuer's solver with config.recordName must select by dnsNames or dnsZones."
 NO_SOLVER = f"The ClusterIssuer has no solver for {NAME}."
@@ -62,21 +59,10 @@ def test_each_name_is_checked_with_the_solver_that_cert_manager_would_choose(
     assert [getattr(one, "fqdn", None) or one.message for one in records] == checked
 
 
-def platform_record(name: str, type_: str, **body: object) -> tuple[ResourceType, Document]:
-    spec = {"zoneRef": {"name": "main"}, "provider": zone()["spec"]["provider"], "type": type_, "name": name, **body}
-    return RECORD_SETS, {
-        "metadata": {"namespace": "dns", "name": "x", "finalizers": [RECORDSET_FINALIZER]},
-        "spec": spec,
-    }
-
-
 def zone_of_team_b(domain: str, status: Document | None = None) -> tuple[ResourceType, Document]:
     return ZONES, zone(domain=domain, status=status, namespace="team-b")
 
 
-MAIN = {"zoneRef": {"namespace": "dns", "name": "main"}}
-DELEGATION = platform_record("team-a", "NS", ns={"nameServers": ["ns.example.net"]})
-CNAME = platform_record("_acme-challenge.team-a", "CNAME", cname={"target": "x.example.org"})
 BY_TEAM_B = order(NAME, f"*.{NAME}", team="team-b")
 
 

@@ -1,36 +1,20 @@
 """`Present` succeeds only for a live token, and holds up cert-manager only while waiting can help."""
 
-import asyncio
-
 import pytest
 
 from libdnsapi._acme.challenge import CHALLENGES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from tests.libdnsapi._acme.objects import FQDN, OTHER_KEY, call, challenge
+from tests.libdnsapi._acme.objects import FQDN, OTHER_KEY, challenge
 from tests.libdnsapi._acme.world import AcmeWorld
 from tests.sources_controller.world import Document
-from webhook.acme.solver import ChallengeRequest
+from tests.webhook.acme.requests import asked, late_message
 
 
 @pytest.fixture(autouse=True)
 async def _published(world: AcmeWorld) -> None:
     world.put(CHALLENGES, challenge())
     await world.start()
-
-
-async def asked(world: AcmeWorld, **fields: object) -> asyncio.Task:
-    """Return the call, one second after its start."""
-    task = asyncio.create_task(world.solver.failure(ChallengeRequest.model_validate(call(**fields))))
-    await world.settle(1)
-    return task
-
-
-async def late_message(world: AcmeWorld, **fields: object) -> str:
-    task = await asked(world, **fields)
-    assert not task.done()
-    await world.settle(20)
-    return task.result().message
 
 
 async def test_present_succeeds_as_soon_as_the_record_is_programmed(world: AcmeWorld) -> None:

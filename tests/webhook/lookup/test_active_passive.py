@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from tests.webhook.lookup.test_followers import LEADER, STANDBY, answer
+from tests.webhook.lookup.clusters import LEADER, STANDBY, answer
 from tests.webhook.objects import changed, creation, deletion, dns_provider, record_set, update
 from webhook.validators.dnsprovider import validate_namespaced
 from webhook.validators.previews import preview_zone_delete

@@ -6,7 +6,7 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, JsonObject
 from tests.manifests import document
-from tests.webhook.lookup.test_neighbours import HELD, SERVED, cluster, lookup, published, served, warnings
+from tests.webhook.lookup.clusters import HELD, SERVED, cluster, lookup, published, served, warnings
 from tests.webhook.objects import changed, creation, deletion, zone_unit
 from webhook.routes import BY_PATH
 

@@ -16,7 +16,7 @@ from libdnsapi.api.names import (
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
-from tests.webhook.lookup.test_neighbours import cluster, lookup, warnings
+from tests.webhook.lookup.clusters import cluster, lookup, warnings
 from tests.webhook.objects import NOW, changed, condition, creation, deletion, envelope, record_set, zone, zone_unit
 from webhook.dispatch import Dispatcher
 from webhook.documents import text_at

@@ -1,46 +1,28 @@
 """Admission of followers, their leaders and their copies, through the webhook's own caches."""
 
-from dataclasses import replace
-
 import pytest
 
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
-from libdnsapi.api.dns.provider import PROVIDERS
-from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.meta import NAMESPACES, JsonObject
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ZONE_FINALIZER
-from libdnsapi.testing.kubernetes import FakeKubernetes
-from tests.webhook.lookup.test_neighbours import SERVED, lookup, published
+from tests.webhook.lookup.clusters import LEADER, STANDBY, answer, published
 from tests.webhook.objects import (
-    allowed_rule,
     changed,
     creation,
     deletion,
-    provider,
     record_set,
     status_update,
     update,
     zone,
-    zone_class,
     zone_unit,
 )
-from webhook.answer import ALLOWED, AdmissionAnswer
+from webhook.answer import ALLOWED
 from webhook.review import Review
-from webhook.routes import BY_PATH
 
 NAME, SERVE, SIGNING = "spec.follows.name", "spec.follows.serve", "spec.dnssec.state"
 SIGNED: JsonObject = {"state": "Signed"}
 LEAVING: JsonObject = {"state": "Leaving", "since": "2026-01-01T00:00:00Z"}
-LEADER = zone(status=SERVED)
 PRIVATE = changed(LEADER, status__visibility="Private")
-STANDBY = zone(
-    metadata__name="second",
-    spec__follows={"name": "example-com"},
-    spec__protection={},
-    spec__allowedRecordSets=[allowed_rule(".*", "A")],
-)
 TOGETHER = changed(STANDBY, spec__follows__serve="Together")
 COPY = published(
     record_set(
@@ -49,32 +31,6 @@ COPY = published(
         spec__zoneRef={"name": "second"},
     )
 )
-
-
-async def answer(review: Review, *stored: JsonObject, verb: str = "validate") -> AdmissionAnswer:
-    """Return the answer to a request in a cluster with these Zones and RecordSets."""
-    server = FakeKubernetes()
-    server.seed(PROVIDERS, provider())
-    for name in ("team-a", "team-b"):
-        server.seed(NAMESPACES, {"metadata": {"name": name, "labels": {"dns": "yes"}}})
-    classes: JsonObject = {"route53": {}, "azure": {"zoneType": "Private"}, "google": {}}
-    for name, parameters in classes.items():
-        server.seed(
-            ZONE_CLASSES,
-            zone_class(
-                metadata__namespace="app",
-                metadata__name=name,
-                spec__provider__name=f"{name}.dns.appthrust.io",
-                spec__parameters=parameters,
-            ),
-        )
-    for one in stored:
-        server.seed(ZONES if one["kind"] == "Zone" else RECORD_SETS, one)
-    entry = BY_PATH[f"/{verb}-dns-appthrust-io-v1alpha1-{(review.object or review.old)['kind']}".lower()]
-    rule = entry.rule(review)
-    assert rule is not None
-    async with lookup(server) as asked:
-        return rule(review, replace(await asked.gather(entry, review), ledger_writers=review.user.groups))
 
 
 def in_class(one: JsonObject, name: str) -> JsonObject:

@@ -6,7 +6,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import creation, record_set, zone
-from tests.webhook.validators.test_previews import LABELS, REFUSED, known
+from tests.webhook.validators.requests import LABELS, REFUSED, known
 from webhook.validators.previews import preview_record_set
 from webhook.validators.snapshot import Snapshot
 

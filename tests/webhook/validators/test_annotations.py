@@ -6,20 +6,15 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import (
     changed,
-    cluster_dns_provider,
-    dns_provider,
-    identity,
-    record_set,
     update,
     zone,
-    zone_class,
 )
+from tests.webhook.validators.requests import OBJECTS
 from webhook.routes import BY_PATH, ENTRIES
 from webhook.validators.snapshot import Snapshot
 
 PAUSED = "dns.appthrust.io/paused"
 CONFIRM = "dns.appthrust.io/confirm-deletions"
-OBJECTS = [zone(), record_set(), zone_class(), identity(), dns_provider(), cluster_dns_provider()]
 
 
 def warnings(document: JsonObject, **annotations: JsonValue) -> tuple[str, ...]:

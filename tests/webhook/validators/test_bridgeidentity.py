@@ -4,7 +4,7 @@ import pytest
 from pydantic import JsonValue
 
 from tests.webhook.objects import bridge_identity, creation
-from tests.webhook.validators.test_rfc2136identity import admitted
+from tests.webhook.validators.requests import admitted
 from webhook.answer import message
 
 

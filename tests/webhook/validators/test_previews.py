@@ -10,21 +10,14 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.policy import NAME_NOT_ALLOWED, NAMESPACE_NOT_ALLOWED, TYPE_NOT_ALLOWED
 from tests.webhook.objects import allowed_rule, condition, creation, deletion, record_set, update, zone
+from tests.webhook.validators.requests import LABELS, REFUSED, known
 from webhook.validators import previews, recordset
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
-ZONE = ObjectKey("app", "example-com")
-LABELS = {"tenant": {"dns": "yes"}, "app": {}, "stranger": {}}
-REFUSED = "This RecordSet will not be accepted now: "
 RELATIVE = "spec.name is relative to the Zone"
 DOTTED = "must not end with a dot, and is relative to the Zone"
 LEAVE_OUT = "leave out the Zone's domain, or write @ for the domain itself"
 WAY_OUT = " The owner of Zone app/example-com can add a rule for it to spec.allowedRecordSets."
-
-
-def known(namespace: str, name: str, type_: RecordType = RecordType.A, *, held: bool = True) -> KnownRecordSet:
-    """Return a RecordSet of the zone."""
-    return KnownRecordSet(ObjectKey(namespace, f"r-{name}"), ZONE, name, type_, held)
 
 
 def _seen(*record_sets: KnownRecordSet, policy_zone: JsonObject | None = None) -> Snapshot:

@@ -5,10 +5,8 @@ from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import changed, creation, dns_provider, update
-from webhook.answer import AdmissionAnswer, message
-from webhook.review import Review
-from webhook.routes import ENTRIES
-from webhook.validators.snapshot import Snapshot
+from tests.webhook.validators.requests import admitted
+from webhook.answer import message
 
 IDENTITY: JsonObject = {
     "apiVersion": "rfc2136.dns.appthrust.io/v1alpha1",
@@ -22,13 +20,6 @@ CONFIG = {"rfc2136-host": "ns1.example.net", "rfc2136-tsig-keyname": "dnsapi", "
 def pipeline(**settings: str) -> JsonObject:
     config = CONFIG | {f"rfc2136-{name.replace('_', '-')}": value for name, value in settings.items()}
     return dns_provider(spec__type="rfc2136", spec__config=config)
-
-
-def admitted(review: Review) -> AdmissionAnswer:
-    (entry,) = (one for one in ENTRIES if one.resource.kind == review.object["kind"] and not one.warns)
-    rule = entry.rule(review)
-    assert rule is not None
-    return rule(review, Snapshot())
 
 
 @pytest.mark.parametrize(

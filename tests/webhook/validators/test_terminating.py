@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, DESCRIPTION_ANNOTATION
 from tests.webhook.objects import NOW, changed, record_set, update
-from tests.webhook.validators.test_annotations import OBJECTS
+from tests.webhook.validators.requests import OBJECTS
 from webhook.routes import ENTRIES
 from webhook.validators.snapshot import Snapshot
 

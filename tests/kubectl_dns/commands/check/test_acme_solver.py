@@ -11,7 +11,7 @@ import pytest
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.commands.check import solver
 from kubectl_dns.terminal.errors import RequestError
-from tests.docs.test_links import ROOT
+from tests.docs.pages import ROOT
 
 
 @dataclass

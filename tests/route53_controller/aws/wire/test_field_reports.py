@@ -1,7 +1,5 @@
 """Values and names as reports on other DNS controllers have them; each row names its report."""
 
-from typing import TYPE_CHECKING, cast
-
 import pytest
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -9,10 +7,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from route53_controller.aws import shapes, wire
 from route53_controller.aws.api import AliasRecord
-from tests.route53_controller.aws.wire.test_record_sets import DOMAIN, agree, alias, item, observed
-
-if TYPE_CHECKING:
-    from types_aiobotocore_route53.type_defs import ResourceRecordSetOutputTypeDef
+from tests.route53_controller.aws.wire.record_sets import DOMAIN, agree, alias, item, listed, observed, read
 
 
 def txt(*values: str) -> RecordSetItem:
@@ -134,14 +129,6 @@ NAMES = [
     ("hashicorp/terraform-provider-aws#48932", "a\\056b.example.com.", "a\\056b.example.com"),
     ("octodns/octodns#626", f"_acme-challenge.{'x' * 63}.example.com.", f"_acme-challenge.{'x' * 63}.example.com"),
 ]
-
-
-def listed(name: str, **more: object) -> JsonObject:
-    return {"Name": name, "Type": "A", "TTL": 300, "ResourceRecords": [{"Value": "192.0.2.1"}], **more}  # type: ignore[dict-item]
-
-
-def read(shape: JsonObject) -> RecordSet:
-    return shapes.record_set(cast("ResourceRecordSetOutputTypeDef", shape))
 
 
 @pytest.mark.parametrize(("report", "name", "canonical"), NAMES)

@@ -11,33 +11,9 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from route53_controller.aws import wire
 from route53_controller.aws.api import AliasRecord
+from tests.route53_controller.aws.wire.record_sets import DOMAIN, agree, alias, item, observed
 
-DOMAIN = "example.com"
 PRINTABLE = st.text(st.characters(min_codepoint=0x20, max_codepoint=0x7E), min_size=1, max_size=700)
-
-
-def item(type_: str, *, name: str = "www", ttl: int | None = 300, **body: object) -> RecordSetItem:
-    return RecordSetItem.model_validate(
-        {"recordSetNamespace": "ns", "recordSetName": "r", "name": name, "type": type_, "ttl": ttl, **body}
-    )
-
-
-def alias(
-    dns_name: str = "lb-1.us-east-1.elb.amazonaws.com.", zone: str = "ZAAA", health: bool = True
-) -> RecordSetItem:
-    target = {"dnsName": dns_name, "hostedZoneID": zone, "evaluateTargetHealth": health}
-    return item("A", ttl=None, options={"alias": target})
-
-
-def observed(type_: str, *values: str, name: str = "www.example.com", ttl: int = 300) -> RecordSet:
-    return RecordSet(RecordKey(name, type_), ttl, values)
-
-
-def agree(wanted: RecordSetItem, seen: RecordSet) -> bool:
-    desired = wire.desired_record_set(wanted, DOMAIN)
-    same = wire.matches(desired, seen)
-    assert same == (wire.digest(desired) == wire.digest(seen))
-    return same
 
 
 CAA = [{"flags": 0, "tag": "issue", "value": "letsencrypt.org"}, {"flags": 128, "tag": "iodef", "value": 'a"b'}]

@@ -8,7 +8,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordKey, RecordSet, UnwritableError
 from route53_controller.aws import shapes
 from route53_controller.dialect import ROUTE53
-from tests.route53_controller.aws.wire.test_field_reports import listed, read
+from tests.route53_controller.aws.wire.record_sets import listed, read
 from tests.route53_controller.members import ALIAS, CHECK, POLICIES, member
 
 WWW = "www.example.com"

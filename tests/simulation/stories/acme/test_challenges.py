@@ -12,25 +12,16 @@ from tests.simulation.acme.judge import token
 from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.helpers import answers, everywhere, publish
 from tests.simulation.judge.objects import Document, condition
+from tests.simulation.stories.acme.challenges import ONE, THEIRS, TWO, begin, tokens
 from tests.simulation.stories.history.undo_steps import People
 from tests.simulation.world.network import Route
 from tests.simulation.world.world import ZONE
 
-ONE, TWO, THEIRS = "team-a/one", "team-a/two", token("theirs")
 WAVE = [f"team-a/c{number}" for number in range(6)]
-
-
-def tokens(s: ChallengeSimulation) -> list[str]:
-    return answers(s, "acme", "TXT")
 
 
 def record_set(s: ChallengeSimulation) -> Document:
     return s.world.api.read(RECORD_SETS, ObjectKey.parse(*s.judge.record_sets))
-
-
-def begin(s: ChallengeSimulation, challenge: str) -> None:
-    s.cert_manager.begin(challenge, "acme")
-    s.time.wait(120)
 
 
 def begin_wave(s: ChallengeSimulation) -> None:

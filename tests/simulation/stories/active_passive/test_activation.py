@@ -9,6 +9,7 @@ from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.actors.active_passive import RECORD
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.active_passive.pairs import set_up_pair
 from tests.simulation.world.network import Route
 from tests.simulation.world.world import ZONE
 
@@ -16,17 +17,6 @@ OTHERS = ("cloudflare", "google", "azure", "rfc2136")
 at_five = pytest.mark.parametrize(
     "provider", ["route53", *(pytest.param(name, marks=pytest.mark.repetition) for name in OTHERS)]
 )
-
-
-def set_up_pair(s: Simulation) -> None:
-    """Blue is active. In green, mail is equal, www differs, and api is missing."""
-    publish(s, "www", "mail")
-    s.roles.join()
-    s.time.wait(5)
-    s.green.roles.join()
-    for name, series in (("mail", 1), ("www", 2), ("api", 2)):
-        s.green.tenants.create("team-a", name, "A", series=series)
-    s.time.wait(90)
 
 
 @pytest.mark.repetition

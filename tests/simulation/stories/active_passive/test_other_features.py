@@ -10,9 +10,8 @@ from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Cluster, Simulation
-from tests.simulation.stories.active_passive.test_activation import set_up_pair
-from tests.simulation.stories.quotas.test_disposable_namespaces import list_marked
-from tests.simulation.stories.quotas.test_full_quota import list_refused
+from tests.simulation.stories.active_passive.pairs import set_up_pair
+from tests.simulation.stories.quotas.records import list_marked, list_refused
 
 ways = pytest.mark.parametrize(
     "way", ["velero", *(pytest.param(way, marks=pytest.mark.repetition) for way in ("command", "kubectl"))]

@@ -19,6 +19,7 @@ from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.choices import note_choice
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.protection.zones import count_held
 from tests.simulation.world.world import ZONE
 
 JOB = [f"n{number}" for number in range(6)]
@@ -58,11 +59,6 @@ def run(s: Simulation, command: str, *arguments: str) -> Ended:
 
 def read_token(s: Simulation, *arguments: str) -> str:
     return json.loads(run(s, "confirm", *arguments, "--dry-run", "-o=json").out)["token"]
-
-
-def count_held(s: Simulation) -> dict[str, int]:
-    hold = s.world.judge.objects.zone["status"].get("heldDeletions", {"namespaces": []})
-    return {one["name"]: one["count"] for one in hold["namespaces"]}
 
 
 def list_answering(s: Simulation) -> list[str]:

@@ -7,7 +7,7 @@ import pytest
 from core_controller.zoneunit import reconciler
 from tests.simulation.helpers import WWW, answers, by_hand_and_by_sources, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.providers.test_put_backs import crash_in_a_refused_change_of_type
+from tests.simulation.stories.providers.changes import crash_in_a_refused_change_of_type
 from tests.simulation.world.process import ITEMS_PER_OBJECT, MOST_DELETIONS
 
 PUBLISHED = ["192.0.1.1"]

@@ -6,7 +6,7 @@ from tests.simulation.followers.helpers import equal_pair, state
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import publish
 from tests.simulation.judge.objects import COMPARISON
-from tests.simulation.stories.followers.test_serving_together import listed
+from tests.simulation.stories.followers.name_servers import listed
 
 
 def test_a_follower_has_not_left_while_an_apex_lists_it() -> None:

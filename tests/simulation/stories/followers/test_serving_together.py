@@ -3,10 +3,7 @@
 from tests.simulation.followers.helpers import equal_pair, state
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import WWW, publish
-
-
-def listed(s: PairSimulation) -> list[int]:
-    return [len(each.world.apex.servers) for each in s.clusters]
+from tests.simulation.stories.followers.name_servers import listed
 
 
 def test_a_follower_is_listed_only_once_it_has_the_records() -> None:

@@ -4,14 +4,8 @@ import pytest
 
 from tests.simulation.helpers import WWW, by_hand_and_by_sources, publish, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.groups.members import BLUE, GREEN, members
 from tests.simulation.world.records import MISSING_CHECK
-
-BLUE, GREEN = f"{WWW}-blue", f"{WWW}-green"
-
-
-def members(s: Simulation) -> dict[str, tuple[object, ...]]:
-    """Return the TTL and routing of each record set. A simple one has the empty identifier."""
-    return {each.key.member: (each.ttl, *dict(each.routing).values()) for each in s.world.zone.records.values()}
 
 
 def weigh(s: Simulation) -> None:

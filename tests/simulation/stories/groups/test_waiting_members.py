@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.simulation.helpers import status
+from tests.simulation.helpers import WWW, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.protection.test_delays import BLUE, GREEN, WWW, protected
+from tests.simulation.stories.protection.zones import BLUE, GREEN, protected
 from tests.simulation.world.records import MISSING_CHECK
 
 RED = f"{WWW}-red"

@@ -7,19 +7,9 @@ import yaml
 
 from core_controller.zoneunit.plan.status import writes
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.meta import ObjectKey
-from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.teams import TeamCluster
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
-
-KEY = ObjectKey.parse(WWW)
-
-
-def undo(s: Simulation) -> Ended:
-    with pytest.MonkeyPatch.context() as monkeypatch:
-        TeamCluster(monkeypatch, s.world.api.read(RECORD_SETS, KEY))
-        return called("undo", WWW, "--namespace=team-a")
+from tests.simulation.stories.commands import KEY, undo
 
 
 def count_writes_of_edit(s: Simulation, series: int) -> Counter:

@@ -14,7 +14,7 @@ from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.followers.world import FOLLOWER
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.history.test_last_edit import undo as undo_as_team
+from tests.simulation.stories.commands import undo as undo_as_team
 from tests.simulation.stories.history.undo_steps import SETTLED, People
 
 pytestmark = [pytest.mark.repetition, pytest.mark.parametrize("seed", range(4))]

@@ -14,7 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
 from tests.simulation.actors import contents
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.protection.test_commands import SimulatedCluster, dns
+from tests.simulation.stories.commands import SimulatedCluster, dns
 from tests.simulation.world.records import Key
 
 State = dict[Key, Document]

@@ -5,16 +5,10 @@ import pytest
 from tests.simulation.helpers import WWW, answers, everywhere, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
+from tests.simulation.stories.ownership.contests import CNAME, block_a_change, contest
 from tests.simulation.world.process import MOST_DELETIONS
 
 OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
-CNAME = "team-a/www-cname"
-
-
-def contest(s: Simulation, type_: str = "A", series: int = 2) -> None:
-    publish(s, "www")
-    s.tenants.create("team-b", "www", type_, series=series)
-    s.time.wait(20)
 
 
 def writes(s: Simulation) -> int:
@@ -106,19 +100,6 @@ def test_a_held_record_goes_to_another_namespace_only_after_the_confirmation() -
         s.owner.confirm()
         s.time.wait(10)
         assert (answers(s), s.claims) == (NEW, ["team-b/www-a"])
-
-
-def block_a_change(s: Simulation, obstacle: str = "a stranger's record") -> None:
-    s.gitops.commit({WWW: ("www", "A", 1)})
-    s.gitops.sync(pause=60)
-    if obstacle == "another RecordSet":
-        s.tenants.create("team-b", "www", "AAAA")
-    else:
-        s.stranger.write("put", "www", "AAAA")
-        s.owner.ask_for_comparison()
-    s.time.wait(90)
-    s.gitops.commit({WWW: None, CNAME: ("www", "CNAME", 1)})
-    s.gitops.sync()
 
 
 @pytest.mark.repetition

@@ -7,6 +7,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.commands import keep
 from tests.simulation.world.world import ZONE
 
 
@@ -133,13 +134,6 @@ def test_a_namespace_that_takes_one_type_still_waits_for_the_next() -> None:
         s.tenants.apply_again("team-a/www-txt")
         s.time.wait(10)
         assert status(s, "team-a/www-txt").startswith("Programmed")
-
-
-def keep(s: Simulation) -> None:
-    """Do what `kubectl dns keep` does with waiting records."""
-    for request in (s.world.api.read(ZONES, ZONE)["status"]["waitingDeletions"]["newestSince"], None):
-        s.world.annotate(ZONES, ZONE, "keep-records", request)
-        s.time.wait(10)
 
 
 @pytest.mark.repetition

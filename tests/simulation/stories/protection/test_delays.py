@@ -7,21 +7,8 @@ from core_controller.zoneunit.plan.ownership import new_claims
 from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.protection.zones import BLUE, GREEN, NEW, OLD, delete_www, protected
 from tests.simulation.world.records import at
-
-OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
-BLUE, GREEN = f"{WWW}-blue", f"{WWW}-green"
-
-
-def protected(provider: str = "rfc2136") -> Simulation:
-    return Simulation(provider, protected=True, most_deletions=100)
-
-
-def delete_www(s: Simulation) -> None:
-    publish(s, "www")
-    s.tenants.delete(WWW)
-    s.time.wait(10)
-    assert (s.claims, answers(s)) == ([], OLD)
 
 
 def delegations(s: Simulation) -> list[str]:

@@ -10,12 +10,8 @@ from libdnsapi.api.meta import ObjectKey
 from tests.simulation.helpers import publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources import simulation as sources
+from tests.simulation.stories.protection.zones import DEFAULT_LIMIT, OVERDUE, SIX, guarded
 from tests.simulation.world.world import ZONE
-
-DEFAULT_LIMIT = 100
-OVERDUE = 400
-SIX = [f"n{number}" for number in range(6)]
-protected = partial(Simulation, protected=True, most_deletions=DEFAULT_LIMIT)
 
 
 def held(s: Simulation) -> int:
@@ -23,7 +19,7 @@ def held(s: Simulation) -> int:
 
 
 def test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late() -> None:
-    with protected("cloudflare") as s:
+    with guarded("cloudflare") as s:
         publish(s, *SIX)
         records = dict(s.world.zone.records)
         for claim in s.claims:
@@ -39,7 +35,7 @@ def test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late() -
 
 @pytest.mark.repetition
 def test_an_outdated_token_stays_outdated_when_the_same_records_are_held_again() -> None:
-    with protected("cloudflare") as s:
+    with guarded("cloudflare") as s:
         publish(s, *SIX)
         records = dict(s.world.zone.records)
         for claim in s.claims:
@@ -55,7 +51,7 @@ def test_an_outdated_token_stays_outdated_when_the_same_records_are_held_again()
 
 
 def test_a_slow_loss_is_held_across_restarts() -> None:
-    with protected("rfc2136") as s:
+    with guarded("rfc2136") as s:
         publish(s, *SIX)
         for _ in range(2):
             s.tenants.delete(*s.claims[:3])
@@ -67,7 +63,7 @@ def test_a_slow_loss_is_held_across_restarts() -> None:
 
 
 def test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmation() -> None:
-    with protected("route53", deletes_zones=True) as s:
+    with guarded("route53", deletes_zones=True) as s:
         publish(s, "www", "api")
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(5)
@@ -81,7 +77,7 @@ def test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmatio
 
 @pytest.mark.repetition
 def test_a_hold_lasts_if_all_object_names_return_for_other_dns_names() -> None:
-    with protected("google") as s:
+    with guarded("google") as s:
         publish(s, *SIX)
         s.tenants.delete(*s.claims)
         s.time.wait(30)
@@ -110,7 +106,7 @@ def test_a_mistyped_label_filter_deletes_nothing_in_a_small_zone(monkeypatch: py
 
 @pytest.mark.repetition
 def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_takeover() -> None:
-    with protected("rfc2136") as s:
+    with guarded("rfc2136") as s:
         publish(s, *SIX)
         for process in ("core", "engine"):  # a day of comparisons would take ten seconds
             s.machine.kill(process, down_for=26 * 3600)
@@ -134,7 +130,7 @@ def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_take
 
 @pytest.mark.repetition
 def test_records_are_held_at_once_if_they_are_deleted_again_after_a_crash_during_their_first_deletion() -> None:
-    with protected("rfc2136", most_deletions=2) as s:
+    with guarded("rfc2136", most_deletions=2) as s:
         publish(s, "www", "api", "mail")
         s.tenants.delete(*s.claims)
         s.time.wait(400)

@@ -7,8 +7,8 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.simulation.judge.objects import condition
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.protection.test_guard import OVERDUE, SIX, protected
-from tests.simulation.stories.restore.test_backups import publish, published, warnings
+from tests.simulation.stories.protection.zones import OVERDUE, SIX, guarded
+from tests.simulation.stories.restore.records import publish, published, warnings
 from tests.simulation.world.world import ZONE
 
 
@@ -32,7 +32,7 @@ def is_settled(s: Simulation) -> bool:
 @pytest.mark.repetition
 @pytest.mark.parametrize(("provider", "way"), [("route53", "kubectl"), ("cloudflare", "velero")])
 def test_overdue_records_of_a_backup_cause_no_write_whatever_became_of_them(provider: str, way: str) -> None:
-    with protected(provider) as s:
+    with guarded(provider) as s:
         publish(s, "back", "renamed", "reused", "ended")
         s.tenants.delete(*s.claims)
         s.time.wait(30)
@@ -49,7 +49,7 @@ def test_overdue_records_of_a_backup_cause_no_write_whatever_became_of_them(prov
 
 
 def test_a_hold_in_the_backup_deletes_nothing_and_ends_with_the_restore() -> None:
-    with protected("rfc2136") as s:
+    with guarded("rfc2136") as s:
         publish(s, *SIX)
         s.tenants.delete(*s.claims)
         s.time.wait(30)
@@ -68,7 +68,7 @@ def test_a_hold_in_the_backup_deletes_nothing_and_ends_with_the_restore() -> Non
 
 @pytest.mark.repetition
 def test_another_namespace_does_not_get_a_record_that_only_the_backup_gives_up() -> None:
-    with protected("rfc2136") as s:
+    with guarded("rfc2136") as s:
         publish(s, "api", "mail")  # www gets a slice, whose status is written before the hold
         publish(s, "www")
         s.tenants.create("team-b", "www", "A")
@@ -88,7 +88,7 @@ def test_another_namespace_does_not_get_a_record_that_only_the_backup_gives_up()
 
 @pytest.mark.repetition
 def test_another_namespace_gets_a_name_once_the_deletion_from_the_backup_is_confirmed() -> None:
-    with protected("rfc2136") as s:
+    with guarded("rfc2136") as s:
         s.owner.protect("10m")
         publish(s, "www")
         s.tenants.create("team-b", "www", "A", series=2)

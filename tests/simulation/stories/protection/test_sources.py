@@ -1,24 +1,11 @@
 """Stories of a managed pipeline with protection."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.sources.test_kept_records import ANSWERS, MOVED, NEXT, WEB, after
-
-
-@contextmanager
-def published(policy: str = "sync") -> Iterator[SourcesSimulation]:
-    s = SourcesSimulation("route53", pipeline="managed", policy=policy, protected=True)
-    try:
-        s.teams.apply(WEB)
-        s.time.wait(90)
-        yield s
-    finally:
-        s.time.close()
+from tests.simulation.stories.protection.zones import published
+from tests.simulation.stories.sources.hosts import ANSWERS, MOVED, NEXT, WEB, after
 
 
 def warnings(s: SourcesSimulation) -> list[str]:

@@ -8,8 +8,8 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.simulation.helpers import WWW, publish
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.ownership.test_teams import keep
-from tests.simulation.stories.protection.test_delays import delete_www, protected
+from tests.simulation.stories.commands import keep
+from tests.simulation.stories.protection.zones import delete_www, protected
 from tests.simulation.world.world import ZONE
 
 

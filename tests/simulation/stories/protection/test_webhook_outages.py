@@ -5,20 +5,13 @@ from collections import Counter
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from tests.simulation.helpers import WWW, answers, publish
-from tests.simulation.judge.objects import condition
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.protection.test_delays import OLD, delete_www, protected
-from tests.simulation.stories.sources.test_kept_records import ANSWERS, WEB
-from tests.simulation.world.world import ZONE
+from tests.simulation.stories.protection.zones import OLD, delete_www, protected, ready, warnings
+from tests.simulation.stories.sources.hosts import ANSWERS, WEB
 
 RENAMED = "Ingress/team-a/web-v2"
-
-
-def warnings(s: Simulation) -> list[str]:
-    return [each["reason"] for each in s.world.api.read(ZONES, ZONE)["status"].get("warnings", ())]
 
 
 def told(s: Simulation) -> list[str]:
@@ -29,11 +22,6 @@ def told(s: Simulation) -> list[str]:
 
 def dry_runs(s: Simulation) -> Counter[tuple[str, str]]:
     return Counter((each.verb, each.resource.kind) for each in s.world.api.requests if each.dry_run)
-
-
-def ready(s: Simulation) -> str:
-    (key,) = s.world.api.keys(CLUSTER_DNS_PROVIDERS)
-    return condition(s.world.api.read(CLUSTER_DNS_PROVIDERS, key)["status"], "Ready")["reason"]
 
 
 def test_a_delay_does_not_run_out_while_nobody_can_apply_the_record_set_again() -> None:

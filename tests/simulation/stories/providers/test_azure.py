@@ -4,7 +4,7 @@ import pytest
 
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.providers.test_bridge import WWW, publish
+from tests.simulation.stories.providers.changes import WWW, publish
 
 
 @pytest.mark.repetition

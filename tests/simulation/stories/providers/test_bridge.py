@@ -4,13 +4,7 @@ import pytest
 
 from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
-
-WWW = "team-a/www-a"
-
-
-def publish(s: Simulation, *, size: int = 1) -> None:
-    s.tenants.create("team-a", "www", "A", size=size)
-    s.time.wait(60)
+from tests.simulation.stories.providers.changes import WWW, publish
 
 
 def test_one_short_list_does_not_hide_a_strangers_record() -> None:

@@ -5,19 +5,10 @@ import pytest
 from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.acme.test_challenges import ONE, TWO, begin, tokens
-from tests.simulation.stories.providers.test_bridge import WWW, publish
+from tests.simulation.stories.acme.challenges import ONE, TWO, begin, tokens
+from tests.simulation.stories.providers.changes import WWW, crash_in_a_refused_change_of_type, publish
 
 OLD = ["192.0.1.1"]
-
-
-def crash_in_a_refused_change_of_type(s: Simulation) -> None:
-    publish(s)
-    s.provider.refuse("www", 200)
-    s.machine.kill_at("write", after=True)
-    s.tenants.replace(WWW, "CNAME")
-    s.time.wait(10)
-    assert (answers(s, "www", "A"), WWW in s.claims) == ([], True)
 
 
 @pytest.mark.repetition

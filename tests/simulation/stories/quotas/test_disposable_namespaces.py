@@ -6,14 +6,14 @@ from contextlib import closing, contextmanager
 import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.deletion.test_choices import count_held
+from tests.simulation.stories.protection.zones import count_held
+from tests.simulation.stories.quotas.records import list_marked
 
 NAMES = ("www", "api", "mail")
 CLAIMS = [f"team-a/{name}-a" for name in NAMES]
@@ -27,13 +27,6 @@ def begin(*, labelled: bool = True, protected: bool = True, most_deletions: int 
         s.tenants.label("team-a", disposable=labelled)
         s.time.wait(40)
         yield s
-
-
-def list_marked(s: Simulation) -> list[str]:
-    api = s.world.api
-    ledgers = (api.read(kind, key) for kind in (ZONE_UNITS, ZONE_UNIT_SLICES) for key in api.keys(kind))
-    items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
-    return sorted(item["recordSetNamespace"] for item in items if item.get("disposable"))
 
 
 def prune(s: Simulation) -> dict[str, int]:

@@ -4,11 +4,7 @@ import pytest
 
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
-
-
-def list_refused(s: Simulation) -> list[str]:
-    claims = s.world.judge.objects.claims.values()
-    return [claim.name for claim in claims if claim.condition("Accepted")["reason"] == "QuotaExceeded"]
+from tests.simulation.stories.quotas.records import list_refused
 
 
 def test_only_the_adoption_of_an_existing_record_passes() -> None:

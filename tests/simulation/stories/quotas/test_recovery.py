@@ -15,8 +15,8 @@ from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Cluster, Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.quotas.test_full_quota import list_refused
-from tests.simulation.stories.sources.test_rebuild import NEW
+from tests.simulation.stories.quotas.records import list_refused
+from tests.simulation.stories.sources.hosts import NEW
 from tests.simulation.world.terminal import Terminal
 
 OURS = ["192.0.1.1"]

@@ -2,23 +2,8 @@
 
 import pytest
 
-from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.simulation import Simulation
-from tests.simulation.world.world import ZONE
-
-
-def published(s: Simulation) -> dict[str, str]:
-    return {each.key.name.partition(".")[0]: each.value for each in s.world.zone.records.values()}
-
-
-def warnings(s: Simulation) -> set[str]:
-    return {each["reason"] for each in s.world.api.read(ZONES, ZONE)["status"].get("warnings", ())}
-
-
-def publish(s: Simulation, *names: str) -> None:
-    for name in names:
-        s.tenants.create("team-a", name, "A")
-    s.time.wait(60)
+from tests.simulation.stories.restore.records import publish, published, warnings
 
 
 def restore_after_a_busy_day(provider: str, way: str) -> None:

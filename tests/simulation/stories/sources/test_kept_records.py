@@ -13,9 +13,7 @@ from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.sources.simulation import SourcesSimulation
-
-WEB, NEXT, MOVED = "Ingress/team-a/web", "Ingress/team-a/next", "Ingress/team-b/web"
-ANSWERS = {"one": ["192.0.2.1"], "two": ["192.0.2.2", "192.0.2.3"], "host": ["lb.example.net"]}
+from tests.simulation.stories.sources.hosts import ANSWERS, MOVED, NEXT, WEB, after
 
 
 @contextmanager
@@ -29,14 +27,6 @@ def published(policy: str = "upsert-only", **spec: object) -> Iterator[SourcesSi
         yield s
     finally:
         s.time.close()
-
-
-def after(s: SourcesSimulation, seconds: int) -> tuple[list[str], list[str]]:
-    """Return the answer, which must never be empty meanwhile, and the namespaces of the RecordSets."""
-    for _ in range(seconds):
-        s.time.wait(1)
-        assert s.answer("www")
-    return s.answer("www"), [key.namespace for key in s.world.api.keys(RECORD_SETS)]
 
 
 @pytest.mark.repetition

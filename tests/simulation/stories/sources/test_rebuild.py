@@ -3,8 +3,7 @@
 import pytest
 
 from tests.simulation.sources.simulation import SourcesSimulation
-
-OLD, NEW = ["192.0.2.1"], ["192.0.2.2", "192.0.2.3"]
+from tests.simulation.stories.sources.hosts import NEW, OLD
 
 
 def test_a_rebuilt_cluster_gets_its_names_back_and_leaves_a_strangers_alone() -> None:

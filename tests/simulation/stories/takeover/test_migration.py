@@ -6,8 +6,7 @@ from tests.simulation.actors.contents import marker
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-
-THEIRS, OURS = ["192.0.9.1"], ["192.0.1.1"]
+from tests.simulation.stories.takeover.addresses import OURS, THEIRS
 
 
 def migrating(provider: str) -> Simulation:

@@ -8,12 +8,11 @@ from itertools import product
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
-from tests.kubectl_dns.calls import Ended, called
 from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
+from tests.simulation.stories.commands import restore
 from tests.simulation.stories.history.undo_steps import People
-from tests.simulation.stories.protection.test_commands import SimulatedCluster
 from tests.simulation.world.providers import PROVIDERS
 
 TYPES = ("A", "AAAA", "CNAME", "TXT")
@@ -156,12 +155,6 @@ def test_another_type_comes_back_if_ours_is_refused(theirs: str, wanted: str, ba
         s.provider.refuse("www", 100)
         confirm(s, wait=150)
         assert list_types(s) == back
-
-
-def restore(s: Simulation, *options: str) -> Ended:
-    with pytest.MonkeyPatch.context() as monkeypatch:
-        SimulatedCluster(monkeypatch, s)
-        return called("restore", "--timeout=0", *options)
 
 
 @pytest.mark.repetition

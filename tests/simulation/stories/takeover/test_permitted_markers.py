@@ -4,8 +4,8 @@ import pytest
 
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Cluster, Simulation
-from tests.simulation.stories.takeover.test_migration import OURS, THEIRS
-from tests.simulation.stories.zones.test_shared_zones import join
+from tests.simulation.stories.takeover.addresses import OURS, THEIRS
+from tests.simulation.stories.zones.sharing import join
 
 
 def begin_migration(cluster: Cluster) -> None:

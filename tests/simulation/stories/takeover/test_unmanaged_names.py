@@ -11,7 +11,7 @@ from tests.simulation.actors import contents
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.takeover.test_other_types import restore
+from tests.simulation.stories.commands import restore
 from tests.simulation.world.providers import PROVIDERS
 
 SIX, CNAME, HTTPS = "team-a/www-aaaa", "team-a/www-cname", "team-a/www-https"

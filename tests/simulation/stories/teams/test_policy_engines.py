@@ -16,9 +16,8 @@ from libdnsapi.testing.faults import Fault, refused
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.protection.test_delays import OLD, delete_www, protected
-from tests.simulation.stories.protection.test_webhook_outages import ready, warnings
-from tests.simulation.stories.sources.test_kept_records import ANSWERS, WEB
+from tests.simulation.stories.protection.zones import OLD, delete_www, protected, ready, warnings
+from tests.simulation.stories.sources.hosts import ANSWERS, WEB
 from tests.simulation.world import process
 from tests.simulation.world.admission import DENIED, Policy
 

@@ -16,7 +16,7 @@ from tests.simulation.acme.judge import TokenJudge, token
 from tests.simulation.acme.simulation import CertManager
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Cluster, Simulation
-from tests.simulation.stories.zones.test_shared_zones import join
+from tests.simulation.stories.zones.sharing import join
 from tests.simulation.world.network import Accident, Request
 from tests.simulation.world.process import Process
 from tests.simulation.world.providers import PROVIDERS

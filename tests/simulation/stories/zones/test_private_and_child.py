@@ -4,9 +4,9 @@ import pytest
 
 from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.world.vpcs import FOREIGN_VPC, VPCS, WRONG_VPC
+from tests.simulation.stories.zones.sharing import A, B, C, delegate
+from tests.simulation.world.vpcs import FOREIGN_VPC, WRONG_VPC
 
-A, B, C = VPCS
 crashes = pytest.mark.parametrize(
     ("route", "after", "skip"),
     [(route, after, skip) for route in ("engine", "write") for after in (False, True) for skip in (0, 1)],
@@ -72,12 +72,6 @@ def test_a_shared_zone_keeps_a_vpc_that_the_class_drops() -> None:
         s.owner.list_vpcs(B)
         s.time.wait(60)
         assert s.world.zone.vpcs == [A, B]
-
-
-def delegate(s: Simulation) -> None:
-    s.child.delegate()
-    s.child.create()
-    s.time.wait(90)
 
 
 @pytest.mark.repetition

@@ -5,15 +5,8 @@ import pytest
 from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.groups.test_groups import BLUE, GREEN, members
-
-
-def join(s: Simulation) -> None:
-    """Share the zone with the second cluster, as the manual says."""
-    s.owner.share()
-    s.owner.ask_for_comparison()
-    s.green.owner.create_zone()
-    s.time.wait(30)
+from tests.simulation.stories.groups.members import BLUE, GREEN, members
+from tests.simulation.stories.zones.sharing import join
 
 
 def test_a_second_cluster_adopts_nothing_without_permission() -> None:

@@ -7,7 +7,7 @@ from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.actors.child import CHILD
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.zones.test_private_and_child import A, B, delegate
+from tests.simulation.stories.zones.sharing import A, B, delegate
 from tests.simulation.world.vpcs import FOREIGN_VPC
 
 

@@ -1,0 +1,10 @@
+"""The labels of an alert about a failing Zone."""
+
+from tests.charts.incidents.prometheus import alert
+from tests.simulation.world.world import ZONE
+
+NOT_PROGRAMMED = alert("DnsapiZoneNotProgrammed", "warning", zone=str(ZONE))
+
+
+def failing(team: str, reason: str) -> dict[str, str]:
+    return alert("DnsapiRecordSetsFailing", "warning", zone=str(ZONE), team=team, reason=reason)
