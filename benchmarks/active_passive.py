@@ -15,12 +15,12 @@ from pathlib import Path
 from benchmarks import routes
 from benchmarks.arrivals import LIMIT, Arrivals, await_programmed
 from benchmarks.machine import facts
-from benchmarks.objects import platform
-from benchmarks.rig import NAMESPACE, deadline, emit, progress, with_defaults
+from benchmarks.rig import deadline, emit, progress, with_defaults
 from benchmarks.runs import summary
 from e2e.active_passive.clusters import SOURCES, Cluster, Pair, run_pair
 from e2e.active_passive.repository import GROUP
 from e2e.active_passive.site import PASSIVE, PROGRAMMED
+from e2e.bulk_objects import NAMESPACE, platform
 from e2e.claims import DNS, verdict
 from e2e.controlplane.binaries import current_etcd
 from e2e.emulators.route53.profiles import AWS

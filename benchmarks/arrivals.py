@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 from shutil import which
 
-from benchmarks.rig import NAMESPACE
+from e2e.bulk_objects import NAMESPACE
 from e2e.claims import DNS, is_true
 from e2e.emulators.route53.remote import Remote
 from e2e.kube import Kube

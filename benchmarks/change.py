@@ -15,23 +15,13 @@ from collections.abc import Mapping, Sequence
 
 from benchmarks.growth import PER_CHANGE_LIMIT, exponent
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record, zone_of
-from benchmarks.rig import (
-    NAMESPACE,
-    client_of,
-    create_all,
-    emit,
-    object_writes,
-    percentiles,
-    progress,
-    stack,
-    until,
-    usages,
-)
+from benchmarks.rig import client_of, create_all, emit, percentiles, progress, stack, until, usages
 from benchmarks.runs import summary
+from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.conditions import has_condition
 from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.kube import Kube
+from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS

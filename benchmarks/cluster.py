@@ -15,15 +15,12 @@ from pydantic import JsonValue
 from benchmarks.copies import Template, hosted_zones
 from benchmarks.etcd import Etcd, etcd_of
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record
 from benchmarks.rig import (
-    NAMESPACE,
     client_of,
     counts,
     create_all,
     deadline,
     emit,
-    object_writes,
     percentiles,
     progress,
     stack,
@@ -32,9 +29,11 @@ from benchmarks.rig import (
     usages,
 )
 from benchmarks.runs import growth
+from e2e.bulk_objects import NAMESPACE, platform, record
 from e2e.claims import DNS, is_true
 from e2e.conditions import has_condition
 from e2e.emulators.route53.profiles import AWS
+from e2e.request_counts import object_writes
 from e2e.stack.bringup import await_service
 from e2e.stack.services import CORE, ROUTE53
 from e2e.stack.stack import Stack

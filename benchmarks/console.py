@@ -17,11 +17,11 @@ from pathlib import Path
 from benchmarks.cluster import digested
 from benchmarks.etcd import etcd_of, key
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record
-from benchmarks.rig import NAMESPACE, client_of, create_all, emit, stack, until, usage_of
+from benchmarks.rig import client_of, create_all, emit, stack, until, usage_of
 from benchmarks.runs import summary
 from benchmarks.zone import LIMIT, Watcher
 from e2e.browser import console
+from e2e.bulk_objects import NAMESPACE, platform, record
 from e2e.polling import eventually
 from e2e.stack import Stack
 from e2e.stack.services import CORE, ROUTE53

@@ -8,7 +8,7 @@ import orjson
 from aiobotocore.session import get_session
 
 from benchmarks.etcd import Etcd, Pair, key
-from benchmarks.rig import ACCOUNT, NAMESPACE
+from e2e.bulk_objects import ACCOUNT, NAMESPACE
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.remote import Remote
 from e2e.stack.layout import DUMMY_CREDENTIALS

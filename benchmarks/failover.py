@@ -15,10 +15,10 @@ from benchmarks import routes
 from benchmarks.arrivals import LIMIT, await_programmed
 from benchmarks.failover_run import MAIN, OTHER, OTHER_DOMAIN, OTHER_HOST, Failover, Program
 from benchmarks.machine import facts
-from benchmarks.objects import platform, zone_of
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
-from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults, without_rate_limit
+from benchmarks.rig import deadline, emit, progress, stack, with_defaults, without_rate_limit
 from benchmarks.runs import summary
+from e2e.bulk_objects import NAMESPACE, platform, zone_of
 from e2e.claims import DNS, is_true
 from e2e.emulators.route53.edits import RecordEdits, RecordKey
 from e2e.emulators.route53.profiles import AWS

@@ -5,11 +5,12 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 
 from benchmarks.arrivals import Arrivals
-from benchmarks.rig import Usage, counts, object_writes, progress, usage
+from benchmarks.rig import Usage, counts, progress, usage
 from benchmarks.routes import set_address
 from benchmarks.traffic import FIGURES, traffic
 from e2e.emulators.route53.profiles import AWS, PROFILES
 from e2e.kube import Kube
+from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
 from libdnsapi.api.meta import JsonObject
 

@@ -15,10 +15,11 @@ from benchmarks.failover import REFILL_SECONDS, SOURCE, Shape, prepare, remove_a
 from benchmarks.failover_run import CONTROL_PLANE, MAIN, Failover
 from benchmarks.machine import facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
-from benchmarks.rig import counts, deadline, emit, object_writes, progress, stack, with_defaults
+from benchmarks.rig import counts, deadline, emit, progress, stack, with_defaults
 from benchmarks.runs import summary
 from benchmarks.traffic import traffic
 from e2e.emulators.route53.profiles import AWS
+from e2e.request_counts import object_writes
 from e2e.stack import sources
 from e2e.stack.services import SERVICES
 from e2e.toolchain import daemons

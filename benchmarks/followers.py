@@ -14,23 +14,13 @@ from dataclasses import dataclass
 
 from benchmarks.arrivals import LIMIT, Arrivals
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record, zone_of
-from benchmarks.rig import (
-    NAMESPACE,
-    client_of,
-    create_all,
-    deadline,
-    emit,
-    object_reads,
-    object_writes,
-    stack,
-    usages,
-    without_rate_limit,
-)
+from benchmarks.rig import client_of, create_all, deadline, emit, stack, usages, without_rate_limit
 from benchmarks.runs import summary
+from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.claims import DNS
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
+from e2e.request_counts import object_reads, object_writes
 from e2e.stack import CORE, Stack, await_service
 from e2e.toolchain import daemons
 from e2e.toolchain.endings import make_orderly

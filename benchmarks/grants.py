@@ -11,15 +11,17 @@ from functools import partial
 import orjson
 import typer
 
-from benchmarks import objects, rig
+from benchmarks import rig
+from e2e import bulk_objects
 from e2e.claims import DNS, is_true
 from e2e.kube import Document, Kube
+from e2e.request_counts import object_writes
 from e2e.stack.services import CORE
 from e2e.stack.stack import Stack
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 
-TEAM, GRANT = "team-0", f"{rig.NAMESPACE}.zone"
+TEAM, GRANT = "team-0", f"{bulk_objects.NAMESPACE}.zone"
 LIMIT_SECONDS, PAUSE_SECONDS = 1800, 5
 RULE = {
     "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}},
@@ -28,9 +30,9 @@ RULE = {
 
 
 def _record(index: int) -> Document:
-    found: Document = objects.record(index)
+    found: Document = bulk_objects.record(index)
     found["metadata"] = found["metadata"] | {"namespace": TEAM}
-    found["spec"]["zoneRef"] = {"namespace": rig.NAMESPACE, "name": "zone"}
+    found["spec"]["zoneRef"] = {"namespace": bulk_objects.NAMESPACE, "name": "zone"}
     return found
 
 
@@ -47,12 +49,12 @@ def _waiting(kube: Kube) -> int:
 
 
 async def _measure(found: Stack, kube: Kube, namespaces: int, records: int) -> None:
-    client, before = await rig.client_of(found), rig.object_writes(kube)
+    client, before = await rig.client_of(found), object_writes(kube)
 
     async def report(step: str, is_done: Callable[[], bool]) -> None:
         await rig.until(is_done, LIMIT_SECONDS, PAUSE_SECONDS)
         await asyncio.sleep(PAUSE_SECONDS)  # a needless write would come now
-        writes = rig.object_writes(kube) - before
+        writes = object_writes(kube) - before
         before.update(writes)
         rig.emit(
             {
@@ -68,7 +70,7 @@ async def _measure(found: Stack, kube: Kube, namespaces: int, records: int) -> N
         {"metadata": {"name": f"team-{one}", "labels": {"dns": "yes"}}} for one in range(namespaces)
     ]
     await rig.in_parallel(partial(client.create, NAMESPACES, "", one) for one in teams)
-    platform: list[Document] = objects.platform()
+    platform: list[Document] = bulk_objects.platform()
     platform[-1]["spec"] |= {"allowedRecordSets": [RULE], "protection": {"deletionDelay": "1h"}}
     kube.apply_all(platform)
     await report("admit", lambda: sum("visibility" in one["spec"] for one in kube.list(DNS, "ZoneGrant")) == namespaces)

@@ -19,31 +19,27 @@ from typing import ClassVar
 from structlog.testing import capture_logs
 
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record, zone_of
-from benchmarks.rig import NAMESPACE, emit
+from benchmarks.rig import emit
 from benchmarks.runs import growth, summary
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
+from e2e.bulk_objects import NAMESPACE, record, zone_of
 from e2e.claims import verdict
 from e2e.kube import Document
-from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.runtime.launch import ease_collection
-from libdnsapi.testing.world import ACCOUNTS
 from route53_controller.aws.api import RecordPage
 from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
-from tests.core_controller.zoneunit.objects import condition
-from tests.fakes.route53 import ACCOUNT, FakeRoute53, place
-from tests.simulation.world import providers
+from tests.fakes.route53 import FakeRoute53, place
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
-from tests.simulation.world.process import CONTROLLER_NAME, Events, Process, assemble_engine
+from tests.simulation.world.platform import seed_platform
+from tests.simulation.world.process import Events, Process, assemble_engine
 
 DOMAIN, ZONE = "bench.example.com", ObjectKey(NAMESPACE, "zone")
 PER_SECOND = 50
@@ -163,18 +159,6 @@ class ZoneInMemory(ABC):
         writes = self.api.writes().total()
         self.api.requests.clear()
         return writes
-
-
-def seed_platform(api: ApiServer) -> None:
-    """Store the namespace, the Provider, and an identity and a class that are ready."""
-    objects: list[Document] = platform()
-    namespace, identity, zone_class, _ = objects
-    ready: Document = {"status": {"conditions": [condition(one, "True", one) for one in ("Accepted", "Ready")]}}
-    zone_class["spec"]["controllerName"] = CONTROLLER_NAME
-    api.seed(NAMESPACES, namespace)
-    api.seed(PROVIDERS, providers.PROVIDERS["route53"].document)
-    api.seed(ACCOUNTS.resource, {"metadata": identity["metadata"], "spec": {"account": ACCOUNT}, **ready})
-    api.seed(ZONE_CLASSES, zone_class | ready)
 
 
 def peak_mib() -> int:

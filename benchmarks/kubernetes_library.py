@@ -25,10 +25,10 @@ import orjson
 from kubernetes_asyncio import config
 
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record
-from benchmarks.rig import NAMESPACE, create_all, emit
+from benchmarks.rig import create_all, emit
 from benchmarks.runs import summary
 from benchmarks.slices import item
+from e2e.bulk_objects import NAMESPACE, platform, record
 from e2e.controlplane.binaries import find_binaries
 from e2e.controlplane.plane import ControlPlane
 from e2e.kube import Kube

@@ -6,48 +6,18 @@ so the CPU time includes the encoding of its answers. It does not include the im
 
 import argparse
 import gc
-import io
-import sys
 import time
-from collections.abc import Callable, Mapping
-from contextlib import redirect_stderr, redirect_stdout
-from functools import partial
-from pathlib import Path
-from unittest import mock
 
 from benchmarks.machine import facts
 from benchmarks.rig import emit
 from benchmarks.runs import summary
-from kubectl_dns.commands.ui import routes
-from kubectl_dns.commands.ui.session import Session
-from kubectl_dns.commands.ui.snapshot import Snapshots
-from kubectl_dns.start import main as plugin
 from libdnsapi.api.meta import JsonObject
-from tests.kubectl_dns.namespace_cluster import HOME, ManyNamespaces
+from tests.kubectl_dns.namespace_cluster import ManyNamespaces
+from tests.kubectl_dns.namespace_views import CASES
 
 FEW, MANY = 100, 1000
 MOST_GROWTH = 12
 """The goal: ten times the namespaces cost at most this many times the CPU."""
-
-
-def run_command(*arguments: str) -> None:
-    """Run a command of the plugin in this process, and drop its output."""
-    argv = ["kubectl-dns", "--debug", *arguments]
-    with mock.patch.object(sys, "argv", argv), redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
-        assert plugin.run() == 0
-
-
-def open_console() -> None:
-    """Read the console's snapshot, and render its first page."""
-    snapshots = Snapshots(Session(Path("none"), "bench", "admin", HOME))
-    assert routes.answer(snapshots, "GET", "", {}).status == 200
-
-
-CASES: Mapping[str, Callable[[], None]] = {
-    "problems": partial(run_command, "records", "--problems", "--all-namespaces"),
-    "zones": partial(run_command, "zones", "--all-namespaces"),
-    "console": open_console,
-}
 
 
 def measure(case: str, teams: int) -> JsonObject:

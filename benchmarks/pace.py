@@ -14,8 +14,8 @@ from pydantic import JsonValue
 
 from benchmarks.arrivals import Arrivals, await_programmed, create_side_by_side
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record, zone_of
-from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults
+from benchmarks.rig import deadline, emit, progress, stack, with_defaults
+from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.emulators.route53.profiles import AWS
 from e2e.stack.stack import Stack
 from e2e.toolchain.endings import make_orderly

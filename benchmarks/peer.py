@@ -17,8 +17,8 @@ from shutil import which
 
 from benchmarks.arrivals import Arrivals, create_side_by_side
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record, zone_of
-from benchmarks.rig import NAMESPACE, deadline, emit, progress, stack, with_defaults
+from benchmarks.rig import deadline, emit, progress, stack, with_defaults
+from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.conditions import has_condition
 from e2e.emulators.route53.profiles import AWS
 from e2e.polling import eventually

@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Sequence
 from functools import partial
 
 from benchmarks.in_memory import GONE, ZONE, Step, ZoneInMemory, main
-from benchmarks.rig import NAMESPACE
+from e2e.bulk_objects import NAMESPACE
 from e2e.kube import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

@@ -9,7 +9,6 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections import Counter
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
@@ -18,27 +17,21 @@ from types import FrameType
 
 import orjson
 
+from e2e.bulk_objects import NAMESPACE
 from e2e.controlplane.binaries import current_etcd
 from e2e.emulators.route53.profiles import AWS, settings_of
-from e2e.kube import Kube
 from e2e.stack.bringup import await_service, up
 from e2e.stack.services import ROUTE53, SERVICES, Service
 from e2e.stack.stack import EMULATOR, Stack
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import JsonObject, ResourceType
-from libdnsapi.api.names import GROUP
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 
-ACCOUNT = "123456789012"
-NAMESPACE = "bench"
 TICKS = os.sysconf("SC_CLK_TCK")
 PAGE = os.sysconf("SC_PAGE_SIZE")
 MIB = 1024 * 1024
 TICK_SECONDS = 10.0
-WRITE_VERBS = frozenset({"POST", "PUT", "PATCH", "DELETE", "APPLY"})
-_REQUESTS = re.compile(r"^apiserver_request_total\{(?P<labels>[^}]*)\} (?P<value>\S+)$")
-_LABEL = re.compile(r'(\w+)="([^"]*)"')
 
 
 def emit(document: JsonObject) -> None:
@@ -149,29 +142,6 @@ def usages(found: Stack, among: Sequence[Service] = SERVICES) -> dict[str, Usage
     services = {service.component: usage(service.name, found.layout.pids) for service in among}
     around = {name: usage(name, found.layout.control_plane) for name in ("kube-apiserver", "etcd")}
     return services | around | {"emulator": usage(EMULATOR, found.layout.pids)}
-
-
-def object_writes(kube: Kube) -> Counter[str]:
-    """Return the API server's successful writes so far, by verb and resource; leases and reviews left out."""
-    return _requests(kube, lambda one: one["verb"] in WRITE_VERBS and one["code"].startswith("2"))
-
-
-def object_reads(kube: Kube) -> Counter[str]:
-    """Return the gets and lists of our kinds so far, by verb and resource."""
-    return _requests(kube, lambda one: one["verb"] in ("GET", "LIST") and one["group"].endswith(GROUP))
-
-
-def _requests(kube: Kube, is_wanted: Callable[[Mapping[str, str]], bool]) -> Counter[str]:
-    counted: Counter[str] = Counter()
-    for line in kube.text("/metrics").splitlines():
-        match = _REQUESTS.match(line)
-        if match is None:
-            continue
-        labels = dict(_LABEL.findall(match["labels"]))
-        if is_wanted(labels) and labels["resource"] != "leases":
-            name = "/".join(filter(None, (labels["resource"], labels.get("subresource", ""))))
-            counted[f"{labels['verb']} {name}"] += int(float(match["value"]))
-    return counted
 
 
 async def client_of(found: Stack) -> KubernetesClient:

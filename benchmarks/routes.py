@@ -1,6 +1,6 @@
 """The objects that the sources are measured with: Gateways, HTTPRoutes and a pipeline."""
 
-from benchmarks.rig import NAMESPACE
+from e2e.bulk_objects import NAMESPACE
 from e2e.kube import Document, Kube, load_documents
 from e2e.stack import installation
 from e2e.toolchain.gateway import definition_files

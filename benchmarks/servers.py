@@ -20,8 +20,8 @@ from pydantic import JsonValue
 
 from benchmarks.arrivals import await_programmed, create_side_by_side
 from benchmarks.machine import facts
-from benchmarks.objects import record, zone_of
-from benchmarks.rig import NAMESPACE, deadline, emit, stack
+from benchmarks.rig import deadline, emit, stack
+from e2e.bulk_objects import NAMESPACE, record, zone_of
 from e2e.claims import DNS
 from e2e.kube import Document, Kube
 from e2e.nameservers.bind import Bind

@@ -16,9 +16,9 @@ from dataclasses import dataclass, field
 import orjson
 
 from benchmarks.machine import facts
-from benchmarks.objects import platform
-from benchmarks.rig import NAMESPACE, Usage, client_of, emit, percentiles, progress, stack, usages
+from benchmarks.rig import Usage, client_of, emit, percentiles, progress, stack, usages
 from benchmarks.runs import growth, summary
+from e2e.bulk_objects import NAMESPACE, platform
 from e2e.stack.services import CORE, ROUTE53
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons

@@ -22,19 +22,11 @@ import orjson
 from benchmarks.etcd import Pair, etcd_of, key
 from benchmarks.growth import exponent
 from benchmarks.machine import facts
-from benchmarks.objects import platform
-from benchmarks.rig import (
-    NAMESPACE,
-    client_of,
-    emit,
-    object_writes,
-    percentiles,
-    progress,
-    stack,
-    usage,
-)
+from benchmarks.rig import client_of, emit, percentiles, progress, stack, usage
 from benchmarks.routes import HTTP_ROUTES, accepted_by, gateway, install_gateway_api, pipeline, route, set_address
+from e2e.bulk_objects import NAMESPACE, platform
 from e2e.kube import Document
+from e2e.request_counts import object_writes
 from e2e.stack import CORE, ROUTE53, Stack, StackError
 from e2e.stack.sources import NAME, Sources, sources
 from e2e.toolchain import daemons

@@ -16,8 +16,9 @@ from itertools import count
 from benchmarks.cluster import SERVICES, Cluster
 from benchmarks.etcd import etcd_of
 from benchmarks.machine import facts
-from benchmarks.rig import NAMESPACE, client_of, emit, stack, until, usages
+from benchmarks.rig import client_of, emit, stack, until, usages
 from benchmarks.runs import summary
+from e2e.bulk_objects import NAMESPACE
 from e2e.emulators.route53.profiles import AWS, QUICK
 from e2e.releases import unpack
 from e2e.stack.services import Runner, Service

@@ -7,7 +7,7 @@ RecordSets are created, and later leave the preview, at 50 a second.
 from collections.abc import Awaitable, Sequence
 
 from benchmarks.in_memory import DOMAIN, ZONE, Step, ZoneInMemory, main
-from benchmarks.rig import NAMESPACE
+from e2e.bulk_objects import NAMESPACE
 from e2e.kube import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

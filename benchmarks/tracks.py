@@ -6,7 +6,8 @@ from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
-from benchmarks.rig import NAMESPACE, until
+from benchmarks.rig import until
+from e2e.bulk_objects import NAMESPACE
 from e2e.stack.stack import Stack
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES

@@ -7,7 +7,7 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 
 from benchmarks.in_memory import Step, ZoneInMemory, main
-from benchmarks.rig import NAMESPACE
+from e2e.bulk_objects import NAMESPACE
 from e2e.kube import Document
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS

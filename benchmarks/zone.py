@@ -16,16 +16,13 @@ from pydantic import JsonValue
 
 from benchmarks.growth import exponent
 from benchmarks.machine import facts
-from benchmarks.objects import platform, record
 from benchmarks.rig import (
-    NAMESPACE,
     client_of,
     counts,
     create_all,
     deadline,
     emit,
     in_parallel,
-    object_writes,
     percentiles,
     progress,
     stack,
@@ -34,6 +31,8 @@ from benchmarks.rig import (
 )
 from benchmarks.runs import summary
 from benchmarks.tracks import Sample, Tracks
+from e2e.bulk_objects import NAMESPACE, platform, record
+from e2e.request_counts import object_writes
 from e2e.stack.bringup import await_service
 from e2e.stack.services import CORE, ROUTE53
 from e2e.stack.stack import Stack

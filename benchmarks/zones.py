@@ -17,8 +17,9 @@ from structlog.testing import capture_logs
 
 from benchmarks.in_memory import peak_mib
 from benchmarks.machine import facts
-from benchmarks.rig import NAMESPACE, emit
+from benchmarks.rig import emit
 from benchmarks.zones_cluster import Cluster
+from e2e.bulk_objects import NAMESPACE
 from e2e.kube import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey

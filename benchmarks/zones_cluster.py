@@ -7,12 +7,10 @@ from collections import Counter
 from functools import partial
 from typing import Any
 
-from benchmarks.in_memory import seed_platform
-from benchmarks.objects import record, zone_of
-from benchmarks.rig import NAMESPACE
 from benchmarks.zones_account import PROPAGATION_SECONDS, Account
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
+from e2e.bulk_objects import NAMESPACE, record, zone_of
 from e2e.claims import verdict
 from e2e.kube import Document
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
@@ -36,6 +34,7 @@ from tests.fakes.route53 import ACCOUNT
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
+from tests.simulation.world.platform import seed_platform
 from tests.simulation.world.process import CONTROLLER_NAME, Events, Process
 
 RECORDS = 3

@@ -24,6 +24,7 @@ pytest.register_assert_rewrite(
     "tests.kubectl_dns.commands.activate.clusters",
     "tests.kubectl_dns.commands.init.options",
     "tests.kubectl_dns.commands.plan.quotas",
+    "tests.kubectl_dns.namespace_views",
     "tests.libdnsapi._sources.pipelines.deployments",
     "tests.libdnsapi._sources.pipelines.filters",
     "tests.libdnsapi.engine.budget.callers",

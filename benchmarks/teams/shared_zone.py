@@ -9,8 +9,9 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from functools import partial
 
-from benchmarks import objects, peer, rig
+from benchmarks import peer, rig
 from benchmarks.arrivals import CREATORS, LIMIT, Arrivals, Version, await_programmed
+from e2e import bulk_objects
 from e2e.claims import DNS, is_true
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
@@ -57,12 +58,12 @@ class TeamRecord:
     def build_manifest(self, ttl: int = 300) -> Document:
         """Return its object."""
         manifest: Document = (
-            peer.endpoint(self.index, ttl) if self.zone == PEER else objects.record(self.index, self.zone, ttl)
+            peer.endpoint(self.index, ttl) if self.zone == PEER else bulk_objects.record(self.index, self.zone, ttl)
         )
         if self.zone == PEER:
             manifest["spec"]["endpoints"][0]["dnsName"] = self.host
         else:
-            manifest["spec"]["zoneRef"]["namespace"] = rig.NAMESPACE
+            manifest["spec"]["zoneRef"]["namespace"] = bulk_objects.NAMESPACE
             manifest["spec"]["name"] = self.host.removesuffix(f".{self.zone}.example.com")
         manifest["metadata"]["namespace"] = self.namespace
         return manifest
@@ -86,8 +87,8 @@ def add_namespace(kube: Kube, name: str) -> None:
 
 def add_zones(kube: Kube) -> None:
     """Create both accounts and the three Zones."""
-    ours: list[Document] = objects.platform()[:-1]
-    others: list[Document] = objects.platform()[1:-1]
+    ours: list[Document] = bulk_objects.platform()[:-1]
+    others: list[Document] = bulk_objects.platform()[1:-1]
     identity, zone_class = others
     identity["metadata"]["name"] = zone_class["metadata"]["name"] = zone_class["spec"]["identityRef"]["name"] = APART
     role = {"roleARN": f"arn:aws:iam::{OTHER_ACCOUNT}:role/dns"}
@@ -100,7 +101,7 @@ def add_zones(kube: Kube) -> None:
         PEER: {},
     }
     for name, spec in specs.items():
-        zone: Document = objects.zone_of(name, f"{name}.example.com")
+        zone: Document = bulk_objects.zone_of(name, f"{name}.example.com")
         zone["spec"] |= spec
         kube.apply(zone)
     await_programmed(kube, "Zone")

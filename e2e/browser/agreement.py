@@ -2,7 +2,7 @@
 
 from e2e.browser.person import Person
 from e2e.kube import Document
-from tests.kubectl_dns.commands.ui.clients import without_backticks
+from e2e.plugin import without_backticks
 
 NEEDS_ATTENTION = "Needs attention"
 """What the console writes in place of Live if there is a problem."""

@@ -20,6 +20,7 @@ from e2e.followers.internet import lookup, put, resolving_at
 from e2e.followers.site import TTL, Hosted, Site, outlast
 from e2e.kube import Document
 from e2e.nameservers.bind import Bind
+from e2e.plugin import called
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.stack.sources import sources
@@ -32,7 +33,6 @@ from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.terminal.commands import repeat_connection
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from tests.kubectl_dns.calls import called
 
 NAMES, SEED = int(os.environ.get("NAMES") or 108), int(os.environ.get("SEED") or 1)
 TENANT, RBAC = "judged-tenant", "rbac.authorization.k8s.io"

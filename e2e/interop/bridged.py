@@ -14,13 +14,13 @@ from dns.rcode import Rcode
 from bridge_controller.dialect import DIALECT
 from bridge_controller.entries import Entry
 from bridge_controller.service import BridgeService
+from e2e.interop.bridge_adapter import adapter, identity, zone
 from e2e.interop.webhook_server import URL, webhook_server
+from e2e.nameservers import rfc2136_service
 from e2e.nameservers.server import HOST, NameServer
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import NameChange, Page, Priority, RecordKey, RecordSet
 from libdnsapi.testing.conformance import ProviderSetup
-from tests.bridge_controller.builders import adapter, identity, zone
-from tests.dns_servers import client
 
 TIMEOUT = 30
 
@@ -42,13 +42,13 @@ class Dns:
 
     async def digests(self) -> dict[RecordKey, str]:
         """Return the content of a zone transfer, without the SOA."""
-        service = client.service(self.server)
+        service = rfc2136_service.service(self.server)
         found = (await service.page(service.zone_id(self.domain))).record_sets
         return {each.key: DIALECT.digest(each) for each in found if each.key.type != "SOA"}
 
     async def put(self, _zone_id: str, record_set: RecordSet) -> None:
         """Replace a record set. Without values, delete it."""
-        update = dns.update.UpdateMessage(self.domain, keyring=client.tsig(self.server.key))
+        update = dns.update.UpdateMessage(self.domain, keyring=rfc2136_service.tsig(self.server.key))
         name = dns.name.from_text(record_set.key.name)
         update.delete(name, record_set.key.type)
         for value in record_set.values:

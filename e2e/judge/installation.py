@@ -14,12 +14,12 @@ from e2e.judge.providers import Account
 from e2e.judge.scenes import Features
 from e2e.judge.world import ADDRESSES, DOMAIN, MISSING_HOST, NEIGHBOUR, NETWORK, TEAM, Asker, Kind, Round, World
 from e2e.kube import Document, Kube, load_documents
+from e2e.plugin import called
 from e2e.polling import eventually
 from e2e.stack import Stack, installation, sources, up, values
 from e2e.stack.layout import ROOT
 from e2e.suite.manifests import namespace
 from e2e.toolchain import externaldns, gateway
-from tests.kubectl_dns.calls import called
 
 TENANT = "tenant"
 RBAC = "rbac.authorization.k8s.io"

@@ -10,11 +10,11 @@ from unittest import mock
 from e2e.judge.installation import TENANT
 from e2e.judge.world import TEAM
 from e2e.kube import Document
+from e2e.plugin import called
 from kubectl_dns.client.proxy import proxy
 from kubectl_dns.commands.ui import snapshot
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.terminal.commands import repeat_connection
-from tests.kubectl_dns.calls import called
 
 
 @dataclass(frozen=True)

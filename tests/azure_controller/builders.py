@@ -12,6 +12,7 @@ from azure_controller.dialect import DIALECT
 from azure_controller.service import AzureService
 from e2e.emulators.azure.api import Request, answer
 from e2e.emulators.azure.world import GROUP, SUBSCRIPTION, World, Zone
+from e2e.jumping_clock import JumpingClock
 from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
@@ -23,7 +24,6 @@ from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, item
-from tests.fakes.jumping_clock import JumpingClock
 
 PROVIDERS = f"/subscriptions/{SUBSCRIPTION}/resourceGroups/{GROUP}/providers/Microsoft.Network"
 PROFILE = f"{PROVIDERS}/trafficManagerProfiles/Shop"

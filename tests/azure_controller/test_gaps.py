@@ -6,10 +6,10 @@ import pytest
 
 from e2e.emulators.azure.throttling import busy, throttled
 from e2e.emulators.azure.world import ApiError
+from e2e.jumping_clock import JumpingClock
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving
 from tests.azure_controller.builders import PROFILE, PROVIDERS, Azure, alias, served, without_sockets
-from tests.fakes.jumping_clock import JumpingClock
 
 OLD, NEW = a("www"), cname("www", claim="new")
 WWW = alias("www", f"{PROVIDERS}/dnsZones/{DOMAIN}/A/web")

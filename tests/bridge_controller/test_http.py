@@ -15,10 +15,11 @@ from bridge_controller.transport import HttpTransport
 from bridge_controller.webhook import Webhook
 from e2e.emulators.bridge.app import serving
 from e2e.emulators.bridge.world import World
+from e2e.interop.bridge_adapter import adapter, identity
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.clock import FakeClock
-from tests.bridge_controller.builders import adapter, identity, provider_with_zone
+from tests.bridge_controller.builders import provider_with_zone
 
 Answer = Callable[[web.Request], Awaitable[web.StreamResponse]]
 

@@ -8,11 +8,12 @@ from pydantic import ValidationError
 
 from bridge_controller.settings import BridgeSettings, loopback_url
 from e2e.emulators.bridge.api import InProcess
+from e2e.interop.bridge_adapter import adapter, identity, zone
 from libdnsapi.engine._scope import scope_of
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed
 from libdnsapi.testing.clock import FakeClock
-from tests.bridge_controller.builders import adapter, identity, provider_with_zone, zone
+from tests.bridge_controller.builders import provider_with_zone
 
 
 def test_the_controller_name_and_the_lease_follow_from_the_instance() -> None:

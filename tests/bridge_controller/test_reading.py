@@ -8,9 +8,10 @@ import pytest
 
 from bridge_controller.dialect import DIALECT
 from bridge_controller.filters import read_filter
+from e2e.interop.bridge_adapter import adapter, identity, zone
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
-from tests.bridge_controller.builders import adapter, identity, provider_with_zone, service, zone
+from tests.bridge_controller.builders import provider_with_zone, service
 
 WITNESS = {"dnsName": "_dnsapi.example.com", "recordType": "TXT", "targets": ['"x"']}
 WWW = "www.example.com"

@@ -10,11 +10,12 @@ import pytest
 from bridge_controller.dialect import DIALECT
 from bridge_controller.splits import is_split
 from e2e.emulators.bridge.api import InProcess
+from e2e.interop.bridge_adapter import adapter, identity, zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet, UnwritableError
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.testing.items import txt
-from tests.bridge_controller.builders import adapter, identity, provider_with_zone, zone
+from tests.bridge_controller.builders import provider_with_zone
 
 WWW, ONE, TWO = "www.example.com", "192.0.2.1", "192.0.2.2"
 ALL = ("A", "AAAA", "CNAME", "TXT", "MX", "NS", "SRV")

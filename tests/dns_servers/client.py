@@ -1,6 +1,5 @@
 """The service as the engine uses it, and a stranger who edits zones on his own."""
 
-from contextlib import nullcontext
 from pathlib import Path
 
 import dns.name
@@ -11,28 +10,15 @@ import dns.update
 import dns.xfr
 import dns.zone
 
-from e2e.nameservers.server import HOST, Key, NameServer
+from e2e.nameservers.rfc2136_service import service, tsig
+from e2e.nameservers.server import HOST, NameServer
 from libdnsapi.engine.adapter import Priority, RecordSet
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone, declared_types
 from rfc2136_controller.dialect import Rfc2136Dialect
-from rfc2136_controller.exchange import Server
 from rfc2136_controller.service import Rfc2136Service
 from tests.rfc2136_controller.records import DOMAIN
 
 TYPES = declared_types(Path(__file__).parents[2] / "providers/rfc2136_controller/provider.yaml")
-
-
-def tsig(key: Key) -> dns.tsig.Key:
-    """Return a key as dnspython has it."""
-    return dns.tsig.Key(dns.name.from_text(key.name), key.secret, key.algorithm)
-
-
-def service(server: NameServer, key: Key | None = None) -> Rfc2136Service:
-    """Return the service of an identity with this key, the server's own if none is given."""
-    key = key or server.key
-    address = Server(HOST, server.port, tsig(key))
-    name = f"{HOST}:{server.port}/{key.name}"
-    return Rfc2136Service(name, address, address, permit=lambda: None, watch=lambda _: nullcontext())
 
 
 def zone_id(server: NameServer) -> str:

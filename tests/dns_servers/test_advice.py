@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 
 from e2e.nameservers.bind import Bind, BindSecondary
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.testing.items import a, item
-from tests.dns_servers.client import service, zone_id, zone_on
+from tests.dns_servers.client import zone_id, zone_on
 from tests.rfc2136_controller.records import create, record_set
 
 

@@ -6,11 +6,12 @@ from datetime import timedelta
 import pytest
 
 from e2e.nameservers.powerdns import PowerDns
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
 from libdnsapi.engine.adapter import NameChange
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.testing.items import a, cname, item, leaving, txt
-from tests.dns_servers.client import look, service, stranger, zone_id, zone_on
+from tests.dns_servers.client import look, stranger, zone_id, zone_on
 from tests.rfc2136_controller.records import DOMAIN, create, record_set
 
 LUA_A, LUA_TXT = "A \"'198.51.100.1'\"", "TXT \"'hello'\""

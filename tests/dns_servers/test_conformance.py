@@ -4,12 +4,13 @@ from collections.abc import Iterator
 
 import pytest
 
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
 from e2e.repetitions import repeated
 from libdnsapi.testing.conformance import *  # noqa: F403 — the scenarios are classes of tests
 from libdnsapi.testing.conformance import ProviderSetup
 from rfc2136_controller.dialect import Rfc2136Dialect
-from tests.dns_servers.client import TYPES, service
+from tests.dns_servers.client import TYPES
 from tests.dns_servers.conftest import KINDS
 
 ZONES = [f"zone-{number}.test" for number in range(100)]

@@ -10,13 +10,14 @@ from e2e.nameservers.bind import Bind, BindSecondary
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.powerdns import PowerDns
 from e2e.nameservers.queries import ask
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
 from libdnsapi.dns._dnssec import fits
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.testing.items import a
 from rfc2136_controller.transfers import TransferLimits
-from tests.dns_servers.client import service, stranger, zone_id, zone_on
+from tests.dns_servers.client import stranger, zone_id, zone_on
 from tests.dns_servers.conftest import ALL, SIGNING
 from tests.rfc2136_controller.records import DOMAIN, create, record_set
 

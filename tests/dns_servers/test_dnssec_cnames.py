@@ -19,13 +19,14 @@ from dns.rdatatype import RdataType
 
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.queries import ask
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import HOST, NameServer, running
 from e2e.polling import eventually
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
 from libdnsapi.testing.items import a, cname, leaving
 from rfc2136_controller.service import Rfc2136Service
-from tests.dns_servers.client import service, stranger, zone_id, zone_on
+from tests.dns_servers.client import stranger, zone_id, zone_on
 from tests.dns_servers.conftest import ALL, SIGNING
 from tests.rfc2136_controller.records import DOMAIN, create, record_set, replace
 

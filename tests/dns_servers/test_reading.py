@@ -6,10 +6,11 @@ from pathlib import Path
 import pytest
 
 from e2e.nameservers.knot import Knot
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import ZONE, NameServer, running
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import Cause, ServiceError
-from tests.dns_servers.client import edit_by_hand, look, service, stranger, zone_id
+from tests.dns_servers.client import edit_by_hand, look, stranger, zone_id
 from tests.rfc2136_controller.records import DOMAIN, create, record_set, replace
 
 

@@ -3,8 +3,9 @@
 import pytest
 
 from e2e.nameservers.bind import BindSecondary
+from e2e.nameservers.rfc2136_service import service
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
-from tests.dns_servers.client import look, service, stranger, zone_id
+from tests.dns_servers.client import look, stranger, zone_id
 from tests.rfc2136_controller.records import DOMAIN, create, record_set, replace
 
 

@@ -7,12 +7,13 @@ import dns.update
 import pytest
 
 from e2e.nameservers.powerdns import PowerDns
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import running
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.errors import Cause, ServiceError
 from rfc2136_controller import updating
 from rfc2136_controller.service import Rfc2136Service
-from tests.dns_servers.client import look, service, stranger, zone_id
+from tests.dns_servers.client import look, stranger, zone_id
 from tests.rfc2136_controller.records import DOMAIN, create, record_set, replace
 
 SPELLINGS = [

@@ -9,11 +9,12 @@ from datetime import timedelta
 import pytest
 
 from e2e.nameservers.bind import BindSecondary
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance.provider import VERSION_INTERVAL, TestedZone
 from libdnsapi.testing.items import a, leaving
-from tests.dns_servers.client import edit_by_hand, look, service, zone_on
+from tests.dns_servers.client import edit_by_hand, look, zone_on
 from tests.rfc2136_controller.records import DOMAIN
 
 DRIFT = timedelta(minutes=15)

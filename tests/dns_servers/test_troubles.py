@@ -2,10 +2,11 @@
 
 import pytest
 
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NAME_SERVER, Key, NameServer
 from libdnsapi.engine.errors import Failure, ServiceError
 from rfc2136_controller.service import Rfc2136Service
-from tests.dns_servers.client import look, service, stranger, zone_id
+from tests.dns_servers.client import look, stranger, zone_id
 from tests.rfc2136_controller.records import DOMAIN, create, record_set
 
 

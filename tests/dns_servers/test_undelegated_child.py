@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from e2e.nameservers.bind import Bind
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import HOST, NAME_SERVER, NameServer, running
 from e2e.polling import eventually
 from libdnsapi.api.dns.provider import PROVIDERS
@@ -28,7 +29,7 @@ from libdnsapi.testing.world import ACCOUNTS
 from rfc2136_controller.dialect import Rfc2136Dialect
 from sources_controller.assembly import add_sources
 from tests.core_controller.zoneunit.objects import condition
-from tests.dns_servers.client import service, stranger
+from tests.dns_servers.client import stranger
 from tests.rfc2136_controller.records import DOMAIN
 from tests.simulation.world.process import assemble_core, assemble_instance
 from tests.sources_controller.world import SERVICES, World, load_balancer

@@ -2,10 +2,11 @@
 
 import pytest
 
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.errors import Cause, Failure, ServiceError
-from tests.dns_servers.client import look, service, stranger, zone_id
+from tests.dns_servers.client import look, stranger, zone_id
 from tests.dns_servers.conftest import KINDS, SIGNING
 from tests.rfc2136_controller.records import create, record_set, replace
 

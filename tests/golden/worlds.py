@@ -12,6 +12,7 @@ from bridge_controller import main as bridge_main
 from cloudflare_controller import main as cloudflare_main
 from e2e.emulators.google import world as google_world
 from e2e.nameservers.bind import Bind
+from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import running
 from google_controller import main as google_main
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
@@ -39,7 +40,6 @@ from route53_controller.service import Route53Service
 from tests.azure_controller.builders import without_sockets
 from tests.bridge_controller import builders as bridge
 from tests.cloudflare_controller.builders import cloudflare
-from tests.dns_servers.client import service
 from tests.fakes.route53 import FakeRoute53, FakeZone
 from tests.golden.backends import REGION
 from tests.golden.scenes import GUARD, LEDGER_KINDS, Scene

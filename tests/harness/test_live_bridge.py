@@ -6,11 +6,12 @@ import pytest
 import yaml
 
 from e2e.emulators.bridge.app import serving
+from e2e.interop.bridge_adapter import zone
 from e2e.live.__main__ import _live, _options
 from e2e.live.providers import bridge
 from e2e.live.target import SetupError
 from libdnsapi.testing.items import DOMAIN
-from tests.bridge_controller.builders import provider_with_zone, zone
+from tests.bridge_controller.builders import provider_with_zone
 
 
 def arguments(folder: Path, url: str, **spec: object) -> list[str]:

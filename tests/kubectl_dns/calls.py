@@ -1,14 +1,10 @@
 """Runs the program in this process, and texts that try to be more than text."""
 
-import contextlib
-import io
-import sys
-from dataclasses import dataclass
-from unittest import mock
-
 from hypothesis import strategies as st
 
-from kubectl_dns.start import main
+from e2e.plugin import Ended, called
+
+__all__ = ["Ended", "called"]
 
 BREAKS = ("\n", "\r", "\r\n", "\v", "\f", "\x1c", "\x85", "\u2028", "\u2029")
 PIECES = (
@@ -19,20 +15,3 @@ PIECES = (
     *("\n\n# Approved", "@team", "a@b.example", "#12", "<!--", "-->", "<details>", "</details>", "![](//x.example)"),
 )
 TEXTS = st.lists(st.sampled_from(PIECES) | st.text(min_size=1, max_size=3), min_size=1, max_size=5).map("".join)
-
-
-@dataclass(frozen=True)
-class Ended:
-    status: int
-    out: str
-    err: str
-
-
-def called(*arguments: object) -> Ended:
-    """Run a command. A fault of the program is raised."""
-    out, err = io.TextIOWrapper(io.BytesIO(), "utf-8", newline=""), io.StringIO()
-    argv = ["kubectl-dns", "--debug", *map(str, arguments)]
-    with mock.patch.object(sys, "argv", argv), contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
-        status = main.run()
-    out.seek(0)
-    return Ended(status, out.read(), err.getvalue())

@@ -11,13 +11,13 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks.rig import object_writes
 from e2e import releases
 from e2e.claims import DNS, title
 from e2e.conditions import conditions_of
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
 from e2e.repetitions import repeated
+from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
 from tests.golden import pipelines
 from tests.golden.cluster import at_rest, await_word, claim

@@ -12,6 +12,7 @@ from bridge_controller.main import CONTROLLER
 from bridge_controller.settings import BridgeSettings
 from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import World
+from e2e.interop.bridge_adapter import NO_SERVER, zone
 from kubectl_dns.commands.check import findings
 from libdnsapi.api.bridge.identity import BRIDGE_IDENTITIES
 from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name
@@ -20,7 +21,6 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES
 from libdnsapi.engine.assembly import assemble
-from tests.bridge_controller.builders import NO_SERVER, zone
 from tests.charts.incidents.prometheus import SimulatedPrometheus, alert
 from tests.core_controller.zoneunit.objects import namespace
 from tests.kubectl_dns.memory_cluster import MemoryCluster

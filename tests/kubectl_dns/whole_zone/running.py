@@ -8,12 +8,10 @@ from functools import partial
 
 import pytest
 
-from benchmarks.in_memory import seed_platform
-from benchmarks.objects import PROVIDER, zone_of
-from benchmarks.rig import NAMESPACE
 from core_controller.assembly import add_zoneunit
 from core_controller.grants.reconciler import CLUSTER_ROLES
 from core_controller.settings import CoreSettings
+from e2e.bulk_objects import NAMESPACE, PROVIDER, zone_of
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.ledgers import read_ledgers
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
@@ -36,6 +34,7 @@ from tests.kubectl_dns.looking import Looking
 from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
+from tests.simulation.world.platform import seed_platform
 from tests.simulation.world.process import Events, Process, assemble_engine
 
 ZONE, TEAMS = ObjectKey(NAMESPACE, "zone"), ("team-a", "team-b")

@@ -11,9 +11,9 @@ from itertools import islice
 from math import inf
 from typing import Any
 
+from e2e.interop.bridge_adapter import adapter, identity
+from e2e.interop.bridge_adapter import zone as zone_entry
 from libdnsapi.engine.adapter import Service
-from tests.bridge_controller.builders import adapter, identity
-from tests.bridge_controller.builders import zone as zone_entry
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, plain, remove
 from tests.simulation.world.zone import Write

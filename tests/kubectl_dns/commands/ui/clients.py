@@ -114,11 +114,6 @@ def _join_texts(element: Element) -> str:
     return text
 
 
-def without_backticks(message: str) -> str:
-    """Return a command's message as a page shows it."""
-    return message.replace("`", "")
-
-
 class Client:
     """A browser that has opened the printed address. A header with the value None is left out."""
 

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from e2e.plugin import without_backticks
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.ui.routes import PAGES
 from kubectl_dns.shared.diagnosis import dns_queries
@@ -13,7 +14,7 @@ from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called
-from tests.kubectl_dns.commands.ui.clients import Client, Start, without_backticks
+from tests.kubectl_dns.commands.ui.clients import Client, Start
 from tests.kubectl_dns.commands.ui.records import ZONE, record, refusal
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
 from tests.kubectl_dns.memory_cluster import claim

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from benchmarks.namespaces import CASES
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects.availability import PlaceReader
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.namespace_cluster import ManyNamespaces
+from tests.kubectl_dns.namespace_views import CASES
 
 FEW, MANY = 20, 40
 OF_EACH_TEAM = {

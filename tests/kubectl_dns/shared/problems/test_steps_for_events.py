@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from benchmarks.objects import zone_of
+from e2e.bulk_objects import zone_of
 from kubectl_dns.client.cluster import Document
 from libdnsapi.api._source_advice import REMARKS, SOURCES
 from libdnsapi.api.advice import NOTHING

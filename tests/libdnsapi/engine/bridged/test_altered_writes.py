@@ -7,8 +7,8 @@ from datetime import timedelta
 import pytest
 
 from bridge_controller.settings import BridgeSettings
+from e2e.interop.bridge_adapter import zone
 from libdnsapi.testing.items import a, leaving
-from tests.bridge_controller.builders import zone
 from tests.libdnsapi.engine.bridged.world import COMPARISON, PROGRAMMED, BridgedZone, bridged
 
 OLD, NEW = "192.0.2.1", "192.0.2.2"

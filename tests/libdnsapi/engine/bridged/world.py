@@ -6,11 +6,12 @@ from datetime import timedelta
 from bridge_controller.dialect import DIALECT
 from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import WITNESS
+from e2e.interop.bridge_adapter import adapter, zone
 from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.items import DOMAIN
 from libdnsapi.testing.world import ZoneWorld
-from tests.bridge_controller.builders import adapter, provider_with_zone, zone
+from tests.bridge_controller.builders import provider_with_zone
 
 PROGRAMMED = "True Programmed"
 COMPARISON = timedelta(minutes=10)

@@ -1,8 +1,9 @@
-"""The objects that are measured: one account, one class, one Zone, and many short A records."""
+"""Objects for a large Zone: one account, one class, one Zone, and many short A records."""
 
-from benchmarks.rig import ACCOUNT, NAMESPACE
 from libdnsapi.api.meta import JsonObject
 
+ACCOUNT = "123456789012"
+NAMESPACE = "bench"
 PROVIDER: JsonObject = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
 META: JsonObject = {"namespace": NAMESPACE}
 
