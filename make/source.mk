@@ -16,7 +16,7 @@ types: $(VENV) ## mypy, strict
 contracts: $(VENV) ## who may import whom (import-linter)
 	$(call say,import contracts)
 	@$(BIN)/lint-imports --no-logo
-	@$(BIN)/lint-imports --no-logo --config tests/contracts.toml
+	@$(BIN)/lint-imports --no-logo tests/contracts.toml
 
 drift: $(VENV) ## generated files equal what the models say
 	$(call say,generated files)
