@@ -1,6 +1,7 @@
 """The bridge's adapter in front of any transport, and an identity for it."""
 
 from collections.abc import Callable
+from typing import Any
 
 from prometheus_client import CollectorRegistry
 
@@ -39,7 +40,12 @@ def adapter(
     **settings: object,
 ) -> BridgeIdentities:
     """Without a transport, it speaks HTTP to `webhook_url`."""
-    options = {"instance": "home", "identity_namespaces": ("platform",), "webhook_url": NO_SERVER, **settings}
+    options: dict[str, Any] = {
+        "instance": "home",
+        "identity_namespaces": ("platform",),
+        "webhook_url": NO_SERVER,
+        **settings,
+    }
     secrets = IdentitySecrets({}, "the webhook provider")
     context = AdapterContext(secrets, clock or JumpingClock(), CollectorRegistry(), lambda: None, doubt)
     return BridgeIdentities(BridgeSettings(**options), context, transport)
