@@ -134,10 +134,14 @@ def read_without_claimed_items(cluster: Cluster, namespace: str) -> list[Ledger]
     return group_objects(objects)
 
 
+def may_lack_record_set(item: Document) -> bool:
+    """Return True if an item in JSON is Deleting, Delayed, Reserved, Kept or Orphaned."""
+    return any(item.get(field) for field in ("deletionRequested", "deletionDueAt", "reserved", "kept", "orphaned"))
+
+
 def _drop_claimed_items(document: Document) -> Document:
-    claimed = {ItemState.ACTIVE, ItemState.SUSPENDED, ItemState.RESTORED, ItemState.REVOKED}
     items, entries = _list_documents(document)
-    items = [item for item in items if state_of(item) not in claimed]
+    items = [item for item in items if may_lack_record_set(item)]
     keys = set(map(_read_key, items))
     return _replace_record_sets(document, items, [entry for entry in entries if _read_key(entry) in keys])
 

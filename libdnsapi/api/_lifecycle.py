@@ -1,21 +1,16 @@
 """The states of a ledger item, and the transitions between them. `_transitions.py` sets the fields.
 
-A state is derived from the item's fields, and never stored. This module imports no models, so that commands start
-quickly.
+A state is derived from the item's fields, and never stored.
 """
 
 from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum
-from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from libdnsapi.api._deletion_delay import WITHDRAWAL
-
-if TYPE_CHECKING:
-    from libdnsapi.api.dns.zoneunit import RecordSetItem
-
-AnyItem: TypeAlias = "RecordSetItem | dict[str, Any]"
-"""An item as a model, or as the API server sends it."""
+from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 
 
 class ItemState(StrEnum):
@@ -90,93 +85,33 @@ class Delay(NamedTuple):
     due_at: datetime
 
 
-class Successor(NamedTuple):
-    """The RecordSet that is to replace a Delayed or Deleting item."""
-
-    namespace: str
-    name: str
-
-
-class ItemFields(NamedTuple):
-    """The state fields of an item in JSON, with the names and types of the model."""
-
-    record_set_namespace: str
-    is_allowed: bool
-    is_restored: bool
-    is_unconfirmed: bool
-    is_revoked: bool
-    orphaned: bool
-    kept: bool
-    reserved: bool
-    returned: bool
-    deletion_requested: bool
-    waiting_since: datetime | None
-    deletion_due_at: datetime | None
-    skips_delay: str | None
-    replaced_by: str | None
-    yields_to: str | None
-    moved_from: str | None
-
-
-def fields_of(item: Mapping[str, Any]) -> ItemFields:
-    """Read the state fields of an item in JSON."""
-    since, due_at, restored = item.get("waitingSince"), item.get("deletionDueAt"), item.get("restored")
-    return ItemFields(
-        record_set_namespace=item.get("recordSetNamespace", ""),
-        is_allowed=item.get("allowed") is not False,
-        is_restored=restored is not None,
-        is_unconfirmed=restored is not None and not restored["confirmed"],
-        is_revoked="deletionRevokedAt" in item,
-        orphaned=bool(item.get("orphaned")),
-        kept=bool(item.get("kept")),
-        reserved=bool(item.get("reserved")),
-        returned=bool(item.get("returned")),
-        deletion_requested=bool(item.get("deletionRequested")),
-        waiting_since=datetime.fromisoformat(since) if since else None,
-        deletion_due_at=datetime.fromisoformat(due_at) if due_at else None,
-        skips_delay=item.get("skipsDelay"),
-        replaced_by=item.get("replacedBy"),
-        yields_to=item.get("yieldsTo"),
-        moved_from=item.get("movedFrom"),
-    )
-
-
-def state_of(item: AnyItem) -> ItemState:
+def state_of(item: RecordSetItem) -> ItemState:
     """Return the state of an item."""
-    fields = _fields(item)
     signs = (
-        (fields.deletion_requested, ItemState.DELETING),
-        (fields.deletion_due_at, ItemState.DELAYED),
-        (fields.reserved, ItemState.RESERVED),
-        (fields.kept, ItemState.KEPT),
-        (fields.orphaned, ItemState.ORPHANED),
-        (fields.is_revoked, ItemState.REVOKED),
-        (fields.is_unconfirmed, ItemState.RESTORED),
-        (not fields.is_allowed, ItemState.SUSPENDED),
+        (item.deletion_requested, ItemState.DELETING),
+        (item.deletion_due_at, ItemState.DELAYED),
+        (item.reserved, ItemState.RESERVED),
+        (item.kept, ItemState.KEPT),
+        (item.orphaned, ItemState.ORPHANED),
+        (item.is_revoked, ItemState.REVOKED),
+        (item.is_unconfirmed, ItemState.RESTORED),
+        (not item.is_allowed, ItemState.SUSPENDED),
     )
     return next((state for sign, state in signs if sign), ItemState.ACTIVE)
 
 
-def delay_in(item: AnyItem) -> Delay | None:
+def delay_in(item: RecordSetItem) -> Delay | None:
     """Return the delay of an item's deletion, or None if it has none."""
-    fields = _fields(item)
-    due_at = fields.deletion_due_at
-    return None if due_at is None else Delay(fields.waiting_since or due_at, due_at)
+    due_at = item.deletion_due_at
+    return None if due_at is None else Delay(item.waiting_since or due_at, due_at)
 
 
-def successor_of(item: AnyItem) -> Successor | None:
-    """Return the successor that an item names, or None."""
-    fields = _fields(item)
-    namespace = fields.yields_to or fields.record_set_namespace
-    return Successor(namespace, fields.replaced_by) if fields.replaced_by else None
+def successor_of(item: RecordSetItem) -> ObjectKey | None:
+    """Return the key of the RecordSet that is to replace a Delayed or Deleting item, or None."""
+    return ObjectKey(item.successor_namespace, item.replaced_by) if item.replaced_by else None
 
 
-def can_be_chosen(item: AnyItem) -> bool:
+def can_be_chosen(item: RecordSetItem) -> bool:
     """Return True if the Zone's owner may confirm or release an item's deletion apart from the others."""
-    fields = _fields(item)
-    is_handed_over = fields.replaced_by or fields.yields_to or fields.orphaned or fields.reserved
-    return not (fields.is_unconfirmed or is_handed_over or fields.skips_delay == WITHDRAWAL)
-
-
-def _fields(item: AnyItem) -> "RecordSetItem | ItemFields":
-    return fields_of(item) if isinstance(item, dict) else item
+    is_handed_over = item.replaced_by or item.yields_to or item.orphaned or item.reserved
+    return not (item.is_unconfirmed or is_handed_over or item.skips_delay == WITHDRAWAL)

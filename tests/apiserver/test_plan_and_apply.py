@@ -16,6 +16,7 @@ from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
 from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API
@@ -64,11 +65,10 @@ def verdicts(kube: Kube) -> Verdicts:
     ledger_provider.step(kube, OWNER)
     found = {key_of(one): verdict(one) for kind in ("Zone", "RecordSet") for one in kube.list(API, kind)}
     ledgers = (one for kind in ledger_provider.KINDS for one in kube.list(API, kind, OWNER))
-    for item in (item for one in ledgers for item in one["spec"].get("recordSets", ()) if delay_in(item)):
+    items = (RecordSetItem.model_validate(item) for one in ledgers for item in one["spec"].get("recordSets", ()))
+    for item in filter(delay_in, items):
         waits = state_of(item) is ItemState.DELAYED and successor_of(item)
-        found.setdefault(
-            ("RecordSet", item["recordSetNamespace"], item["recordSetName"]), "waits" if waits else "unknown"
-        )
+        found.setdefault(("RecordSet", *item.key), "waits" if waits else "unknown")
     return found
 
 

@@ -7,7 +7,7 @@ from unittest.mock import patch
 import pytest
 
 from libdnsapi.api._lifecycle import successor_of
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from tests.simulation.actors import tenants
@@ -41,7 +41,7 @@ def successors(s: Simulation) -> dict[str, str]:
     api = s.world.api
     ledgers = (api.read(kind, key) for kind in (ZONE_UNITS, ZONE_UNIT_SLICES) for key in api.keys(kind))
     items = (item for ledger in ledgers for item in ledger["spec"].get("recordSets", ()))
-    named = {f"{item['recordSetNamespace']}/{item['recordSetName']}": successor_of(item) for item in items}
+    named = {str(item.key): successor_of(item) for item in map(RecordSetItem.model_validate, items)}
     return {old: "/".join(new) for old, new in named.items() if new and old not in s.claims}
 
 

@@ -32,7 +32,7 @@ async def with_removals(client: Kubernetes, snapshot: UnitSnapshot) -> UnitSnaps
 
 def _has_lost_successor(group: NameGroup) -> bool:
     """Return True if a waiting record's successor has just gone. A refused one has no finalizer that shows why."""
-    live = {tuple(facts.claim.key) for facts in group.claims if not facts.claim.metadata.deleting}
+    live = {facts.claim.key for facts in group.claims if not facts.claim.metadata.deleting}
     delayed = (place.item for place in group.items if place.item and place.item.is_delayed)
     return any(item.replaced_by and not item.orphaned and successor_of(item) not in live for item in delayed)
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 
 from libdnsapi.api._lifecycle import TRANSITIONS, ItemState, delay_in, state_of
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from tests.simulation.judge.objects import Document
 
 PROMISE = "An item follows its life cycle"
@@ -25,7 +26,9 @@ def check_ledger(broken: Callable[[str, str], None], old: Document | None, new: 
 
 
 def faults(old: Document | None, new: Document | None) -> Iterator[str]:
-    source, target = old and state_of(old), new and state_of(new)
+    old_item = RecordSetItem.model_validate(old) if old else None
+    new_item = RecordSetItem.model_validate(new) if new else None
+    source, target = old_item and state_of(old_item), new_item and state_of(new_item)
     if source != target:
         REACHED[source, target] += 1
         if (source, target) not in TRANSITIONS:
@@ -35,7 +38,7 @@ def faults(old: Document | None, new: Document | None) -> Iterator[str]:
     if old and new and target not in {ItemState.ACTIVE, ItemState.RESTORED}:
         if any(old.get(field) != new.get(field) for field in _CONTENT):
             yield f"is {target}, but got other content"
-        if (first := delay_in(old)) and (second := delay_in(new)) and second.due_at < first.due_at:
+        if (first := delay_in(old_item)) and (second := delay_in(new_item)) and second.due_at < first.due_at:
             yield "is due earlier than before"
 
 

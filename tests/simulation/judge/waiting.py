@@ -6,6 +6,7 @@ from math import inf
 
 from libdnsapi.api._chosen_deletions import identify_deletion
 from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.objects import Claim, Document, Objects
 from tests.simulation.world.records import Key, full_name
@@ -54,7 +55,7 @@ class WaitingClaims:
         claim.leaves, claim.waits_since = True, min(claim.waits_since, now)
         claim.item_names = [each["recordSetName"] for each in items]
         claim.listed_since = min((_seconds(x["waitingSince"]) for x in items if "waitingSince" in x), default=inf)
-        if delay := delay_in(items[0]):
+        if delay := delay_in(RecordSetItem.model_validate(items[0])):
             claim.deletion_id = identify_deletion((claim.namespace, claim.item_names[0]), delay.since)
         if any(each.get("deletionRequested") and "yieldsTo" not in each for each in items):
             claim.requested_at = min(claim.requested_at, now)

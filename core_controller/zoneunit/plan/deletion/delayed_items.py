@@ -104,7 +104,7 @@ def _is_offered_in_vain(name: NameState, item: RecordSetItem) -> bool:
     if item.successor_namespace == item.key.namespace or not name.snapshot.has_no_delay(item):
         return False
     live = (facts for facts in name.group.claims if not facts.claim.metadata.deleting)
-    return any(tuple(facts.claim.key) == successor_of(item) and provider_refuses(facts) for facts in live)
+    return any(facts.claim.key == successor_of(item) and provider_refuses(facts) for facts in live)
 
 
 def _has_no_record(place: PlacedItem) -> bool:

@@ -55,7 +55,6 @@ from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, Verdict, find_condition
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 
@@ -307,7 +306,7 @@ def _progress(snapshot: UnitSnapshot, place: PlacedItem) -> Verdict | None:
         return None
     if place.item is not None and not place.item.is_leaving:
         if successor := successor_of(place.item):
-            return waiting(WaitCause.SUCCESSOR, ObjectKey(*successor))
+            return waiting(WaitCause.SUCCESSOR, successor)
     if is_zone_halted(snapshot):
         return waiting(WaitCause.RESUME)
     return waiting(WaitCause.CONFIRMATION if snapshot.holds_deletions(place.item) else WaitCause.CONTROLLER)

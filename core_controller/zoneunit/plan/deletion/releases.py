@@ -17,7 +17,7 @@ from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.meta import ObjectKey, reference_to
+from libdnsapi.api.meta import reference_to
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
@@ -59,7 +59,7 @@ def waiting_events(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem)
 
     successor = successor_of(item) if snapshot.waits_only_for_successor(item) else None
     if successor is not None and not place.is_clean:
-        message = WAITS[WaitCause.SUCCESSOR].message.format(ObjectKey(*successor))
+        message = WAITS[WaitCause.SUCCESSOR].message.format(successor)
         return (EmitEvent(regarding, warning=True, reason=Reason.PROVIDER_CHANGE_DEFERRED, message=message),)
 
     if not item.is_waiting or not place.is_marked:

@@ -237,7 +237,7 @@ def _item(
         leaving=item.is_leaving,
         revoked=item.is_revoked,
         yields_to=item.yields_to or "",
-        successor=ObjectKey(*successor) if (successor := successor_of(item)) else None,
+        successor=successor_of(item),
         restored=read_restored(item, domain, dialect),
         due_at=item.deletion_due_at,
         waiting_since=item.waiting_since,

@@ -7,7 +7,7 @@ import pytest
 from pydantic.alias_generators import to_camel
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api._lifecycle import TRANSITIONS, delay_in, state_of, successor_of
+from libdnsapi.api._lifecycle import TRANSITIONS, state_of
 from libdnsapi.api._transitions import StateFields
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -99,8 +99,6 @@ async def test_an_item_takes_each_transition(base: UnitSnapshot, source: str | N
         old = None
     new = copy or items.get(WWW)
     assert (old and state_of(old), new and state_of(new)) == (source, target)
-    for read in (state_of, delay_in, successor_of) if new else ():
-        assert read(new.to_json()) == read(new)
 
 
 def test_an_item_has_sixteen_state_fields() -> None:
