@@ -7,6 +7,7 @@ from core_controller.followers.snapshot import Ending, as_original, owner_of, se
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from libdnsapi.api.dns._history_pages import Document, entries_of, gaps_of
+from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.names import fqdn
@@ -56,7 +57,7 @@ def find_deleted_in_history(
 
     for copy in copies:
         entry = newest.get((fqdn(copy.spec.name, domain), as_original(copy).type, copy.spec.set_identifier))
-        if entry is None or entry["cause"] != "Deleted":
+        if entry is None or entry["cause"] != WriteCause.DELETED:
             continue
         if entry.get("unconfirmed"):
             continue  # The provider may not have carried it out.

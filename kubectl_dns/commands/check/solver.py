@@ -11,12 +11,9 @@ from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.leaders import SOURCES, leader
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
-from libdnsapi.api.names import GROUP, VERSION
+from libdnsapi._acme.challenge import API_SERVICE, SOLVER
 
-SOLVER_GROUP = f"acme.{GROUP}"
-SOLVER_VERSION = VERSION
-"""Both are repeated here, because the solver's models are slow to import."""
-DISCOVERY_PATH = f"/apis/{SOLVER_GROUP}/{SOLVER_VERSION}"
+DISCOVERY_PATH = f"/apis/{SOLVER.group}/{SOLVER.version}"
 CONTROLLER = "dnsapi-acme"
 """The controller's Lease if it runs without the sources."""
 UNAVAILABLE = Finding(
@@ -34,7 +31,7 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         cluster.request("GET", DISCOVERY_PATH)
     except RequestError as error:
         if error.status >= SERVER_FAULT:
-            yield replace(UNAVAILABLE, hint=spell_kubectl("describe", "apiservice", f"{SOLVER_VERSION}.{SOLVER_GROUP}"))
+            yield replace(UNAVAILABLE, hint=spell_kubectl("describe", "apiservice", API_SERVICE))
         elif error.status != NOT_FOUND:
             yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
     else:

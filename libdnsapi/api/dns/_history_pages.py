@@ -10,6 +10,7 @@ from datetime import datetime
 from hashlib import sha256
 from typing import Any
 
+from libdnsapi.api.dns._zonehistory import GapReason
 from libdnsapi.api.names import GROUP
 
 HISTORY_LABEL = f"{GROUP}/history-of"
@@ -50,6 +51,7 @@ def gaps_of(pages: Iterable[Document]) -> Iterator[Document]:
     before: Document | None = None
     for spec in in_order(pages):
         if spec["sequence"] > (before["sequence"] if before else 0) + 1:
-            yield {**({"since": before["until"]} if before else {}), "until": spec["since"], "reason": "Removed"}
+            start = {"since": before["until"]} if before else {}
+            yield {**start, "until": spec["since"], "reason": GapReason.REMOVED.value}
         yield from spec.get("gaps", ())
         before = spec

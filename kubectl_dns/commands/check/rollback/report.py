@@ -14,6 +14,7 @@ from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
 from kubectl_dns.shared.installation.kinds import Provider
 from kubectl_dns.terminal.commands import complete_advice
+from libdnsapi._acme.challenge import API_SERVICE
 
 PAGE = "how-to/rollback.md"
 
@@ -50,7 +51,7 @@ def _find_hazards(cluster: Cluster) -> Iterator[tuple[str, rules.Hazards]]:
         *reading.list_objects(cluster, ClusterDNSProvider),
     ]
     has_solver = any(solver.findings(cluster))
-    yield f"APIService {solver.SOLVER_VERSION}.{solver.SOLVER_GROUP}", {Hazard.CERTIFICATES: has_solver}
+    yield f"APIService {API_SERVICE}", {Hazard.CERTIFICATES: has_solver}
 
     for provider in reading.list_objects(cluster, Provider):
         yield _make_title(provider), rules.of_provider(provider)

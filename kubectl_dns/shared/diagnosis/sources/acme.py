@@ -7,8 +7,8 @@ from kubectl_dns.shared.diagnosis.sources.findings import Finding, fine
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
+from libdnsapi._acme.challenge import SOLVER
 from libdnsapi.api.advice import AUTHOR
-from libdnsapi.api.names import GROUP
 
 _SOLVER = ("spec", "solver", "dns01", "webhook")
 
@@ -54,7 +54,7 @@ def needs_name(request: Request, reader: SourceReader) -> bool | None:
 
 
 def _is_ours(challenge: Document) -> bool:
-    return items(challenge, *_SOLVER, "groupName") == [f"acme.{GROUP}"]
+    return items(challenge, *_SOLVER, "groupName") == [SOLVER.group]
 
 
 def _find_challenge(request: Request, reader: SourceReader) -> Document | None:
