@@ -1,4 +1,4 @@
-"""The roles of clusters that replace each other. It imports no models, so that commands start quickly."""
+"""The roles of clusters that replace each other."""
 
 from enum import StrEnum
 

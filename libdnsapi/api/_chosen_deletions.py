@@ -2,7 +2,7 @@
 
 An entry is `TIME=CONFIRMED/RELEASED`, with two lists of deletion ids. Core gives each listed item a new delay whose
 `waitingSince` is TIME, and the guard lets items with such a time pass. So nothing leaves a hold before its new deadline
-is stored. The new delay also changes the id, so an entry works once. This module imports no models.
+is stored. The new delay also changes the id, so an entry works once.
 """
 
 import re

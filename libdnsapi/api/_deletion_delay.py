@@ -1,4 +1,4 @@
-"""How long a protected Zone delays a deletion. This module imports no models, so that commands start quickly."""
+"""How long a protected Zone delays a deletion."""
 
 import re
 from collections.abc import Iterable, Mapping, Sequence

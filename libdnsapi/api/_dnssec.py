@@ -1,4 +1,4 @@
-"""The states of a zone's signing, and what each can wait for. It imports no models, so that commands start quickly."""
+"""The states of a zone's signing, and what each can wait for."""
 
 from collections.abc import Mapping
 from datetime import timedelta

@@ -1,6 +1,6 @@
 """How a name relates to a domain. Both are in lower case, without a final dot.
 
-This module imports nothing, so that models can use it and commands start quickly.
+The models use these rules, so they cannot be in `libdnsapi.dns.names`, which imports the models.
 """
 
 APEX = "@"

@@ -1,4 +1,4 @@
-"""Reads durations such as `1h30m`. This module imports no models, so that commands start quickly.
+"""Reads durations such as `1h30m`.
 
 Each place where people write a duration has its own form, mostly because it follows another program. A form is a
 regular expression for the whole text. The units mean the same in all forms, and a number without a unit is seconds.

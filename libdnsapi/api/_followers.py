@@ -1,4 +1,4 @@
-"""The states of a follower, and how its copies are named. It imports no models, so that commands start quickly."""
+"""The states of a follower, and how its copies are named."""
 
 import re
 from enum import StrEnum

@@ -1,7 +1,7 @@
 """The built-in providers, one row for each. CRDs, charts, rights, alerts and webhook entries are derived from it.
 
-The rows are plain data and this module imports no models, so that command line tools start quickly. Where a cluster is
-at hand, ask its Provider objects instead: they include the providers of other projects.
+Where a cluster is at hand, ask its Provider objects instead: they include the providers of other projects.
+The help of `dnsapi crds` imports this module, so it must not import models.
 """
 
 from collections.abc import Mapping

@@ -3,19 +3,14 @@
 Each function returns a new item. Core's planner decides when to call it.
 """
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any, Literal, TypedDict, Unpack
 
 from libdnsapi.api._deletion_delay import IMMEDIATE, WITHDRAWAL
-
-if TYPE_CHECKING:  # commands start quickly without the models
-    from collections.abc import Mapping
-    from datetime import datetime
-
-    from libdnsapi.api._lifecycle import Delay
-    from libdnsapi.api.dns.zoneunit import RecordSetItem as Item
-    from libdnsapi.api.dns.zoneunit import RestoredItem
+from libdnsapi.api._lifecycle import Delay
+from libdnsapi.api.dns.zoneunit import RecordSetItem as Item
+from libdnsapi.api.dns.zoneunit import RestoredItem
 
 
 class StateFields(TypedDict, total=False):

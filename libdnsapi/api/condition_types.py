@@ -1,4 +1,4 @@
-"""The types and statuses of conditions. This module imports no models, so that command line tools start quickly."""
+"""The types and statuses of conditions."""
 
 from enum import StrEnum
 

@@ -1,7 +1,7 @@
 """Reduces the conditions of an object to one state for people and tools.
 
 `kubectl dns` prints it, and the health checks for Argo CD and Flux are generated from the same table. This module reads
-plain JSON and imports no models, so that command line tools start quickly.
+plain JSON, so it serves every kind, also the identities of other projects.
 """
 
 from collections.abc import Mapping, Sequence

@@ -1,23 +1,21 @@
 """Ownership of a name's A, AAAA, HTTPS and SVCB records. Each of these types can divert the clients of the others."""
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:  # commands start without pydantic
-    from libdnsapi.dns.ownership import C, NameClaim
+from libdnsapi.dns.ownership import C, NameClaim
 
 ADDRESS_TYPES = frozenset({"A", "AAAA", "HTTPS", "SVCB"})
 ONE_NAMESPACE = "in a protected Zone, A, AAAA, HTTPS and SVCB of one name belong to one namespace"
 
 
-def address_rivals(claim: "NameClaim", owners: Iterable["C"]) -> "list[C]":
+def address_rivals(claim: NameClaim, owners: Iterable[C]) -> list[C]:
     """Return other namespaces' RecordSets at the name with another address type (A, AAAA, HTTPS, SVCB), by key."""
     others = ADDRESS_TYPES - {claim.type} if claim.type in ADDRESS_TYPES else ()
     rivals = (owner for owner in owners if owner.type in others and _namespace(owner) != claim.key.namespace)
     return sorted(rivals, key=lambda owner: owner.key)
 
 
-def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
+def address_owner(claim: NameClaim, owners: Iterable[C]) -> C | None:
     """Return another namespace's address RecordSet that blocks a new one at its name in a protected Zone, or None.
 
     A namespace that has this type already may go on: a pair from before the protection must survive a renaming.
@@ -27,7 +25,7 @@ def address_owner(claim: "NameClaim", owners: Iterable["C"]) -> "C | None":
     return None if has_type else next(iter(address_rivals(claim, listed)), None)
 
 
-def shared_name(name: str, rival: "NameClaim") -> str:
+def shared_name(name: str, rival: NameClaim) -> str:
     """Return the warning that another namespace also has address records at the full DNS name `name`."""
     return (
         f"{name} also has {rival.type} from RecordSet {rival.key}, so its clients can reach either namespace. "
@@ -35,7 +33,7 @@ def shared_name(name: str, rival: "NameClaim") -> str:
     )
 
 
-def describe_kept_rival(name: str, rival: "NameClaim", zone: str) -> str:
+def describe_kept_rival(name: str, rival: NameClaim, zone: str) -> str:
     """Return the warning that a deleted namespace has left an address record at the full DNS name `name`."""
     namespace = rival.key.namespace
     return (
@@ -45,7 +43,7 @@ def describe_kept_rival(name: str, rival: "NameClaim", zone: str) -> str:
     )
 
 
-def describe_reserved_rival(name: str, rival: "NameClaim") -> str:
+def describe_reserved_rival(name: str, rival: NameClaim) -> str:
     """Return the warning that the Zone's owner keeps another namespace's address record at `name`."""
     return (
         f"{name} also has a kept {rival.type} record of RecordSet {rival.key}, so its clients can reach either. "
@@ -53,6 +51,6 @@ def describe_reserved_rival(name: str, rival: "NameClaim") -> str:
     )
 
 
-def _namespace(owner: "NameClaim") -> str:
+def _namespace(owner: NameClaim) -> str:
     """Return an owner's namespace, or its successors' namespace while the record is being handed over."""
     return getattr(owner, "successor_namespace", owner.key.namespace)

@@ -1,6 +1,6 @@
 """The text form of each record type (RFC 1035, section 5): one table that converts between bodies and texts. Pure.
 
-A body is plain JSON. This module imports neither pydantic nor dnspython, so that `kubectl dns` starts quickly. Formats
+A body is plain JSON. This module does not import dnspython, so that simple commands start without it. Formats
 differ in their escapes and in how they spell names; callers pass both to `reader` or `writer`.
 """
 

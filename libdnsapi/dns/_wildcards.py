@@ -1,4 +1,4 @@
-"""Which wildcard answers for a name (RFC 4592). It needs no models, so that every command can use it."""
+"""Which wildcard answers for a name (RFC 4592)."""
 
 from collections.abc import Callable, Collection, Container, Iterator
 

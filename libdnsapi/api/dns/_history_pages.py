@@ -1,4 +1,6 @@
-"""Finds and reads the pages of a Zone's history, as plain JSON. Pure, and without pydantic for the sake of commands.
+"""Finds and reads the pages of a Zone's history, as plain JSON. Pure.
+
+A model would refuse a whole page for one word of a later release, such as a new cause.
 
 List the ZoneHistories of the Zone's namespace with `history_selector`, then pass them to `entries_of` and `gaps_of`.
 `_zonehistory` describes the fields. Compare times as datetimes: their texts differ in length. Use `get --raw`:

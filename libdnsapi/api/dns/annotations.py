@@ -15,6 +15,7 @@ from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, ORIGINAL_ANNOTATION,
 from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.dns._marker_report import marker_settings
 from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns.names import (
@@ -152,8 +153,7 @@ def annotation_problems(kind: str, annotations: Mapping[str, str]) -> Iterator[s
 
 
 def _names_markers(name: str, value: str) -> bool:
-    from libdnsapi.api.dns._marker_report import marker_settings  # noqa: PLC0415 — commands start without pydantic
-    from libdnsapi.api.dns._permitted_markers import read_permitted_markers  # noqa: PLC0415 — the same
+    from libdnsapi.api.dns._permitted_markers import read_permitted_markers  # noqa: PLC0415 — it imports this module
 
     if name == ALLOW_MARKER_ADOPTION_ANNOTATION:
         return bool(read_permitted_markers({name: value}).texts)

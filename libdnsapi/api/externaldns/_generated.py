@@ -1,4 +1,4 @@
-"""Recognises the RecordSets of the sources. This module imports no models, so that commands start quickly."""
+"""Recognises the RecordSets of the sources."""
 
 from collections.abc import Mapping
 

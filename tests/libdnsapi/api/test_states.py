@@ -1,7 +1,5 @@
 """One word for the state of an object."""
 
-import subprocess
-import sys
 from typing import Any
 
 import pytest
@@ -62,11 +60,3 @@ def test_a_condition_that_is_true_is_live_and_one_that_is_false_never(table: Rea
 
 def test_every_kind_has_conditions_to_look_at() -> None:
     assert all(CONDITIONS.values())
-
-
-def test_the_states_are_known_without_the_models() -> None:
-    loaded = "import sys, libdnsapi.api.states; print('pydantic' in sys.modules)"
-    done = subprocess.run(  # noqa: S603 — this very Python
-        [sys.executable, "-c", loaded], capture_output=True, text=True, check=True
-    )
-    assert done.stdout.strip() == "False"

@@ -131,8 +131,8 @@ def test_any_typed_body_comes_back_from_its_texts(type_: str) -> None:
         assert read(type_, row.texts(body, DISPLAY_WRITER), DISPLAY_READER, exact=True) == body
 
 
-def test_the_table_imports_nothing_slow() -> None:
+def test_the_table_does_not_import_dnspython() -> None:
     code = "import sys, libdnsapi.dns._rdata, libdnsapi.dns._quoting; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
 
-    assert {"libdnsapi.dns._rdata", "pydantic", "dns"} & set(done.stdout.split()) == {"libdnsapi.dns._rdata"}
+    assert {"libdnsapi.dns._rdata", "dns"} & set(done.stdout.split()) == {"libdnsapi.dns._rdata"}
