@@ -86,10 +86,10 @@ def end_wait(annotation: str, since: datetime, names: Iterable[str] = ()) -> str
 def ended_waits(annotation: str) -> Mapping[str, datetime]:
     """Return the times in `end-deletion-delay` by owner name. Parts without a valid time are left out."""
     parts = (part.strip().rpartition("=") for part in annotation.split(","))
-    return {name: at for name, _, text in parts if (at := _time_of(text)) is not None}
+    return {name: at for name, _, text in parts if (at := _read_time(text)) is not None}
 
 
-def _time_of(text: str) -> datetime | None:
+def _read_time(text: str) -> datetime | None:
     try:
         at = datetime.fromisoformat(text)
     except ValueError:

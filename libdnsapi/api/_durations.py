@@ -40,23 +40,23 @@ _NANOSECONDS = {
 
 def read_seconds(text: str, form: str) -> float | None:
     """Return a duration in seconds, or None if the text is empty or does not have this form."""
-    parts = _parts(text, form)
-    return _sign(text) * sum(float(number) * (unit / _SECOND) for number, unit in parts) if parts else None
+    parts = _read_parts(text, form)
+    return _read_sign(text) * sum(float(number) * (unit / _SECOND) for number, unit in parts) if parts else None
 
 
 def read_nanoseconds(text: str, form: str) -> int | None:
     """Like `read_seconds`, but exact. A float loses nanoseconds in long durations."""
-    parts = _parts(text, form)
+    parts = _read_parts(text, form)
     exact = (int(number.replace(".", "")) * unit // 10 ** len(number.partition(".")[2]) for number, unit in parts)
-    return _sign(text) * sum(exact) if parts else None
+    return _read_sign(text) * sum(exact) if parts else None
 
 
-def _parts(text: str, form: str) -> list[tuple[str, int]]:
+def _read_parts(text: str, form: str) -> list[tuple[str, int]]:
     """Return each number with the nanoseconds of its unit."""
     if not re.fullmatch(form, text):
         return []
     return [(number, _NANOSECONDS[unit]) for number, unit in re.findall(r"([\d.]+)([^\d.]*)", text)]
 
 
-def _sign(text: str) -> int:
+def _read_sign(text: str) -> int:
     return -1 if text.startswith("-") else 1

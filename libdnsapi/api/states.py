@@ -111,7 +111,7 @@ def summarise(obj: Mapping[str, Any], wanted: Sequence[str] = CONDITIONS["Record
         if state is not State.LIVE:
             summary = Summary(state, condition.get("reason", ""), condition.get("message", ""))
         if type_ == ConditionType.PROGRAMMED:
-            summary = _with_wait(summary, condition, obj["status"].get("waitsFor"))
+            summary = _add_wait(summary, condition, obj["status"].get("waitsFor"))
         if state is not State.LIVE:
             break
     if metadata.get("deletionTimestamp") and summary.state is not State.HELD:
@@ -119,7 +119,7 @@ def summarise(obj: Mapping[str, Any], wanted: Sequence[str] = CONDITIONS["Record
     return summary
 
 
-def _with_wait(summary: Summary, programmed: Mapping[str, Any], waits_for: Mapping[str, Any] | None) -> Summary:
+def _add_wait(summary: Summary, programmed: Mapping[str, Any], waits_for: Mapping[str, Any] | None) -> Summary:
     """Add the cause of a wait. A deferred change that goes out without help is Pending."""
     if waits_for:
         cause, needs_person = waits_for["cause"], waits_for["needsPerson"]

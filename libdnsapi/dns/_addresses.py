@@ -11,7 +11,7 @@ ONE_NAMESPACE = "in a protected Zone, A, AAAA, HTTPS and SVCB of one name belong
 def address_rivals(claim: NameClaim, owners: Iterable[C]) -> list[C]:
     """Return other namespaces' RecordSets at the name with another address type (A, AAAA, HTTPS, SVCB), by key."""
     others = ADDRESS_TYPES - {claim.type} if claim.type in ADDRESS_TYPES else ()
-    rivals = (owner for owner in owners if owner.type in others and _namespace(owner) != claim.key.namespace)
+    rivals = (owner for owner in owners if owner.type in others and _find_namespace(owner) != claim.key.namespace)
     return sorted(rivals, key=lambda owner: owner.key)
 
 
@@ -51,6 +51,6 @@ def describe_reserved_rival(name: str, rival: NameClaim) -> str:
     )
 
 
-def _namespace(owner: NameClaim) -> str:
+def _find_namespace(owner: NameClaim) -> str:
     """Return an owner's namespace, or its successors' namespace while the record is being handed over."""
     return getattr(owner, "successor_namespace", owner.key.namespace)

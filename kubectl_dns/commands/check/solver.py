@@ -36,13 +36,13 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
             yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
     else:
         yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it answers")
-        yield _controller(cluster)
+        yield _check_controller(cluster)
         from kubectl_dns.commands.check import issuers  # noqa: PLC0415 — slow imports that only certificates need
 
         yield from issuers.findings(cluster)
 
 
-def _controller(cluster: Cluster) -> Finding:
+def _check_controller(cluster: Cluster) -> Finding:
     try:
         listed = reading.list_objects(cluster, Lease)
     except RequestError as error:

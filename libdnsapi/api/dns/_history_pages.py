@@ -36,14 +36,14 @@ def rank_page(spec: Document) -> tuple[datetime, int]:
     return datetime.fromisoformat(spec["since"]), spec["sequence"]
 
 
-def in_order(pages: Iterable[Document]) -> list[Document]:
+def _sort_specs(pages: Iterable[Document]) -> list[Document]:
     """Return the specs of one Zone's pages, oldest first."""
     return sorted((page["spec"] for page in pages), key=rank_page)
 
 
 def entries_of(pages: Iterable[Document]) -> Iterator[tuple[Document, Document]]:
     """Yield the entries of one Zone's pages, oldest first. Each comes with its page's spec, for the Provider."""
-    for spec in in_order(pages):
+    for spec in _sort_specs(pages):
         for entry in spec.get("entries", ()):
             yield entry, spec
 
@@ -51,7 +51,7 @@ def entries_of(pages: Iterable[Document]) -> Iterator[tuple[Document, Document]]
 def gaps_of(pages: Iterable[Document]) -> Iterator[Document]:
     """Yield the gaps of one Zone's pages, oldest first: the stored ones, and one wherever pages were deleted."""
     before: Document | None = None
-    for spec in in_order(pages):
+    for spec in _sort_specs(pages):
         if spec["sequence"] > (before["sequence"] if before else 0) + 1:
             start = {"since": before["until"]} if before else {}
             yield {**start, "until": spec["since"], "reason": GapReason.REMOVED.value}

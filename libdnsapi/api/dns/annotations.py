@@ -143,16 +143,17 @@ def annotation_problems(kind: str, annotations: Mapping[str, str]) -> Iterator[s
     for name, value in sorted(ours(annotations).items()):
         known = KNOWN.get(name)
         if known is None:
-            yield f"Annotation {name[:SHOWN]} is unknown and has no effect.{_suggestion(kind, name)}"
+            yield f"Annotation {name[:SHOWN]} is unknown and has no effect.{_suggest_name(kind, name)}"
         elif known.kinds and kind not in known.kinds:
             yield f"Annotation {name} has no effect on a {kind}; it works on a {known.kinds[0]}."
-        elif known.values and not _works(known, value):
-            yield f'Annotation {name} has the value "{value[:SHOWN]}"{_consequence(name)}. {_choice(known)}'
-        elif name in _WITH_MARKER_SETTINGS and not _names_markers(name, value):
+        elif known.values and not _is_valid_value(known, value):
+            consequence = _describe_consequence(name)
+            yield f'Annotation {name} has the value "{value[:SHOWN]}"{consequence}. {_list_valid_values(known)}'
+        elif name in _WITH_MARKER_SETTINGS and not _has_marker_settings(name, value):
             yield f'Annotation {name} has no effect. Write the takeOver of a pipeline, such as {{"txtOwnerId":"prod"}}.'
 
 
-def _names_markers(name: str, value: str) -> bool:
+def _has_marker_settings(name: str, value: str) -> bool:
     from libdnsapi.api.dns._permitted_markers import read_permitted_markers  # noqa: PLC0415 — it imports this module
 
     if name == ALLOW_MARKER_ADOPTION_ANNOTATION:
@@ -160,22 +161,22 @@ def _names_markers(name: str, value: str) -> bool:
     return marker_settings(value) is not None
 
 
-def _works(known: Known, value: str) -> bool:
+def _is_valid_value(known: Known, value: str) -> bool:
     return value in known.values or (known.values == _BOOLEAN and value.strip().lower() in _BOOLEAN)
 
 
-def _consequence(name: str) -> str:
+def _describe_consequence(name: str) -> str:
     """Return the effect of a wrong value. Only a wrong deletion policy has one."""
     if name == names.DELETION_POLICY_ANNOTATION:
         return ": a deletion of this RecordSet will wait until it is corrected"
     return ", which has no effect"
 
 
-def _choice(known: Known) -> str:
+def _list_valid_values(known: Known) -> str:
     return f"Write {' or '.join(known.values)}."
 
 
-def _suggestion(kind: str, name: str) -> str:
+def _suggest_name(kind: str, name: str) -> str:
     usable = [known for known, read in KNOWN.items() if not read.kinds or kind in read.kinds]
     usable = [known for known in usable if known not in _SET_BY_CORE]
     own = [known.partition("/")[2] for known in usable if known.startswith(f"{names.GROUP}/")]
