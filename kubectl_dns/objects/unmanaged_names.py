@@ -6,7 +6,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.models import Zone
 from libdnsapi.api._domains import APEX
-from libdnsapi.contract._same_values import hides_values
+from libdnsapi.dns._content import hides_values
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed
 
 
