@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans.changes import PlannedAction, values_of
+from libdnsapi.dns._content import read_value
 from libdnsapi.dns._rdata import body_field
-from libdnsapi.dns.presentation import meaning
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +73,6 @@ def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, objec
 
 
 def _by_meaning(spec: Document) -> dict[object, str]:
-    """Return the values by their meaning. One that cannot be read equals only itself."""
+    """Return the shown values by their type and meaning."""
     type_ = str(spec.get("type"))
-    return {(type_, meaning(type_, [text]) or text): text for text in values_of(spec)}
+    return {(type_, read_value(type_, text)): text for text in values_of(spec)}
