@@ -7,6 +7,7 @@ from typing import Any
 from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import Summary
+from libdnsapi.dns._content import Content, read_shown_content
 from libdnsapi.dns._shown_values import ALIAS, FROM_ZONE
 
 KEPT = "kept"
@@ -94,6 +95,11 @@ class ClaimedRecord:
         if self.from_zone is None or self.is_unresolved:
             return values
         return f"{FROM_ZONE}{self.from_zone}: {values}"
+
+    @property
+    def content(self) -> Content:
+        """The values, for a comparison by meaning."""
+        return read_shown_content(self.type, self.values)
 
     @property
     def alias(self) -> bool:

@@ -6,7 +6,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.models import Zone
 from libdnsapi.api._domains import APEX
-from libdnsapi.dns._content import hides_values
+from libdnsapi.dns._content import hides_values, read_content
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed
 
 
@@ -24,7 +24,6 @@ def list_harmed(wanted: Document, unmanaged: Sequence[Unmanaged], managed: Itera
 
 def describe_answer(spec: Document, *, is_managed: bool = True) -> Answer:
     """Return what the rule needs to know of a spec, or of a ledger item."""
-    alias = (spec.get("options") or {}).get("alias")
-    target = (alias.get("dnsName") or alias.get("resourceID")) if isinstance(alias, dict) else ""
+    content = read_content(spec)
     is_flattened = spec.get("name") == APEX or hides_values(spec)
-    return Answer(str(spec.get("type")), is_managed, str(target or "").lower().removesuffix("."), is_flattened)
+    return Answer(content.type, is_managed, content.alias_target, is_flattened)

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.availability import places_of
+from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.takeovers.folding import ADDRESS_TYPES, Note
@@ -13,10 +14,10 @@ from kubectl_dns.shared.takeovers.takeovers import Takeover
 from libdnsapi._sources.forecast.outcomes import RequestOutcome
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._shown_values import ALIAS
+from libdnsapi.dns._content import read_shown_content
 
 _Values = dict[tuple[str, str], set[str]]
-"""The values of records, by their full name and title."""
+"""The meanings of the values of records, by their full name and title."""
 
 
 class OpenRequest(NamedTuple):
@@ -56,7 +57,7 @@ def find_unowned(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> Uno
     for record in view.inventory(zone, even_if_passive=True).records:
         key = record.name, record.title
         if key in taken:
-            replaced |= _normalise_values(record.values) - wanted.get(key, set())
+            replaced |= _index_values(record).keys() - wanted.get(key, set())
         elif key not in wanted and not _is_own_name(view, zone, record.name):
             staying.append(record)
 
@@ -65,7 +66,8 @@ def find_unowned(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> Uno
         name = f"{record.name} {record.title}"
         unowned.names.append(name)
         unowned.families.add((record.name, _name_family(record.type)))
-        if old_values := _normalise_values(record.values) & replaced:
+        old_values = {text for target, text in _index_values(record).items() if target in replaced}
+        if old_values:
             unowned.at_old_values.append(_warn_of_old_values(name, old_values))
     return unowned
 
@@ -80,7 +82,7 @@ def _collect_wanted(view: View, zone: ObjectKey, offers: Sequence[Takeover]) -> 
         is_admitted = claims.is_accepted(claim) or record.owner in entering
         asks_to_publish = not record.unclaimed and not claims.is_preview(claim)
         if is_admitted and asks_to_publish:
-            wanted[record.name, record.title] = _normalise_values(record.values)
+            wanted[record.name, record.title] = set(_index_values(record))
     return wanted
 
 
@@ -104,8 +106,14 @@ def _name_family(type_: str) -> str:
     return "" if type_ in ADDRESS_TYPES else type_
 
 
-def _normalise_values(values: Sequence[str]) -> set[str]:
-    return {value.removeprefix(ALIAS).lower().removesuffix(".") for value in values}
+def _index_values(record: ClaimedRecord) -> dict[str, str]:
+    """Return a record's shown values by their meaning. An alias counts as its target, like a CNAME."""
+    indexed = {}
+    for text in record.values:
+        content = read_shown_content(record.type, [text])
+        (meaning,) = content.values
+        indexed[content.host or meaning] = content.host or text
+    return indexed
 
 
 def _is_own_name(view: View, key: ObjectKey, name: str) -> bool:

@@ -308,7 +308,7 @@ def _is_cname_for_alias(existing: Unmanaged, claim: RecordSet | None) -> bool:
     wanted = claims.describe_record(claim, {})
     if wanted.set_identifier or existing.record.set_identifier:
         return False
-    return wanted.alias and wanted.target == existing.record.target
+    return wanted.alias and wanted.content.has_same_targets(existing.record.content)
 
 
 def _identify(claim: RecordSet) -> _Identity:

@@ -10,6 +10,7 @@ from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.dns_queries import NameAnswer
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction, describe
 from kubectl_dns.shared.diagnosis.view import View
+from libdnsapi.dns._content import Content, read_shown_content
 
 _HIDDEN = "a record that you cannot see"
 
@@ -40,6 +41,14 @@ class OtherAnswer:
         for record in self.predicted.records:
             values += record.values
         return values
+
+    @property
+    def content(self) -> Content:
+        """The values of the answer, for a comparison by meaning. Its type may be CNAME, whatever was asked for."""
+        if self.heard:
+            return read_shown_content(self.heard.type, self.values)
+        records = self.predicted.records
+        return read_shown_content(records[0].type if records else "", self.values)
 
     @property
     def answers(self) -> bool | None:
@@ -83,8 +92,8 @@ class OtherAnswer:
             return True
         expected: set[str] = set()
         for record in records:
-            expected.update(map(str.lower, record.values))
-        return expected.issuperset(map(str.lower, self.values))
+            expected |= record.content.values
+        return self.content.values <= expected
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
