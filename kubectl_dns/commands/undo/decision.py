@@ -121,7 +121,7 @@ def _undo_unfinished_deletion(
         yield from _reach(goal)
     else:
         yield Note(Remark.RESTORED, f"{title}: {shown_content(claim.spec.type, content)}")
-        yield manifests.edited(claim, content)
+        yield manifests.build_edit(claim, content)
 
 
 def _undo_delayed_deletion(history: History, reversal: Reversal, claim: RecordSet) -> Results:
@@ -144,9 +144,9 @@ def _undo_delayed_deletion(history: History, reversal: Reversal, claim: RecordSe
         return
 
     child = last.entry.child_zone if last and last.old is None else None
-    content = manifests.following(content, child, claim.metadata.namespace, history.key)
+    content = manifests.refer_to_child(content, child, claim.metadata.namespace, history.key)
     yield from _remark_on_delegation(reversal.record, content)
-    yield manifests.edited(claim, content)
+    yield manifests.build_edit(claim, content)
 
 
 def _reach(goal: _Goal) -> Results:
@@ -254,7 +254,7 @@ def _is_for_another_provider(goal: _Goal) -> bool:
 
 
 def _edit(goal: _Goal, holder: RecordSet, content: Document) -> Results:
-    content = manifests.following(content, _find_child_zone(goal), holder.metadata.namespace, goal.history.key)
+    content = manifests.refer_to_child(content, _find_child_zone(goal), holder.metadata.namespace, goal.history.key)
     if content == content_of(holder):
         return
     yield from _remark_on_content(goal, content)
@@ -268,7 +268,7 @@ def _edit(goal: _Goal, holder: RecordSet, content: Document) -> Results:
 
 def restore_content(holder: RecordSet, content: Document, shown: str) -> Iterator[Note | Document]:
     """Yield the manifest that gives a RecordSet this content, and what its tools need. `shown` names it in notes."""
-    plain = manifests.edited(holder, content)
+    plain = manifests.build_edit(holder, content)
     annotations = {name: value for name, value in holder.metadata.annotations.items() if name != writers.LAST_APPLIED}
     if annotations:
         plain["metadata"]["annotations"] = annotations  # also requests such as move-to, which apply would remove
@@ -291,7 +291,7 @@ def restore_content(holder: RecordSet, content: Document, shown: str) -> Iterato
 
 def _create(goal: _Goal, content: Document, *, adopts: bool) -> Results:
     record = goal.record
-    wanted = manifests.following(content, _find_child_zone(goal), goal.owner.namespace, goal.history.key)
+    wanted = manifests.refer_to_child(content, _find_child_zone(goal), goal.owner.namespace, goal.history.key)
     if waiting := record.find_waiting(goal.owner.namespace, wanted, adopts=adopts):
         yield Note(Remark.WAITING, f"{goal.title}: {waiting.key}", waiting)
         return
@@ -299,7 +299,7 @@ def _create(goal: _Goal, content: Document, *, adopts: bool) -> Results:
     if adopts and record.published is not None:
         yield goal.note(Remark.ADOPTS if record.published == content else Step.OVERWRITE)
     adoption = {"adoption": manifests.ADOPTION} if adopts else {}
-    yield manifests.rebuilt(goal.history.key, goal.write, goal.owner, wanted | adoption)
+    yield manifests.rebuild_deleted(goal.history.key, goal.write, goal.owner, wanted | adoption)
 
 
 def _remark_on_content(goal: _Goal, content: Document) -> Iterator[Note]:

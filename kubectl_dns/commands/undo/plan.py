@@ -176,7 +176,7 @@ def _add_manifest(found: UndoPlan, manifest: Document, record: Record, taken: se
     key = manifests.read_key(manifest)
     is_edit = record.holder is not None and record.holder.key == key
     if key in taken and not is_edit:
-        name = manifests.free_name(manifest, taken)
+        name = manifests.find_free_name(manifest, taken)
         manifest = manifest | {"metadata": manifest["metadata"] | {"name": name}}
         found.notes.append(Note(Remark.RENAMED, f"{record.key}: {key.namespace}/{name}, not {key.name}"))
     taken.add(manifests.read_key(manifest))

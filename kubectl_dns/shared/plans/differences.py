@@ -33,8 +33,8 @@ def action(before: Document | None, after: Document) -> PlannedAction:
 
 def values(before: Document, after: Document) -> ValueDifference:
     """Compare the values of two RecordSets."""
-    old = _by_meaning(before)
-    new = _by_meaning(after)
+    old = _index_by_meaning(before)
+    new = _index_by_meaning(after)
     return ValueDifference(
         removed=tuple(text for meaning, text in old.items() if meaning not in new),
         added=tuple(text for meaning, text in new.items() if meaning not in old),
@@ -47,7 +47,7 @@ def fields(before: Document, after: Document) -> Iterator[tuple[str, object, obj
     bodies = {body_field(spec["type"]) for spec in (before, after) if isinstance(spec.get("type"), str)}
     old = {name: value for name, value in before.items() if name not in bodies}
     new = {name: value for name, value in after.items() if name not in bodies}
-    return _differing("", old, new)
+    return _list_differing("", old, new)
 
 
 def shown(value: object) -> str:
@@ -55,7 +55,7 @@ def shown(value: object) -> str:
     return "unset" if value is None else json.dumps(value, ensure_ascii=False)
 
 
-def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
+def _list_differing(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
     if old == new:
         return
     if path in {"protection", "dnssec"} and None in (old, new):  # it counts even if it is empty
@@ -64,15 +64,15 @@ def _differing(path: str, old: object, new: object) -> Iterator[tuple[str, objec
         before = old or {}
         after = new or {}
         for name in before | after:
-            yield from _differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))
+            yield from _list_differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, pair in enumerate(zip(old, new, strict=True)):
-            yield from _differing(f"{path}[{number}]", *pair)
+            yield from _list_differing(f"{path}[{number}]", *pair)
     else:
         yield path, old, new
 
 
-def _by_meaning(spec: Document) -> dict[object, str]:
+def _index_by_meaning(spec: Document) -> dict[object, str]:
     """Return the shown values by their type and meaning."""
     type_ = str(spec.get("type"))
     return {(type_, read_value(type_, text)): text for text in values_of(spec)}
