@@ -13,7 +13,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract._follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied, Original
 from libdnsapi.contract._follower_overrides import can_replace, find_mismatch
-from libdnsapi.dns.records import canonical_values
+from libdnsapi.dns._content import read_content
 
 _USUAL_WAITS = ("", Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING)
 
@@ -50,10 +50,8 @@ def override_difference(
     if isinstance(wanted, NotCopied):
         return _compare_targets(name, item, [override.item for override in overrides])
     if name.zones.pair.has_same_clients and not any(is_same(wanted, override.item) for override in overrides):
-        has_same_values = any(
-            is_same(wanted.model_copy(update={"ttl": override.item.ttl}), override.item) for override in overrides
-        )
-        return _overridden(name, item, overrides[0].item)._replace(is_certain=not has_same_values)
+        has_same_answers = any(_answers_alike(wanted, override.item) for override in overrides)
+        return _overridden(name, item, overrides[0].item)._replace(is_certain=not has_same_answers)
     return None
 
 
@@ -167,16 +165,16 @@ def differs(kind: DifferenceKind, record_set: Original, cause: str) -> Differenc
 
 def is_same(wanted: RecordSetSpec | NotCopied, other: Original) -> bool:
     """Return True if a record set has the wanted content."""
-    return not isinstance(wanted, NotCopied) and _content(wanted) == _content(other)
+    if isinstance(wanted, NotCopied) or set_key(wanted) != set_key(other):
+        return False
+    return read_content(wanted.to_json()) == read_content(other.to_json())
 
 
-def _content(record_set: Original) -> tuple[object, ...]:
-    return (
-        set_key(record_set),
-        record_set.ttl,
-        record_set.options or None,
-        canonical_values(record_set.type, record_set),
-    )
+def _answers_alike(wanted: RecordSetSpec, other: Original) -> bool:
+    """Return True if a record set differs from the wanted one only in fields such as the TTL or a comment."""
+    if set_key(wanted) != set_key(other):
+        return False
+    return read_content(wanted.to_json()).answers_like(read_content(other.to_json()))
 
 
 def _record(record_set: Original) -> str:

@@ -18,6 +18,7 @@ from libdnsapi.contract.cel.engine import unlimited
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
+from libdnsapi.dns._content import read_content
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.names import fqdn, fqdn_problem
 
@@ -201,8 +202,8 @@ def _zone_id(zone: Zone) -> str:
 
 def alias_target(record_set: Original) -> str:
     """Return the host name that an alias leads to, or "". Azure's aliases have none."""
-    alias = (record_set.options or {}).get("alias")
-    return str(alias.get("dnsName", "")).lower().removesuffix(".") if isinstance(alias, dict) else ""
+    # Without the body, a CNAME's own target does not count.
+    return read_content({"options": record_set.options}).host
 
 
 def as_cname(alias: _OriginalT) -> _OriginalT:

@@ -7,7 +7,8 @@ from typing import NamedTuple
 from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._follower_copies import HOST_TYPES, Original, ZonePair, alias_target
+from libdnsapi.contract._follower_copies import HOST_TYPES, Original, ZonePair
+from libdnsapi.dns._content import read_content
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.records import canonical_values
 
@@ -97,7 +98,7 @@ def _targets(provider: str, group: Sequence[Original]) -> set[tuple[str, str]]:
     serving = [member for member in group if not is_standby(provider, member.options)]
     found = set[tuple[str, str]]()
     for member in serving or group:
-        host = member.cname.target if member.cname else alias_target(member)
+        host = read_content(member.to_json()).host
         alias = (member.options or {}).get("alias")
         if host:
             found.add(("host", host))

@@ -14,12 +14,14 @@ import pytest
 from azure_controller.dialect import DIALECT as AZURE
 from bridge_controller.dialect import DIALECT as BRIDGE
 from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
+from core_controller.followers.differences import is_same
 from google_controller.dialect import DIALECT as GOOGLE
 from kubectl_dns.commands.plan.existing_content import compare_content
 from kubectl_dns.commands.undo.manifests import looks_like
 from kubectl_dns.objects import claims, models
 from kubectl_dns.shared.diagnosis.answers import is_right
 from kubectl_dns.shared.diagnosis.dns_queries import _text
+from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.dns import _rdata, presentation
 from libdnsapi.dns._content import has_same_values, read_content
@@ -45,6 +47,7 @@ MORE_VALUES = {
     "CAA": [{"flags": 0, "tag": "issue", "value": f"ca.example.net; account={account}"} for account in ("ab", "AB")],
     "MX": [{"preference": 20, "exchange": "one.example.net"}],
 }
+REFERENCES = {"zoneRef": {"name": "example.com"}, "provider": {"name": "any.example.com", "version": "v1"}}
 RESOURCE = "/subscriptions/0b1f6471-1bf0-4dda-aec3-cb9272f09590/resourceGroups/{}/providers/Microsoft.Network/{}"
 
 
@@ -147,6 +150,7 @@ def check_pair(old: Sample, new: Sample, dialect: Dialect) -> tuple[bool, bool]:
     assert (read_content(old.spec) == read_content(new.spec)) == is_equal, pair
     assert mismatch.is_equal == is_equal, pair
     assert looks_like(new.spec["type"], new.spec, old.listed) == is_equal, pair
+    assert is_same(RecordSetSpec.model_validate(new.spec | REFERENCES), old.item) == is_equal, pair
 
     is_alike = dialect.matches(new.answer, old.answer)
     assert has_same_values(new.item.to_json(), old.item.to_json()) == is_alike, pair
