@@ -19,6 +19,7 @@ from tests.simulation.world.records import at
 WWW = "team-a/www-a"
 everywhere = pytest.mark.parametrize("provider", PROVIDERS)
 with_ids = pytest.mark.parametrize("provider", ["cloudflare", "ids-only"])
+THEIRS, OURS = ["192.0.9.1"], ["192.0.1.1"]
 
 
 def answers(s: Simulation, name: str = "www", type_: str = "A") -> list[str]:

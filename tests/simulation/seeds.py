@@ -1,4 +1,4 @@
-"""The story of one seed, which must pass."""
+"""The stories of some seeds, which must all pass."""
 
 from collections.abc import Sequence
 

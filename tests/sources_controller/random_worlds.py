@@ -1,4 +1,4 @@
-"""A fresh world with the same objects, and what it publishes."""
+"""A fresh world with two Zones and a pipeline, and what it publishes."""
 
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World
 

@@ -1,4 +1,4 @@
-"""The labels of an alert about a failing Zone."""
+"""The alerts about a Zone that is not programmed, and about its failing RecordSets."""
 
 from tests.charts.incidents.prometheus import alert
 from tests.simulation.world.world import ZONE

@@ -2,6 +2,8 @@
 
 from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.events import Event
 from tests.core_controller.zoneunit.objects import ZONE
@@ -56,3 +58,7 @@ def told(world: World, key: ObjectKey, reason: str) -> list[Event]:
     """Return the Warning Events about an object with a reason."""
     about = [one for one in world.recorder.events if (one.regarding.namespace, one.regarding.name) == key]
     return [one for one in about if (one.type, one.reason) == ("Warning", reason)]
+
+
+def list_kstatus_conditions(claim: Zone | RecordSet) -> list[str]:
+    return [f"{one.type}={one.status} {one.reason}" for one in claim.status.conditions if one.type in KSTATUS_TYPES]

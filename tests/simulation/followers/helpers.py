@@ -25,3 +25,7 @@ def equal_pair(
 def state(s: PairSimulation) -> tuple[str, int, int]:
     said = s.follower.status
     return said["state"], said.get("equal", 0), said.get("differing", 0)
+
+
+def count_apex_servers(s: PairSimulation) -> list[int]:
+    return [len(each.world.apex.servers) for each in s.clusters]

@@ -1,4 +1,4 @@
-"""Challenges and Orders that reach the webhook, and its answers."""
+"""Orders, Challenges and issuers that reach the webhook, and its answers."""
 
 import asyncio
 from pathlib import Path

@@ -2,11 +2,10 @@
 
 import pytest
 
-from tests.simulation.followers.helpers import equal_pair, state
+from tests.simulation.followers.helpers import count_apex_servers, equal_pair, state
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import publish
 from tests.simulation.judge.objects import COMPARISON
-from tests.simulation.stories.followers.name_servers import listed
 
 
 def test_a_follower_has_not_left_while_an_apex_lists_it() -> None:
@@ -17,7 +16,7 @@ def test_a_follower_has_not_left_while_an_apex_lists_it() -> None:
         assert state(s)[0] == "Serving"
         s.follower.follow("Standby")
         s.time.wait(COMPARISON)
-        assert (listed(s), state(s)[0]) == ([2, 1], "Leaving")
+        assert (count_apex_servers(s), state(s)[0]) == ([2, 1], "Leaving")
         assert s.follower.world.apex.own in s.follower.status["message"]
         s.reset_apex("leader")
         s.time.wait(2 * COMPARISON)
@@ -31,7 +30,7 @@ def test_a_follower_with_records_of_its_own_does_not_begin_to_serve() -> None:
         assert (state(s)[0], "old A" in s.follower.status.get("message", "")) == ("Equal", True)
         s.follower.follow("Together")
         s.time.wait(60)
-        assert (listed(s), state(s)) == ([1, 1], ("Behind", 1, 1))
+        assert (count_apex_servers(s), state(s)) == ([1, 1], ("Behind", 1, 1))
         s.follower.stranger.write("delete", "old", "A")
         s.time.wait(COMPARISON)
         assert state(s)[0] == "Serving"
@@ -43,7 +42,7 @@ def test_a_follower_does_not_begin_to_serve_with_a_leader_that_signs_by_itself()
         s.time.wait(COMPARISON)
         s.follower.follow("Together")
         s.time.wait(60)
-        assert listed(s) == [1, 1]
+        assert count_apex_servers(s) == [1, 1]
         assert [one["reason"] for one in s.follower.world.document["status"]["warnings"]] == ["UnsignedFollower"]
         s.account.sign_zone(signed=False)
         s.time.wait(COMPARISON)

@@ -1,9 +1,8 @@
 """Two providers serve one domain, and part again."""
 
-from tests.simulation.followers.helpers import equal_pair, state
+from tests.simulation.followers.helpers import count_apex_servers, equal_pair, state
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import WWW, publish
-from tests.simulation.stories.followers.name_servers import listed
 
 
 def test_a_follower_is_listed_only_once_it_has_the_records() -> None:
@@ -12,10 +11,10 @@ def test_a_follower_is_listed_only_once_it_has_the_records() -> None:
         s.follower.provider.refuse("www", 100)
         s.follower.follow("Together")
         s.time.wait(90)
-        assert listed(s) == [1, 1]
+        assert count_apex_servers(s) == [1, 1]
         s.tenants.edit(WWW, series=2)
         s.time.wait(1500)
-        assert (listed(s), state(s)[0]) == ([2, 2], "Serving")
+        assert (count_apex_servers(s), state(s)[0]) == ([2, 2], "Serving")
 
 
 def test_falling_behind_removes_no_server() -> None:
@@ -24,7 +23,7 @@ def test_falling_behind_removes_no_server() -> None:
         s.time.wait(60)
         s.follower.override("team-a", "www", "A")
         s.time.wait(60)
-        assert (listed(s), state(s)[0]) == ([2, 2], "Behind")
+        assert (count_apex_servers(s), state(s)[0]) == ([2, 2], "Behind")
 
 
 def test_standby_removes_only_the_servers_that_were_added() -> None:
@@ -36,7 +35,7 @@ def test_standby_removes_only_the_servers_that_were_added() -> None:
         s.time.wait(300)
         s.follower.follow("Standby")
         s.time.wait(60)
-        assert (listed(s), state(s)[0]) == ([3, 1], "Leaving")
+        assert (count_apex_servers(s), state(s)[0]) == ([3, 1], "Leaving")
         s.reset_apex("leader")
 
 
@@ -46,6 +45,6 @@ def test_a_deleted_follower_stays_until_resolvers_have_forgotten_it() -> None:
         s.time.wait(60)
         s.follower.owner.delete_zone()
         s.time.wait(200)
-        assert (listed(s), state(s)[0]) == ([1, 1], "Leaving")
+        assert (count_apex_servers(s), state(s)[0]) == ([1, 1], "Leaving")
         s.time.wait(800)
         assert not s.follower.world.document

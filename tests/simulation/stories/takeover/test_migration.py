@@ -3,10 +3,9 @@
 import pytest
 
 from tests.simulation.actors.contents import marker
-from tests.simulation.helpers import WWW, answers, publish, status
+from tests.simulation.helpers import OURS, THEIRS, WWW, answers, publish, status
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.takeover.addresses import OURS, THEIRS
 
 
 def migrating(provider: str) -> Simulation:

@@ -2,9 +2,8 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, status
+from tests.simulation.helpers import OURS, THEIRS, WWW, answers, status
 from tests.simulation.simulation import Cluster, Simulation
-from tests.simulation.stories.takeover.addresses import OURS, THEIRS
 from tests.simulation.stories.zones.sharing import join
 
 

@@ -6,8 +6,15 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, cname, record_set, renamed, zone
-from tests.core_controller.zoneunit.plan.status.progress import told
-from tests.core_controller.zoneunit.reading import WWW, items, message, words, zone_message, zone_words
+from tests.core_controller.zoneunit.reading import (
+    WWW,
+    items,
+    list_kstatus_conditions,
+    message,
+    words,
+    zone_message,
+    zone_words,
+)
 from tests.core_controller.zoneunit.world import World
 
 GROUP: JsonObject = {"group": "prod"}
@@ -22,7 +29,10 @@ async def passive(world: World) -> World:
 
 
 async def test_a_passive_record_set_is_healthy_and_calm(passive: World) -> None:
-    assert (words(passive)["Programmed"], told(passive.record_set(WWW))) == (("False", "Passive"), [])
+    assert (words(passive)["Programmed"], list_kstatus_conditions(passive.record_set(WWW))) == (
+        ("False", "Passive"),
+        [],
+    )
     assert {event.type for event in passive.recorder.events} == {"Normal"}
 
 

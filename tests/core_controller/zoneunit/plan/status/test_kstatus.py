@@ -3,8 +3,7 @@
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from tests.core_controller.zoneunit.objects import ZONE, allow, cname, namespace, record_set, renamed, zone
-from tests.core_controller.zoneunit.plan.status.progress import told
-from tests.core_controller.zoneunit.reading import TEAM_WWW, WWW
+from tests.core_controller.zoneunit.reading import TEAM_WWW, WWW, list_kstatus_conditions
 from tests.core_controller.zoneunit.world import World
 
 
@@ -19,11 +18,15 @@ async def test_new_claims_are_reconciling_until_they_are_programmed(world: World
     world.provided = False
     world.put(zone(), record_set("www"))
     await world.settle()
-    assert told(world.zone(ZONE)) == told(world.record_set(WWW)) == ["Reconciling=True Reconciling"]
+    assert (
+        list_kstatus_conditions(world.zone(ZONE))
+        == list_kstatus_conditions(world.record_set(WWW))
+        == ["Reconciling=True Reconciling"]
+    )
 
     world.provided = True
     await world.settle()
-    assert told(world.zone(ZONE)) == told(world.record_set(WWW)) == []
+    assert list_kstatus_conditions(world.zone(ZONE)) == list_kstatus_conditions(world.record_set(WWW)) == []
 
 
 async def test_an_edit_is_reconciling_and_a_deletion_is_not(served: World) -> None:
@@ -32,22 +35,22 @@ async def test_an_edit_is_reconciling_and_a_deletion_is_not(served: World) -> No
     served.provided = False
     await served.edit(RECORD_SETS, WWW, {"spec": {"ttl": 61}})
     await served.settle()
-    assert told(served.record_set(WWW)) == ["Reconciling=True ProviderChangePending"]
+    assert list_kstatus_conditions(served.record_set(WWW)) == ["Reconciling=True ProviderChangePending"]
 
     await served.delete(RECORD_SETS, WWW)
     await served.settle()
-    assert told(served.record_set(WWW)) == []
+    assert list_kstatus_conditions(served.record_set(WWW)) == []
 
 
 async def test_a_conflict_with_another_namespace_is_stalled_until_the_owner_leaves(world: World) -> None:
     await with_conflict(world)
-    assert told(world.record_set(TEAM_WWW)) == ["Stalled=True RecordSetConflict"]
+    assert list_kstatus_conditions(world.record_set(TEAM_WWW)) == ["Stalled=True RecordSetConflict"]
     assert [event.reason for event in world.recorder.events].count("RecordSetConflict") == 1
 
     world.provided = False
     await world.delete(RECORD_SETS, WWW)
     await world.settle()
-    assert told(world.record_set(TEAM_WWW)) == ["Reconciling=True RecordSetConflict"]
+    assert list_kstatus_conditions(world.record_set(TEAM_WWW)) == ["Reconciling=True RecordSetConflict"]
 
 
 async def test_a_successor_is_not_stalled_before_the_tool_deletes_the_old_object(served: World) -> None:
@@ -56,7 +59,9 @@ async def test_a_successor_is_not_stalled_before_the_tool_deletes_the_old_object
     served.put(renamed(cname("www"), "new"))
     await served.settle()
 
-    assert told(served.record_set(ObjectKey("platform", "new"))) == ["Reconciling=True RecordSetConflict"]
+    assert list_kstatus_conditions(served.record_set(ObjectKey("platform", "new"))) == [
+        "Reconciling=True RecordSetConflict"
+    ]
 
 
 async def test_a_stalled_claim_is_not_written_again(world: World) -> None:

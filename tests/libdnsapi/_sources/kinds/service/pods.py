@@ -1,4 +1,4 @@
-"""The members of a headless Service."""
+"""The kind Pod, and the EndpointSlice that lists a headless Service's pod."""
 
 from libdnsapi.api.meta import ResourceType
 from tests.sources_controller.world import Document
