@@ -4,7 +4,7 @@ from unittest.mock import patch
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, publish, with_ids
+from tests.simulation.helpers import WWW, answers, publish, status, with_ids
 from tests.simulation.simulation import Simulation
 
 
@@ -125,3 +125,22 @@ def test_an_inherited_record_goes_with_a_successor_that_never_wrote_its_own_valu
         assert answers(s) == ["192.0.1.1"]
         s.time.wait(400)
         assert answers(s) == []
+
+
+def test_a_deleted_record_set_whose_late_write_met_a_strangers_value_keeps_nobody_waiting() -> None:
+    with Simulation("cloudflare", protected=True) as s:
+        s.owner.protect("1m")
+        s.time.wait(30)
+        s.tenants.create("team-b", "shop", "A", series=2)
+        s.time.wait(30)
+        s.tenants.create("team-a", "shop", "A")
+        s.time.wait(30)
+        s.provider.apply_late(20)
+        s.tenants.replace("team-b/shop-a", "A", series=1, pause=0.02)
+        s.time.wait(1)
+        s.stranger.write("add", "shop", "A")
+        s.time.wait(0.3)
+        s.tenants.recreate("team-b/shop-a-b", "api")
+        s.time.wait(300)
+        assert answers(s, "shop") == ["192.0.9.1"]
+        assert status(s, "team-a/shop-a").startswith("ProviderConflict")

@@ -6,7 +6,7 @@ from dataclasses import replace
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
-from libdnsapi.engine._zone.plan.evidence.ownership import own_records
+from libdnsapi.engine._zone.plan.evidence.ownership import Ownership, own_records, ownership
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 
 
@@ -18,7 +18,7 @@ def waiting_outcome(state: RecordState, duplicate_items: Iterable[RecordState] =
     item = state.item
     mark = item.facts.mark
     # Core removes an item that has the cause DELETION_DELAY and no mark. This one's record may still appear.
-    if mark is None and state.evidence.last is not None:
+    if mark is None and state.evidence.last is not None and not _must_withdraw(state):
         return outcomes.waiting(item, WaitCause.EARLIER_CHANGE)
 
     result = outcomes.waiting(item, WaitCause.DELETION_DELAY)
@@ -33,6 +33,14 @@ def waiting_outcome(state: RecordState, duplicate_items: Iterable[RecordState] =
         if own is not None:
             return replace(result, mark=replace(mark, digest=state.dialect.digest(own)))
     return result
+
+
+def _must_withdraw(state: RecordState) -> bool:
+    """Return True if a finished write has left our values in a record set that counts as somebody else's.
+
+    Such an item never gets a mark. Core then requests its deletion at once, which removes only our values.
+    """
+    return state.evidence.is_finished and ownership(state).kind is Ownership.THEIRS_WITH_OURS
 
 
 def _find_original(state: RecordState, duplicate_items: Iterable[RecordState]) -> RecordState | None:
