@@ -10,6 +10,7 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.edits.results import WriteOptions
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
+from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
@@ -94,7 +95,9 @@ def _check_state(cluster: Cluster, stored: RecordSet, name: str, *, is_new: bool
         return
     why = f"{summary.reason}: {summary.message}" if summary.reason else "it is being deleted"
     hints = []
-    if summary.reason == Reason.PROVIDER_CONFLICT and stored.spec.adoption is None:
+    # A record of another type cannot be adopted, and the message has the step for it.
+    is_other_type = summary.waits_for in UNMANAGED_CAUSES
+    if summary.reason == Reason.PROVIDER_CONFLICT and stored.spec.adoption is None and not is_other_type:
         hints += _advise_on_existing_record(cluster, stored, name)
     hints.append(f"To see who can act: {explain_command(stored)}")
     if is_new:

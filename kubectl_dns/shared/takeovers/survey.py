@@ -19,6 +19,7 @@ from kubectl_dns.shared.takeovers.over_quota import QuotaSurvey, survey_quotas
 from kubectl_dns.shared.takeovers.takeovers import Takeover, summarise_row
 from kubectl_dns.terminal import output
 from libdnsapi.api._active_passive import Role
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
@@ -229,8 +230,12 @@ def _list_new_claims(
 
 
 def _describe_conflicts(ledger: Ledger) -> Iterator[str]:
+    offered_names = {row.item.name for row in ledger.rows() if row.entry.adoptable is not None}
     for row in ledger.rows():
         summary = summarise_row(row)
+        # Such a record follows the takeover of its name's other address.
+        if summary.waits_for == WaitCause.UNMANAGED_ADDRESS and row.item.name in offered_names:
+            continue
         if summary.state is State.CONFLICT and row.entry.adoptable is None and takeovers.is_wanted(row.item):
             record = claims.describe_record(ledger.as_claim(row), ledger.domains)
             yield f"{record.name}  {record.title}  {record.owner}: {summary.message}"
