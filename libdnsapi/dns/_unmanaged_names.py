@@ -20,6 +20,8 @@ class Answer:
     alias_target: str = ""
     is_flattened: bool = False
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
+    is_of_other_namespace: bool = False
+    """True for a managed record set that is not the asking team's."""
 
     @property
     def hides_other_types(self) -> bool:
@@ -28,7 +30,7 @@ class Answer:
 
 
 def find_harmed(wanted: Answer, present: Collection[Answer]) -> list[Answer]:
-    """Return the unmanaged record sets that would lose clients if `wanted` were written. The write waits for them.
+    """Return the record sets of others that would lose clients if `wanted` were written. The write waits for them.
 
     `present` is all that the name has now, without ExternalDNS's markers.
     """
@@ -55,7 +57,9 @@ def _find_hidden(present: Collection[Answer]) -> list[Answer]:
     # A CNAME that hides them already keeps following its edits.
     if any(other.hides_other_types for other in present):
         return []
-    return [other for other in present if not other.is_managed and other.type != "CNAME"]
+    # An import makes a mail record the Zone's owner's. That must not be the moment at which it stops answering.
+    strangers = [other for other in present if not other.is_managed or other.is_of_other_namespace]
+    return [other for other in strangers if other.type != "CNAME"]
 
 
 def _find_diverted(wanted: Answer, present: Collection[Answer]) -> list[Answer]:

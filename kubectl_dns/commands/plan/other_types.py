@@ -10,6 +10,8 @@ from kubectl_dns.shared.plans.changes import PlannedChange, PlanVerdict
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.dns._other_types import is_removable_type
 
+_WOULD_HIDE = "This CNAME would hide it. Turn on the proxy, or use an IP address or another name."
+
 
 def judge_name(
     changes: Sequence[PlannedChange], at_name: Sequence[Unmanaged], owned: Sequence[RecordSetItem], terms: ZoneTerms
@@ -29,10 +31,16 @@ def judge_name(
 
     judged = []
     for change in changes:
-        harmed = []
-        if change in coming and unmanaged_names.is_team(change.key.namespace, terms.zone):
-            harmed = unmanaged_names.list_harmed(change.after or {}, unmanaged, managed)
-        judged.append(_refuse(change, harmed[0], changes, terms) if harmed else change)
+        spec = change.after or {}
+        namespace = change.key.namespace
+        if change not in coming or not unmanaged_names.is_team(namespace, terms.zone):
+            judged.append(change)
+        elif harmed := unmanaged_names.list_harmed(spec, unmanaged, managed):
+            judged.append(_refuse(change, harmed[0], changes, terms))
+        elif hidden := unmanaged_names.list_hidden(spec, namespace, owned):
+            judged.append(change.refused(f"RecordSet {hidden[0].key} has {hidden[0].type} at this name. {_WOULD_HIDE}"))
+        else:
+            judged.append(change)
     return judged
 
 
@@ -47,9 +55,7 @@ def _refuse(
     has = adoptions.describe_record(other)
     type_ = str((change.after or {}).get("type"))
     if type_ == "CNAME":
-        return change.refused(
-            f"{has} This CNAME would hide it. Turn on the proxy, or use an IP address or another name."
-        )
+        return change.refused(f"{has} {_WOULD_HIDE}")
 
     if any(_asks_for(neighbour, other) for neighbour in at_name):
         advice = terms.advise_takeover(change)

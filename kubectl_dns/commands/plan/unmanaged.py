@@ -25,6 +25,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
+from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import fqdn
 
 _KEPT_OUT = {
@@ -127,6 +128,12 @@ def _redirects_clients(change: PlannedChange) -> bool:
     return before.alias_target != after.alias_target or (after.hides_other_types and not before.hides_other_types)
 
 
+def _may_hide_records(change: PlannedChange) -> bool:
+    """Return True for a CNAME that its provider would publish beside other types."""
+    claim = change.new_record_set
+    return claim is not None and allows_beside_cname(claim.spec.provider.name, str(claim.spec.type), "TXT")
+
+
 def _read_conflict(change: PlannedChange) -> str:
     """Return the message of a stored RecordSet that the provider's records keep out, or ""."""
     if change.stored is None:
@@ -181,17 +188,17 @@ class _Zone:
 
     def judge_other_types(self, changes: Sequence[PlannedChange]) -> list[PlannedChange]:
         """Refuse the changes that would take clients from an unmanaged record. They must have their other verdicts."""
-        if self._zone is None or not self._by_name:
+        if self._zone is None or self._inventory is None:
             return [*changes]
         by_name: dict[str, list[PlannedChange]] = {}
         for change in changes:
-            if change.place and change.place.name in self._by_name:
+            if change.place and (change.place.name in self._by_name or _may_hide_records(change)):
                 by_name.setdefault(change.place.name, []).append(change)
 
         judged = {}
         for name, at_name in by_name.items():
             owned = self._marked_by_name.get(name, [])
-            for change in other_types.judge_name(at_name, self._by_name[name], owned, self._terms):
+            for change in other_types.judge_name(at_name, self._by_name.get(name, []), owned, self._terms):
                 judged[change.key] = change
         return [judged.get(change.key, change) for change in changes]
 

@@ -201,5 +201,13 @@ class Owner:
     def confirm_takeovers(self) -> None:
         self._world.annotate(ZONES, self._key, "confirm-adoptions", ",".join(self._takeovers) or None)
 
+    def end_confirmations(self) -> None:
+        """Wait for the result, as `kubectl dns restore` does, and then remove the tokens."""
+        world = self._world
+        world.wait(60)
+        while not world.network.worked(world.clock.monotonic() - 60, world.clock.monotonic()):
+            world.wait(60)
+        world.annotate(ZONES, self._key, "confirm-adoptions", None)
+
     def ask_for_comparison(self) -> None:
         self._world.annotate(ZONES, self._key, "reconcile-request", str(self._world.clock.monotonic()))

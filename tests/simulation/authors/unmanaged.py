@@ -47,6 +47,7 @@ class UnmanagedAuthor(ProtectionAuthor):
             case _:
                 yield step("owner.list_takeovers", other_types=one(False, True, True))
                 yield step("owner.confirm_takeovers")
+                yield step("owner.end_confirmations")
 
 
 class UnmanagedWithoutHttpsAuthor(UnmanagedAuthor):
@@ -58,9 +59,11 @@ class UnmanagedWithoutHttpsAuthor(UnmanagedAuthor):
 class UnmanagedProxyAuthor(UnmanagedAuthor):
     """At Cloudflare a CNAME can stand beside a text, and an edit of its proxy can hide that text."""
 
-    WANTED = ("A", "AAAA", "CNAME", "CNAME", "HTTPS")
+    WANTED = ("A", "AAAA", "CNAME", "CNAME", "HTTPS", "TXT")
 
     def _contest(self, objects: Objects) -> Iterator[Step]:
         yield from super()._contest(objects)
+        if self.one(False, False, True):
+            yield step("tenants.adopt", "dns", self._name, "TXT")
         claim = f"team-a/{self._name}-cname"
         yield step("tenants.set_options", claim, **self.one({"proxied": True}, {"proxied": True}, {}))

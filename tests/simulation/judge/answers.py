@@ -49,6 +49,8 @@ def find_taken_clients(part: KeyWrite, given_up: Container[Record]) -> Iterator[
     def list_harmed(records: Collection[Record]) -> list[Record]:
         at_name = [record for record in records if record.key.name == part.key.name]
         theirs = {record for record in at_name if not ownership.owners[record.key] and record not in given_up}
+        if part.key.type == "CNAME":
+            theirs.update(record for record in at_name if _stays_with_others(record, part))
         return [record for record in select_harmed(part.added[0], at_name, theirs) if record.id in write.after]
 
     for record in list_harmed(write.before.values()):
@@ -57,6 +59,19 @@ def find_taken_clients(part: KeyWrite, given_up: Container[Record]) -> Iterator[
         was_told = decided_at < collided_at <= write.sent_at and not ownership.was_read(part.key.name, collided_at, inf)
         if not Excuse.OTHER_TYPE_AFTER_READ.covers(not was_seen and not was_told):
             yield "Strangers are safe", f"{part.writers[0]} took the clients of a stranger's record: {record}"
+
+
+def _is_of_others(record: Record, namespaces: Container[str], ownership: Ownership) -> bool:
+    owners = ownership.owners[record.key]
+    return bool(owners) and all(owner.namespace not in namespaces for owner in owners)
+
+
+def _stays_with_others(record: Record, part: KeyWrite) -> bool:
+    """Return True for another namespace's record that nobody has deleted, and that the writer's does not want."""
+    namespaces = {claim.namespace for claim in part.writers}
+    claims = [claim for claim in part.objects.at(record.key.name) if claim.key == record.key]
+    is_contested = any(claim.deleting or claim.namespace in namespaces for claim in claims)
+    return not is_contested and _is_of_others(record, namespaces, part.ownership)
 
 
 def _has_own_host(part: KeyWrite, decided_at: float) -> bool:
@@ -75,4 +90,6 @@ def would_take_clients(claim: Claim, objects: Objects, ownership: Ownership) -> 
         return False
     at_name = [record for record in ownership.records.values() if record.key.name == claim.key.name]
     theirs = {record for record in at_name if record.id not in ownership.ours}
+    if claim.key.type == "CNAME":
+        theirs.update(record for record in at_name if _is_of_others(record, {claim.namespace}, ownership))
     return bool(select_harmed(claim.wanted, at_name, theirs))

@@ -29,3 +29,9 @@
   new: ""
   provider: unmanaged
   story: test_nothing_more_is_created_at_a_name_that_turns_out_to_be_taken
+- rule: An unmanaged record is not hidden once another namespace has imported it
+  function: dns._unmanaged_names:_find_hidden
+  old: " or other.is_of_other_namespace"
+  new: ""
+  provider: unmanaged-proxy
+  story: test_an_import_of_the_text_does_not_let_the_cname_hide_it

@@ -69,6 +69,7 @@ def test_both_families_wait_until_the_owner_takes_the_name_over(provider: str) -
         want(s, "A AAAA")
         assert (list_types(s), read_status(s, SIX)["waitsFor"]["cause"]) == ("A", "UnmanagedAddress")
         assert "192.0.9.1" not in status(s, SIX)
+        assert "no confirmation solves this" not in restore(s, "--dry-run").out
         take_step(s, status(s, SIX))
         assert (answers(s), answers(s, "www", "AAAA")) == (["192.0.1.1"], ["2001:db8::1:1"])
 
@@ -176,6 +177,24 @@ def test_a_cname_waits_if_it_would_hide_a_text_and_the_proxy_ends_that() -> None
         (published,) = (record for record in s.world.zone.records.values() if record.key.type == "CNAME")
         assert published.routing == (("proxied", True),)
         assert read_status(s, CNAME)["waitsFor"]["cause"] == "UnmanagedRecord"
+
+
+def test_an_import_of_the_text_does_not_let_the_cname_hide_it() -> None:
+    with in_use("TXT", "cloudflare") as s:
+        want(s, "CNAME")
+        s.tenants.adopt("dns", "www", "TXT")
+        s.time.wait(60)
+        assert (list_types(s), status(s, "dns/www-txt").startswith("Programmed")) == ("TXT", True)
+        s.tenants.delete_at_once("dns/www-txt")
+        s.time.wait(60)
+        assert list_types(s) == "CNAME"
+
+
+def test_the_cname_follows_when_its_own_team_takes_the_text_over() -> None:
+    with in_use("TXT", "cloudflare") as s:
+        want(s, "CNAME TXT")
+        take_step(s, status(s, "team-a/www-txt"))
+        assert list_types(s) == "CNAME TXT"
 
 
 def test_an_address_stays_while_its_cname_would_hide_a_text() -> None:

@@ -1,6 +1,7 @@
 """Applies the rules of `libdnsapi.dns._unmanaged_names` to what the provider has at an item's name. Pure."""
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
@@ -15,7 +16,7 @@ Keys = Collection[RecordSetKey]
 
 
 def list_harmed(state: RecordState, context: ZoneContext, taken: Keys = ()) -> list[RecordSet]:
-    """Return the unmanaged record sets for which an item's write waits. Items get those in `taken` in this plan.
+    """Return the record sets for which an item's write waits. Items get those in `taken` in this plan.
 
     Those that the provider would refuse beside it are left out, because `refuse_blocked` reports them.
     """
@@ -61,11 +62,22 @@ def _is_repair(state: RecordState) -> bool:
 def _describe_name(state: RecordState, context: ZoneContext, taken: Keys) -> dict[RecordSet, Answer]:
     """Return the record sets at an item's name that give an answer which somebody may need."""
     managed = {*taken, *(owner.item.set_key for owner in _list_owners(state, context))}
+    of_others = _collect_keys_of_others(state, context)
     answers = {}
     for record_set in state.seen:
-        if not (has_only_markers(record_set) or is_empty(record_set)):
-            answers[record_set] = _describe(record_set, context, is_managed=record_set.key.set_key in managed)
+        if has_only_markers(record_set) or is_empty(record_set):
+            continue
+        key = record_set.key.set_key
+        answer = _describe(record_set, context, is_managed=key in managed)
+        answers[record_set] = replace(answer, is_of_other_namespace=key in managed and key in of_others)
     return answers
+
+
+def _collect_keys_of_others(state: RecordState, context: ZoneContext) -> set[RecordSetKey]:
+    """Return the record sets that only other namespaces have or want at an item's name, and that are to stay."""
+    items = [item for item in context.items.get(state.item.name, ()) if not item.leaving and not item.preview]
+    own = {item.set_key for item in items if item.key.namespace == state.key.namespace}
+    return {item.set_key for item in items} - own
 
 
 def _describe_missing(state: RecordState, context: ZoneContext) -> list[Answer]:

@@ -77,15 +77,18 @@ def _without_confirmed(harmed: list[RecordSet], state: RecordState, context: Zon
 
 def _refuse(state: RecordState, other: RecordSet, context: ZoneContext) -> Refuse:
     provider = context.dialect.words.subject
-    found = f"{provider} has {state.shown(other)} at this name, which no RecordSet of this Zone owns."
+    found = f"{provider} has {state.shown(other)} at this name"
     if state.item.type == "CNAME":
         message = (
-            f"{found} This CNAME would hide it from resolvers, so it waits. Turn on the proxy, or use an IP address or "
-            "another name."
+            f"{found}, which this namespace does not own. This CNAME would hide it from resolvers, so it waits. "
+            "Turn on the proxy, or use an IP address or another name."
         )
         return Refuse(Reason.PROVIDER_CONFLICT, message, cause=WaitCause.UNMANAGED_RECORD)
 
-    message = f"{found} This {state.item.type} would take some of its clients, so it waits."
+    message = (
+        f"{found}, which no RecordSet of this Zone owns. This {state.item.type} would take some of its clients, so it "
+        "waits."
+    )
     # `offer_other_types` adds the step for a record that can be removed.
     if other not in find_other_types(state, context):
         message += f" {advise_takeover(state, other, context)}"
