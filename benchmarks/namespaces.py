@@ -30,8 +30,9 @@ def measure(case: str, teams: int) -> JsonObject:
         CASES[case]()
         spent = time.process_time() - began
     gc.enable()
-    pages = cluster.requests.pop("pages", 0)
-    return {"cpu_seconds": round(spent, 3), "requests": cluster.requests.total(), "further_pages": pages}
+    requests = cluster.requests
+    pages = requests.pop("pages", 0)
+    return {"cpu_seconds": round(spent, 3), "requests": requests.total(), "further_pages": pages}
 
 
 def main() -> None:

@@ -15,7 +15,6 @@ from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.apiserver.manifests import changed
 from tests.docs.pages import GUIDE, ROOT, YAML, make_records, translate
 from tests.kubectl_dns.many_teams import publish, share_zone
-from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE
 
 RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## Clean up after a team")[2]
@@ -68,9 +67,8 @@ def test_the_owner_deletes_the_kept_records_of_previews(tmp_path: Path, monkeypa
         type_example(*of_owner)
         command = words(translate(of_owner[0]))
         token = json.loads(cluster.run(*command, "-o=json").out)["token"]
-        with monkeypatch.context() as writing:
-            writing.setattr(type(cluster), "request", Terminal.request)
-            assert cluster.run(*command[:-1], "--yes", f"--held={token}").status == 0
+        cluster.writable = ["zones"]
+        assert cluster.run(*command[:-1], "--yes", f"--held={token}").status == 0
         s.time.wait(60)
 
         assert list_states() == {"www.pr-18": "Live"}

@@ -4,17 +4,15 @@ import os
 import subprocess
 import sys
 from pathlib import Path
-from typing import Any
 
 import dns.resolver
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api.names import API_VERSION
+from kubectl_dns.client.cluster import Document
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.records import resolver_at
+from tests.kubectl_dns.connection.rights import Right
 from tests.kubectl_dns.dnssec_zones import LAB, RIGHT, SERVER, WRONG, child
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.name_server import serving
@@ -22,17 +20,7 @@ from tests.kubectl_dns.name_server import serving
 FILE = Path(__file__).parents[2] / "examples" / "check" / "cronjob.yaml"
 _, ROLE, _, JOB = yaml.safe_load_all(FILE.read_text())
 COMMAND = JOB["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["command"]
-LISTS = {f"/apis/{API_VERSION}/{resource}" for rule in ROLE["rules"] for resource in rule["resources"]}
-
-
-class WithTheRole(MemoryCluster):
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if path in {"/version", "/apis", f"/apis/{API_VERSION}"}:  # everybody may read these
-            kinds = ("zones", "recordsets", "zoneclasses", "providers", "zoneunits", "zoneunitslices")
-            return ClusterAnswer({"gitVersion": "v1.34.0", "groups": [], "resources": [{"name": x} for x in kinds]})
-        if method != "GET" or path.partition("?")[0] not in LISTS:
-            raise RequestError("forbidden", 403)
-        return super().request(method, path, body, content_type)
+RIGHTS = [Right(resources=rule["resources"], verbs=rule["verbs"]) for rule in ROLE["rules"]]
 
 
 @pytest.mark.parametrize(
@@ -54,7 +42,7 @@ def test_the_job_passes_only_if_dns_agrees(  # noqa: PLR0913, PLR0917 — a row 
     monkeypatch: pytest.MonkeyPatch,
     tmp_path: Path,
 ) -> None:
-    WithTheRole(monkeypatch, *zones)
+    MemoryCluster(monkeypatch, *zones, rights=RIGHTS)
     with serving({(LAB, "DS"): ds or [], (LAB, "NS"): [f"{name_server}."]}, "SERVFAIL" * (ds is None)) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
         (tmp_path / "report").write_text(called(*COMMAND[-1].partition("|")[0].split()[1:]).out)

@@ -2,20 +2,17 @@
 
 from datetime import UTC, datetime, timedelta
 from typing import Any
-from urllib.parse import unquote
 
 import pytest
 import yaml
 
-from kubectl_dns.client.admission import ABSENT
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Step
-from kubectl_dns.shared.plans import dry_run
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.admission import warn_of_probe
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 
 PROVIDER = PUBLIC["spec"]["provider"]
@@ -46,7 +43,9 @@ def page(*entries: Document, zone: str = "public", **fields: object) -> Document
     spec = {"zoneRef": {"name": zone}, "domainName": "example.com", "provider": PROVIDER, "sequence": 1}
     spec |= {"since": at(-60), "until": at(60), "entries": list(entries), **fields}
     ZoneHistorySpec.model_validate(spec)
-    return {"kind": "ZoneHistory", "metadata": {"namespace": "dns", "name": zone}, "spec": spec}
+    label, _, value = history_selector(zone).partition("=")
+    metadata = {"namespace": "dns", "name": f"{zone}-{spec['sequence']}", "labels": {label: value}}
+    return {"kind": "ZoneHistory", "metadata": metadata, "spec": spec}
 
 
 def live(content: Document, name: str = "www", type_: str = "A", **changes: object) -> Document:
@@ -56,33 +55,16 @@ def live(content: Document, name: str = "www", type_: str = "A", **changes: obje
     return changed(made, **changes)
 
 
+def make_namespace(name: str, **metadata: object) -> Document:
+    return {"kind": "Namespace", "metadata": {"name": name, **metadata}}
+
+
 class RecordedCluster(MemoryCluster):
-    """Also has histories, Events and namespaces. A path that contains a text of `forbidden` is refused."""
+    """Has three namespaces and a webhook that admits everything. Commands only read and try."""
 
-    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        super().__init__(monkeypatch, *(one for one in objects if one["kind"] not in {"ZoneHistory", "Event"}))
-        monkeypatch.setattr(dry_run, "Cluster", lambda _: self)
-        self.pages = [one for one in objects if one["kind"] == "ZoneHistory"]
-        self.events = [one for one in objects if one["kind"] == "Event"]
-        self.namespaces: dict[str, Document] = {"dns": {}, "team-a": {}, "team-b": {}}
-        self.has_webhook = True
-        """The webhook accepts everything. Without one, the command applies the rules itself."""
-        self.forbidden: tuple[str, ...] = ()
-
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        assert method == "GET" or "dryRun=All" in path
-        if any(text in path for text in self.forbidden):
-            raise RequestError('it is forbidden: User "me" cannot use resource', 403)
-        if "/zonehistories" in path:
-            own = [one for one in self.pages if unquote(path).endswith(history_selector(one["metadata"]["name"]))]
-            return ClusterAnswer({"items": own, "metadata": {}})
-        if "/events" in path:
-            return ClusterAnswer({"items": self.events})
-        if (name := path.removeprefix("/api/v1/namespaces/")) in self.namespaces:
-            return ClusterAnswer({"metadata": self.namespaces[name]})
-        if method == "POST" and body["spec"]["provider"] == ABSENT and self.has_webhook:
-            return ClusterAnswer(body, ("Its Zone does not exist.",))
-        return super().request(method, path, body, content_type)
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, **traits: Any) -> None:  # noqa: ANN401 — those of Connection
+        namespaces = map(make_namespace, ("dns", "team-a", "team-b"))
+        super().__init__(monkeypatch, *namespaces, *objects, **{"admit": warn_of_probe, "writable": (), **traits})
 
 
 WINDOW = f"--since {at(10)}"

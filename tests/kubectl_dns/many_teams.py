@@ -2,15 +2,13 @@
 
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from typing import Any
 
 import pytest
 
 from core_controller.grants.deletions import deletions_in, shown
 from core_controller.grants.kept_records import count_kept, list_kept_names
 from core_controller.grants.plan import grant_of, offer_of
-from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.terminal.errors import RequestError
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
@@ -19,23 +17,28 @@ from libdnsapi.api.meta import NAMESPACES, ObjectKey, ObjectMeta
 from tests.core_controller.zoneunit.objects import namespace
 from tests.golden.cluster import claim
 from tests.kubectl_dns.commands.plan.live_cluster import LiveCluster
+from tests.kubectl_dns.connection.rights import ADMIN, make_team_rights
+from tests.kubectl_dns.connection.stores import ComputedStore
 from tests.simulation.simulation import Simulation
-from tests.simulation.world.world import ZONE
+from tests.simulation.world.world import ZONE, World
 
 
 class SharedCluster(LiveCluster):
     """While `team` is set, it serves only that namespace."""
 
-    team = ""
+    def __init__(self, world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+        super().__init__(world, monkeypatch)
+        self.store = ComputedStore(self.store, zonegrants=lambda: [self._build_grant()] if self.team else [])
+        self.team = ""
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if self.team and (f"/namespaces/{self.team}/" not in path or "/zoneunit" in path):
-            raise RequestError('it is forbidden: User "me" cannot use resource', 403)
-        if path == "/apis":
-            return ClusterAnswer({"groups": []})
-        if self.team and "/zonegrants" in path:
-            return ClusterAnswer({"items": [self._build_grant()], "metadata": {}})
-        return super().request(method, path, body, content_type)
+    @property
+    def team(self) -> str:
+        return self._team
+
+    @team.setter
+    def team(self, namespace: str) -> None:
+        self._team = namespace
+        self.rights = make_team_rights(namespace) if namespace else ADMIN
 
     def _build_grant(self) -> Document:
         api, kinds = self._world.api, ((ZONE_UNITS, ZoneUnit), (ZONE_UNIT_SLICES, ZoneUnitSlice))

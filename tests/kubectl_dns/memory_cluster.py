@@ -1,23 +1,15 @@
 """A cluster in memory for whole commands, and stored objects for it."""
 
-import contextlib
-import re
-from copy import deepcopy
-from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from kubectl_dns.client.cluster import Cluster, ClusterAnswer, Document
-from kubectl_dns.inputs.options import ConnectionOptions
-from kubectl_dns.terminal.errors import RequestError
+from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import RECORD_SET, ZONE, ZONE_CLASS, changed
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.requests import Key
+from tests.kubectl_dns.connection.stores import DictionaryStore
 from tests.kubectl_dns.exported import LIVE
-
-_PATH = re.compile(r"/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/(\w+)(?:/([^/?]+))?(\?.*)?")
-_RESOURCES = {"Zone": "zones", "RecordSet": "recordsets", "ZoneClass": "zoneclasses", "ZoneGrant": "zonegrants"}
-_RESOURCES |= {"ZoneUnit": "zoneunits", "ZoneUnitSlice": "zoneunitslices"}
 
 
 def zone(name: str, domain: str = "example.com", **status: object) -> Document:
@@ -42,53 +34,22 @@ def member(name: str, address: str = "192.0.2.1", **options: object) -> Document
     return claim(name, address=address, spec__setIdentifier=name, spec__options=options)
 
 
-class MemoryCluster(Cluster):
-    """Stores objects as they come. `settle` plays the controllers after each write."""
+class MemoryCluster(Connection):
+    """The connection of all commands in a test, to a cluster with these objects. `Connection` explains the traits."""
 
-    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        self.objects = {_key(one): deepcopy(one) for one in objects}
-        self.path = Path()
-        self.writes: list[str] = []
-        self.settle = lambda: None
-        monkeypatch.setattr(ConnectionOptions, "open", lambda _: contextlib.nullcontext(self))
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, **traits: Any) -> None:  # noqa: ANN401 — see there
+        self._dictionary = DictionaryStore(*objects)
+        super().__init__(self._dictionary, **traits)
+        self.serve_commands(monkeypatch)
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        del content_type
-        if (parts := _PATH.fullmatch(path)) is None:
-            raise RequestError("not found", 404)
-        namespace, resource, name, query = parts.groups()
-        if "dryRun" in (query or ""):
-            return ClusterAnswer(body)
-        if method == "GET" and name is None:
-            items = [one for key, one in self.objects.items() if key[0] == resource and namespace in (None, key[1])]
-            return ClusterAnswer({"items": deepcopy(items), "metadata": {}})
-        key = _key(body) if method == "POST" else (resource, namespace, name)
-        if method != "POST" and key not in self.objects:
-            raise RequestError(f'{resource} "{name}" not found', 404)
-        if method == "GET":
-            return ClusterAnswer(deepcopy(self.objects[key]))
-        self._write(method, key, deepcopy(body))
-        return ClusterAnswer({})
+    @property
+    def objects(self) -> dict[Key, Document]:
+        """The stored objects. A test may edit or replace them."""
+        return self._dictionary.objects
 
-    def now(self) -> datetime:
-        return datetime.now(UTC)
+    @objects.setter
+    def objects(self, objects: dict[Key, Document]) -> None:
+        self._dictionary.objects = objects
 
-    def close(self) -> None:
-        """There is no connection."""
-
-    def _write(self, method: str, key: tuple[str, str, str], body: Document) -> None:
-        self.writes.append(f"{method} {key[1]}/{key[2]}")
-        if method == "DELETE":
-            del self.objects[key]
-        else:
-            self.objects[key] = _merged(self.objects.get(key, {"metadata": {"generation": 1}}), body)
-        self.settle()
-
-
-def _key(one: Document) -> tuple[str, str, str]:
-    return _RESOURCES[one["kind"]], one["metadata"]["namespace"], one["metadata"]["name"]
-
-
-def _merged(old: Document, patch: Document) -> Document:
-    new = {name: _merged(old.get(name, {}), one) if isinstance(one, dict) else one for name, one in patch.items()}
-    return {name: one for name, one in (old | new).items() if one is not None}
+    def add(self, *objects: Document) -> None:
+        self.objects.update(DictionaryStore(*objects).objects)

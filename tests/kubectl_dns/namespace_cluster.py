@@ -4,34 +4,55 @@ Each team has healthy RecordSets, refused ones, Ingresses and a route with probl
 has a Zone of its own, with a quota and unmanaged records.
 """
 
-import re
-import time
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager, nullcontext
-from email.message import Message
-from http import HTTPStatus
+from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
 from unittest import mock
-from urllib.parse import parse_qsl
-
-import orjson
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.inputs import options
+from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.kinds import BUILT_IN, INSTALLED, make_kinds
+from tests.kubectl_dns.connection.requests import read_request
+from tests.kubectl_dns.connection.rights import ADMIN, Right
+from tests.kubectl_dns.connection.stores import complete_object, read_key
 
 TEAMS_PER_ZONE = 5
 HOME = "dns"
 _THEN = "2026-01-01T00:00:00Z"
 _PROVIDER = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
 _SHARED = {"namespace": HOME, "name": "example.com"}
-_PATH = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/([^/]+))?/(\w+)(?:/([^/]+))?")
-_SERVED = {
-    "externaldns.k8s.io/v1alpha1": ("dnsproviders", "clusterdnsproviders"),
-    "gateway.networking.k8s.io/v1": ("gateways", "httproutes"),
-}
+_NOW = datetime(2027, 1, 2, 12, tzinfo=UTC)
+_SERVED = (
+    *(kind for kind in INSTALLED if kind.kind != "DNSEndpoint"),
+    *make_kinds("gateway.networking.k8s.io/v1", "Gateway", "HTTPRoute"),
+)
+KINDS = {kind.plural: kind for kind in (*BUILT_IN, *_SERVED)}
+
+
+class _IndexedStore:
+    """Reads cost nothing here, so that the benchmark measures the plugin. Nothing can be written."""
+
+    def __init__(self, objects: list[tuple[str, Document]]) -> None:
+        self._objects = defaultdict[tuple[str, str], list[Document]](list)
+        """By resource and namespace. Each object is also under the namespace ""."""
+        for resource, document in objects:
+            key = ObjectKey(*read_key(document)[1:])
+            completed = complete_object(KINDS[resource], key, document)
+            for namespace in {"", key.namespace}:
+                self._objects[resource, namespace].append(completed)
+
+    def find(self, kind: ResourceType, key: ObjectKey) -> Document | None:
+        found = self.list_objects(kind, key.namespace)
+        return next((document for document in found if document["metadata"]["name"] == key.name), None)
+
+    def list_objects(self, kind: ResourceType, namespace: str) -> list[Document]:
+        return self._objects[kind.plural, namespace]
 
 
 class ManyNamespaces:
@@ -39,55 +60,32 @@ class ManyNamespaces:
 
     def __init__(self, teams: int, readable: Collection[str] | None = None) -> None:
         """Store the objects of the platform and of each team."""
-        self.requests = Counter[str]()
-        """By resource. The further pages of a list count as `pages`."""
-        self._readable = readable
-        self._objects = defaultdict[tuple[str, str], list[Document]](list)
-        """By resource and namespace. Each object is also under the namespace ""."""
         stored = list(_make_platform())
         for number in range(teams):
             stored += _make_team(f"team-{number}")
             if number % TEAMS_PER_ZONE == 0:
                 stored += _make_own_zone(f"team-{number}")
-        for resource, document in stored:
-            for namespace in {"", document["metadata"].get("namespace", "")}:
-                self._objects[resource, namespace].append(document)
+        rights = ADMIN if readable is None else [Right(namespace, but=["namespaces"]) for namespace in readable]
+        self._connection = Connection(_IndexedStore(stored), rights=rights, served=_SERVED, writable=())
+
+    @property
+    def requests(self) -> Counter[str]:
+        """The requests so far, by resource. The further pages of a list count as `pages`."""
+        counts = Counter[str]()
+        for path in self._connection.paths:
+            request = read_request("GET", path, None, "")
+            counts["pages" if "continue" in request.options else request.resource or "discovery"] += 1
+        return counts
 
     @contextmanager
     def serving(self) -> Iterator[None]:
         """Answer all connections of the plugin in this process."""
-
-        def send(cluster: Cluster, _method: str, path: str, *_: object) -> tuple[SimpleNamespace, bytes]:
-            cluster._date = "Sat, 02 Jan 2027 12:00:00 GMT", time.monotonic()
-            status, answer = self._answer(path)
-            return SimpleNamespace(status=status, reason="", headers=Message()), orjson.dumps(answer)
-
         with (
-            mock.patch.object(Cluster, "_send", send),
+            mock.patch.multiple(Cluster, request=self._connection.request, now=lambda _: _NOW),
             mock.patch.object(options, "connect", _connect),
             mock.patch.object(options, "subprocess", SimpleNamespace(run=_show_namespace)),
         ):
             yield
-
-    def _answer(self, address: str) -> tuple[int, Document]:
-        path, _, query_text = address.partition("?")
-        query = dict(parse_qsl(query_text))
-        parts = _PATH.fullmatch(path)
-        if parts is None:
-            self.requests["discovery"] += 1
-            return HTTPStatus.OK, _discover(path)
-
-        namespace, resource, name = parts.groups("")
-        self.requests["pages" if "continue" in query else resource] += 1
-        if self._readable is not None and namespace not in self._readable:
-            return HTTPStatus.FORBIDDEN, {"message": f"{resource} is forbidden"}
-        found = self._objects[resource, namespace]
-        if not name:
-            return HTTPStatus.OK, _cut_page(found, query)
-        for document in found:
-            if document["metadata"]["name"] == name:
-                return HTTPStatus.OK, document
-        return HTTPStatus.NOT_FOUND, {"message": f"{resource} {name} not found"}
 
 
 def _connect(_flags: object) -> nullcontext[Cluster]:
@@ -97,22 +95,6 @@ def _connect(_flags: object) -> nullcontext[Cluster]:
 def _show_namespace(*_: object, **__: object) -> SimpleNamespace:
     """Answer in place of `kubectl config view`."""
     return SimpleNamespace(returncode=0, stdout=HOME)
-
-
-def _discover(path: str) -> Document:
-    if path == "/apis":
-        groups = [{"name": version.partition("/")[0], "versions": [{"groupVersion": version}]} for version in _SERVED]
-        return {"groups": groups}
-    return {"resources": [{"name": name} for name in _SERVED.get(path.removeprefix("/apis/"), ())]}
-
-
-def _cut_page(documents: list[Document], query: dict[str, str]) -> Document:
-    if "labelSelector" in query:
-        label, _, value = query["labelSelector"].partition("=")
-        documents = [document for document in documents if document["metadata"].get("labels", {}).get(label) == value]
-    first = int(query.get("continue", 0))
-    end = first + int(query.get("limit", len(documents)))
-    return {"metadata": {"continue": str(end) if end < len(documents) else ""}, "items": documents[first:end]}
 
 
 def _make_object(kind: str, namespace: str, name: str, spec: Document, status: Document | None = None) -> Document:

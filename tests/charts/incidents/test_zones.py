@@ -16,10 +16,10 @@ from tests.charts.incidents.prometheus import alert
 from tests.kubectl_dns.calls import called
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.commands import SimulatedCluster
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.quota import FULL_ZONE
 from tests.simulation.world.records import Records
+from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE
 
 MISSING = alert("DnsapiZoneMissing", "critical", zone=str(ZONE))
@@ -58,7 +58,7 @@ def test_a_deleted_hosted_zone_is_critical_although_a_team_has_a_conflict(
         prometheus.wait(1.5)
         prometheus.expect_for(6, MISSING)
 
-        found = findings.zones(SimulatedCluster(monkeypatch, s))
+        found = findings.zones(Terminal(s.world))
         assert (found.result, found.page) == ("fail", "reference/missing.md")
 
 
@@ -184,6 +184,6 @@ def test_nothing_advises_to_resume_a_zone_that_waits_for_a_restore(
 
         said = str(s.world.api.read(ZONES, ZONE)["status"]["conditions"])
         assert ("paused" in said, "kubectl dns restore" in said) == (False, True)
-        SimulatedCluster(monkeypatch, s)
+        Terminal(s.world).serve_commands(monkeypatch)
         told = called("resume", str(ZONE), "--namespace=dns").err
         assert ("are sent" in told, "kubectl dns restore" in told) == (False, True)

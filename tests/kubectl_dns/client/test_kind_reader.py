@@ -10,7 +10,7 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.meta import ObjectKey
-from tests.kubectl_dns.namespace_cluster import ManyNamespaces
+from tests.kubectl_dns.namespace_cluster import KINDS, ManyNamespaces
 
 TEAMS = [f"team-{number}" for number in range(11)]
 Open = Callable[..., tuple[ManyNamespaces, KindReader]]
@@ -21,7 +21,7 @@ def open_reader() -> Iterator[Open]:
     def opened(resource: str, readable: list[str] | None = None) -> tuple[ManyNamespaces, KindReader]:
         server = ManyNamespaces(len(TEAMS), readable)
         stack.enter_context(server.serving())
-        return server, KindReader(Cluster(Path("none")), resource)
+        return server, KindReader(Cluster(Path("none")), resource, KINDS[resource].api_version)
 
     with ExitStack() as stack:
         yield opened

@@ -36,9 +36,9 @@ def answer_list(kind: ResourceType, objects: list[Document], options: dict[str, 
         if term.name not in selectable:
             raise refuse(400, f"field label not supported: {term.name}")
 
-    selected = [stored for stored in objects if _is_selected(stored, labels, fields)]
-    selected.sort(key=_read_position)
-    items, metadata = _cut_page(selected, options)
+    if labels or fields:
+        objects = [stored for stored in objects if _is_selected(stored, labels, fields)]
+    items, metadata = _cut_page(sorted(objects, key=_read_position), options)
     if labels or fields:
         metadata.pop("remainingItemCount", None)
     if kind in BUILT_IN:

@@ -38,7 +38,7 @@ class DictionaryStore:
         # Istio and the Gateway API both have `gateways`.
         if stored.get("apiVersion", kind.api_version).rpartition("/")[0] != kind.group:
             return None
-        return _complete(kind, key, stored)
+        return complete_object(kind, key, stored)
 
     def list_objects(self, kind: ResourceType, namespace: str) -> list[Document]:
         found = []
@@ -54,9 +54,12 @@ class DictionaryStore:
             return None
         new = copy_json(write.new)
         if write.old is not None and new != write.old:
-            new["metadata"]["resourceVersion"] = str(int(write.old["metadata"]["resourceVersion"]) + 1)
+            new["metadata"]["resourceVersion"] = self.choose_version(write.old["metadata"]["resourceVersion"])
         self.objects[write.key] = new
         return new
+
+    def choose_version(self, last: str) -> str:
+        return str(int(last) + 1)
 
 
 class ApiStore:
@@ -110,18 +113,21 @@ class ComputedStore:
         for stored in self._compute[kind.plural]():
             key = ObjectKey(stored["metadata"].get("namespace", ""), stored["metadata"]["name"])
             if namespace in ("", key.namespace):
-                found.append(_complete(kind, key, stored))
+                found.append(complete_object(kind, key, stored))
         return found
 
     def save(self, write: Write) -> Document | None:
         return self._store.save(write)
 
 
-def _complete(kind: ResourceType, key: ObjectKey, stored: Document) -> Document:
+def complete_object(kind: ResourceType, key: ObjectKey, stored: Document) -> Document:
     """A test may leave out what every object has."""
     metadata = dict(stored.get("metadata", {}))
     metadata.setdefault("name", key.name)
     metadata.setdefault("resourceVersion", "1")
     if key.namespace:
         metadata.setdefault("namespace", key.namespace)
-    return {"apiVersion": kind.api_version, "kind": kind.kind} | stored | {"metadata": metadata}
+    completed = stored | {"metadata": metadata}
+    completed.setdefault("apiVersion", kind.api_version)
+    completed.setdefault("kind", kind.kind)
+    return completed

@@ -28,6 +28,11 @@ class Write:
     old: Document | None
     new: Document | None
 
+    @property
+    def submitted(self) -> Document | None:
+        """The object that admission sees. A deletion has none, even if finalizers keep it."""
+        return None if self.request.method == "DELETE" else self.new
+
 
 def name_object(request: Request) -> str:
     """Return the name of the object that a request is about."""
@@ -75,9 +80,9 @@ def _create(request: Request, kind: ResourceType, timestamp: str) -> Document:
         raise refuse(500, "resourceVersion should not be set on objects to be created")
 
     metadata = {"name": name, "namespace": request.namespace or None, "uid": f"uid-of-{name}", "generation": 1}
-    metadata |= {"creationTimestamp": timestamp, "deletionTimestamp": None, "resourceVersion": "1"}
-    from_server = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, "status": None}
-    return merged(_drop_nulls(request.body), from_server)
+    metadata |= {"resourceVersion": "1", "creationTimestamp": timestamp, "deletionTimestamp": None}
+    sent = {"kind": kind.kind, "apiVersion": kind.api_version} | _drop_nulls(request.body)
+    return merged(sent, {"metadata": metadata, "status": None})
 
 
 def _drop_nulls(document: Document) -> Document:
@@ -103,7 +108,8 @@ def _change(request: Request, kind: ResourceType, old: Document) -> Document | N
     except KubernetesError as error:
         raise refuse(error.status, error.message, error.reason) from None
     new = _drop_nulls(changed)
-    metadata = new["metadata"]
+    metadata = dict(sorted(new["metadata"].items()))  # as the API server prints it
+    new["metadata"] = metadata
     is_released = old["metadata"].get("finalizers") and not metadata.get("finalizers")
     return None if is_released and metadata.get("deletionTimestamp") else new
 

@@ -75,7 +75,7 @@ def test_a_name_of_several_objects_gives_the_choice(monkeypatch: pytest.MonkeyPa
     with pytest.raises(CommandError) as records:
         typed_names.record_set(cluster, "www.example.com", "team-a")
 
-    assert zones.value.hints[1:] == ("  dns/public  Public", "  dns/inside  Private")
+    assert zones.value.hints[1:] == ("  dns/inside  Private", "  dns/public  Public")
     assert records.value.hints[1:] == (
         "  team-a/inner  A  in Zone dns/inside",
         "  team-a/blue  A [blue]  in Zone dns/public",

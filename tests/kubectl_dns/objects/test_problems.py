@@ -4,17 +4,15 @@ import json
 import re
 from collections import Counter
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
 from kubectl_dns.commands.reconcile import command as reconcile
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
@@ -24,6 +22,7 @@ from libdnsapi.api.states import UNREAD_PREFIX
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import Right
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.objects.claims import ACCEPTED, DELETED, HOLDING, PAUSED, failing
@@ -112,18 +111,20 @@ def test_explain_tells_a_wrong_answer_from_blocked_changes(
 class Compared(MemoryCluster):
     """Handles a request to compare at once. An Event has reported drift of www before; `again` repeats it."""
 
-    again, may_read = False, True
+    again = False
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if "/events?" not in path:
-            answer, stored = super().request(method, path, body), self.objects["zones", "dns", "public"]
-            request = stored["metadata"].get("annotations", {}).get(RECONCILE_REQUEST_ANNOTATION)
-            stored["status"]["handledReconcileRequest"] = request
-            return answer
-        if not self.may_read:
-            raise RequestError("forbidden", 403)
-        event = {"involvedObject": {"kind": "RecordSet", "namespace": "team-a", "name": "www"}}
-        return ClusterAnswer({"items": [{**event, "series": {"count": 2} if self.again and self.writes else None}]})
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
+        about = {"kind": "RecordSet", "namespace": "team-a", "name": "www"}
+        event = {"kind": "Event", "metadata": {"namespace": "team-a", "name": "drift"}, "involvedObject": about}
+        super().__init__(monkeypatch, *objects, event | {"reason": "ExternalResourceDrifted"})
+        self.settle = self._compare
+
+    def _compare(self) -> None:
+        stored = self.objects["zones", "dns", "public"]
+        request = stored["metadata"].get("annotations", {}).get(RECONCILE_REQUEST_ANNOTATION)
+        stored["status"]["handledReconcileRequest"] = request
+        if self.again:
+            self.objects["events", "team-a", "drift"]["series"] = {"count": 2}
 
 
 @pytest.mark.parametrize(
@@ -150,7 +151,7 @@ def test_reconcile_lists_what_differed_and_what_became_of_it(
 
 def test_reconcile_says_what_it_cannot_know(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reconcile, "SETTLE_SECONDS", 0)
-    Compared(monkeypatch, PAUSED, claim("www")).may_read = False
+    Compared(monkeypatch, PAUSED, claim("www")).rights = [Right(but=["events"])]
 
     assert "You may not read all Events" in called("reconcile", "dns/public").err
     assert "nothing is corrected" in called("reconcile", "dns/public", "--no-wait").err

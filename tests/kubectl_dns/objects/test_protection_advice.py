@@ -7,6 +7,7 @@ from kubectl_dns.commands.undo.notes import Remark
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.histories import RecordedCluster, a, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.objects.claims import EXPLAIN, deleted
@@ -92,7 +93,7 @@ def test_zones_has_no_further_column_without_a_protected_zone(monkeypatch: pytes
 def test_explain_tells_a_forbidden_list_from_an_empty_one(
     path: str, said: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    RecordedCluster(monkeypatch).forbidden = (path,)
+    RecordedCluster(monkeypatch).faults = forbid(path)
     ended = called(*EXPLAIN)
     assert (ended.status, ended.err.startswith(said)) == (2, True)
 

@@ -11,6 +11,7 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATI
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.restore.ledgers import OLD
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.follower_zones import FOLLOWER
 from tests.kubectl_dns.histories import RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
@@ -157,7 +158,7 @@ def test_undo_brings_back_a_record_that_the_history_has_not_seen_go(
 def test_undo_says_what_its_manifests_cannot_do(
     objects: list, forbidden: tuple, said: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    RecordedCluster(monkeypatch, DELAYING, *objects).forbidden = forbidden
+    RecordedCluster(monkeypatch, DELAYING, *objects).faults = forbid(*forbidden)
     ended = called("undo", *WINDOW.split(), "-n=a")
     assert (ended.status, said in ended.err) == (1, True)
 

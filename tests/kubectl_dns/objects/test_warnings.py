@@ -6,10 +6,10 @@ import pytest
 
 from kubectl_dns.commands.check import findings
 from kubectl_dns.terminal import manual
-from kubectl_dns.terminal.errors import RequestError
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
 
 
@@ -94,11 +94,7 @@ def test_check_warns_of_a_zone_that_waits_for_a_person(reason: str, monkeypatch:
 
 
 def test_check_names_the_repair_of_a_webhook_that_cannot_be_called(monkeypatch: pytest.MonkeyPatch) -> None:
-    def refuse(*_: object) -> None:
-        raise RequestError("x509: certificate signed by unknown authority", 500)
-
-    cluster = MemoryCluster(monkeypatch)
-    monkeypatch.setattr(cluster, "request", refuse)
+    cluster = MemoryCluster(monkeypatch, faults=[Fault("/", 500, "x509: certificate signed by unknown authority")])
     found = findings._webhook(cluster, "a")
 
     assert manual.page(found.page) == 'the manual\'s page "Troubleshooting", section DnsapiWebhookUnreachable'

@@ -3,7 +3,8 @@
 from collections.abc import Callable, Iterator
 
 from kubectl_dns.client.cluster import Document
-from tests.kubectl_dns.recorded.server import Recording, copy_json
+from tests.kubectl_dns.connection.requests import copy_json
+from tests.kubectl_dns.recorded.server import Recording
 
 FIELD = "laterField"
 TYPE = "ZONEMD"

@@ -9,8 +9,9 @@ import yaml
 from e2e.claims import is_true
 from e2e.repetitions import repeated
 from tests.golden import scenes
+from tests.kubectl_dns.connection.kinds import name_resource
 from tests.kubectl_dns.recorded import later_release
-from tests.kubectl_dns.recorded.server import HOMES, OWNER, Recording, Server, Webhook, name_resource, read_recording
+from tests.kubectl_dns.recorded.server import HOMES, OWNER, Recording, Server, Webhook, read_recording
 from tests.kubectl_dns.recorded.transcribing import HERE, read_cases, transcribe_commands, transcribe_pages
 
 pytestmark = pytest.mark.slow

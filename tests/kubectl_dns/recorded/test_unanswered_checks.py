@@ -85,7 +85,7 @@ class Relay:
         subject = name_subject(method, path)
         self.sent.add(subject)
         headers = Message()
-        headers["Date"] = format_datetime(self.server.now)
+        headers["Date"] = format_datetime(self.server.now())
         match self.spoiled.get(subject):
             case "hangs":
                 self.stopwatch.sleep(self.timeout)
@@ -139,7 +139,6 @@ Check = Callable[..., Run]
 @pytest.fixture(scope="module")
 def check(recording: Recording, webhook: Webhook) -> Check:
     running = pod("webhook") | {"kind": "Pod"}
-    running["metadata"]["labels"]["app.kubernetes.io/name"] = "dnsapi"
     configuration = hook(90) | {"kind": "ValidatingWebhookConfiguration", "metadata": {"name": "dnsapi-webhook"}}
     installed = Recording(recording.now, [*recording.objects, running, configuration])
 

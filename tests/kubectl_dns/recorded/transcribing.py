@@ -22,7 +22,8 @@ from libdnsapi import __version__
 from tests.golden.scenes import provider_scene
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.ui import clients
-from tests.kubectl_dns.recorded.server import Recording, Server, copy_json
+from tests.kubectl_dns.connection.requests import copy_json
+from tests.kubectl_dns.recorded.server import Recording, Server
 
 HERE = Path(__file__).parent
 _CODE = re.compile(r"(?:--confirm|, token) ([\w-]+)")
@@ -64,14 +65,14 @@ def connect_to(server: Server, folder: Path) -> Iterator[None]:
         if command[0] == "kubectl":
             answer = server.home if "namespace}" in " ".join(command) else "recorded"
             return subprocess.CompletedProcess(command, 0, answer, "")
-        server.writes.append(f"RUN python {shlex.join(command[1:])}")
+        server.shown_writes.append(f"RUN python {shlex.join(command[1:])}")
         return subprocess.CompletedProcess(command, 0)
 
     stopwatch = Stopwatch()
     replacements = (
         mock.patch.object(ConnectionOptions, "open", return_value=nullcontext(Cluster(Path()))),
         # `plan` and the console open connections of their own.
-        mock.patch.multiple(Cluster, request=server.request, now=lambda _: server.now, text=server.read_text),
+        mock.patch.multiple(Cluster, request=server.request, now=lambda _: server.now(), text=server.text),
         mock.patch.multiple("time", sleep=stopwatch.sleep, monotonic=lambda: stopwatch.seconds),
         mock.patch("subprocess.run", run_program),
         mock.patch("shutil.which", return_value=None),
@@ -173,8 +174,8 @@ _EDITS = {"begun-restore": _begin_restore, "lose-ledgers": _lose_ledgers, "end-p
 
 
 def _take_writes(server: Server) -> list[str]:
-    lines = _mark(">", "".join(f"{write}\n" for write in server.writes))
-    server.writes.clear()
+    lines = _mark(">", "".join(f"{write}\n" for write in server.shown_writes))
+    server.shown_writes.clear()
     return lines
 
 

@@ -14,7 +14,6 @@ import kubectl_dns
 from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.start.program import COMMANDS
 from kubectl_dns.terminal.commands import omit_identity, repeat_connection, spell_dns, spell_helm, spell_kubectl
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
@@ -24,6 +23,7 @@ from libdnsapi.api.names import (
 )
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.restore.ledgers import ZONE, offering, served
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 from tests.kubectl_dns.protected import DELAYING, HOLDING, ledger
@@ -78,13 +78,10 @@ def test_the_advice_for_delete_keeps_the_options(typed: str) -> None:
 def test_a_command_from_the_cluster_stays_and_gets_a_reminder(
     message: str, reminds: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def refuse(*_: object) -> None:
-        raise RequestError(message, 400)
-
     warnings = [{"reason": "HiddenByDelegation", "message": message}]
     cluster = MemoryCluster(monkeypatch, PUBLIC, claim("www", status__warnings=warnings))
     explained = called("explain", "www.example.com", "-n=team-a", "--no-dns", "--context=prod")
-    monkeypatch.setattr(cluster, "request", refuse)
+    cluster.faults = [Fault("/", 400, message)]
 
     for ended in (explained, called("pause", "dns/public", "--context=prod")):
         assert message in ended.out + ended.err

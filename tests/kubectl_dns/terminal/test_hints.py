@@ -3,6 +3,7 @@
 import pytest
 
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PUBLIC
 
@@ -22,7 +23,7 @@ CREATE = "create --namespace=team-a --dry-run=client"
 def test_an_error_says_what_to_try(
     monkeypatch: pytest.MonkeyPatch, typed: str, forbidden: tuple[str, ...], last_lines: str
 ) -> None:
-    RecordedCluster(monkeypatch, PUBLIC).forbidden = forbidden
+    RecordedCluster(monkeypatch, PUBLIC).faults = forbid(*forbidden)
 
     ended = called(*typed.split())
 

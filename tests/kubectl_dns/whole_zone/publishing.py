@@ -5,24 +5,23 @@ import shlex
 from collections import Counter
 from functools import partial
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
-from libdnsapi.api.dns.zone import ZONES
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.externaldns._compatibility import LATEST_LEVEL
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
 from sources_controller.assembly import add_sources
 from sources_controller.settings import SourcesSettings
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.whole_zone.running import SERVED, ZONE, Running
+from tests.kubectl_dns.connection.kinds import BUILT_IN
+from tests.kubectl_dns.whole_zone.running import ZONE, Running
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import Process
-from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES
+from tests.sources_controller.world import INGRESSES, PREFIX
 
 SETTINGS = SourcesSettings(_cli_parse_args=[], source=("ingress", "service"))
 PIPELINE = {"type": "dns-api", "zones": {"refs": [ZONE._asdict()]}, "compatibility": {"level": LATEST_LEVEL}}
@@ -33,7 +32,7 @@ class Publishing(Running):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, folder: Path, *record_sets: RecordSet, **spec: object) -> None:
         super().__init__(monkeypatch, *record_sets, **spec)
-        self.served = (*SERVED, INGRESSES, SERVICES, NAMESPACES, CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS)
+        self.writable = ["zones"]
         self._file = folder / "manifests.yaml"
         monkeypatch.setattr("time.sleep", lambda seconds: self.run(seconds=seconds))
 
@@ -43,16 +42,10 @@ class Publishing(Running):
         Process("sources", self.api, network, self.events, partial(add_sources, settings=SETTINGS))
         self.run()
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if method == "PATCH" and f"/zones/{ZONE.name}" in path:
-            self.run(self.api.merge_patch(ZONES, ZONE, body), seconds=0)
-            return ClusterAnswer({})
-        return super().request(method, path, body, content_type)
-
     def put(self, *documents: Document) -> None:
         """Create or edit objects of any kind. The sources get time for their Events."""
         for document in documents:
-            resource = next(resource for resource in self.served if resource.kind == document["kind"])
+            resource = next(resource for resource in (*self.served, *BUILT_IN) if resource.kind == document["kind"])
             key = ObjectKey(document["metadata"]["namespace"], document["metadata"]["name"])
             if self.api.read(resource, key) is None:
                 self.run(self.api.create(resource, key.namespace, document))

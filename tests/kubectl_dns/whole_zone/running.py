@@ -52,7 +52,7 @@ class Running(Looking):
     ) -> None:
         self.clock, self.route53, self.events = VirtualClock(), FakeRoute53(), Events()
         api = ApiServer(self.clock)
-        super().__init__(monkeypatch, api, SERVED)
+        super().__init__(monkeypatch, api, self.clock.loop.run_until_complete)
         self.zone_id = self.route53.add_zone(domain).id
         self.route53.put(self.zone_id, *record_sets)
         seed_platform(api)

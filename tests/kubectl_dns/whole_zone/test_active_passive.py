@@ -8,10 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands.check import findings
 from kubectl_dns.shared.diagnosis import dns_queries
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
@@ -31,7 +29,6 @@ def passive(start: Start, monkeypatch: pytest.MonkeyPatch) -> Running:
     addresses = {"equal": "192.0.2.1", "other": "192.0.2.2", "newer": "192.0.2.3"}
     records = (stranger(name, "A", address) for name, address in addresses.items())
     running = start(BLUE, *records, activePassive=GROUP, protection={})
-    running.served = [*running.served, ZONE_HISTORIES]
     running.apply(*WANTED.values())
     monkeypatch.setattr(time, "sleep", lambda _: pytest.fail("the command waits"))
     return running
@@ -141,7 +138,6 @@ def test_a_plan_warns_if_a_pipeline_loses_the_field(passive: Running, tmp_path: 
     for kind, place in ((CLUSTER_DNS_PROVIDERS, {}), (DNS_PROVIDERS, {"namespace": "team-a"})):
         head = {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": {"name": "main", **place}}
         stored = head | {"spec": {"type": "aws", "activePassive": GROUP}}
-        passive.served.append(kind)
         passive.api.seed(kind, stored)
         old.write_text(json.dumps(stored))
         new.write_text(yaml.safe_dump_all([head | {"spec": {"type": "aws"}}, WANTED["equal"]]))
@@ -155,16 +151,7 @@ def test_a_plan_warns_if_a_pipeline_loses_the_field(passive: Running, tmp_path: 
 @pytest.fixture
 def writable(passive: Running, monkeypatch: pytest.MonkeyPatch) -> Running:
     """Commands may create RecordSets and edit the Zone. The controllers work while they wait."""
-    look = passive.request
-
-    def request(method: str, path: str, body: Document | None = None, content_type: str = "") -> ClusterAnswer:
-        if method == "GET" or "dryRun" in path:
-            return look(method, path, body, content_type)
-        api = passive.api
-        write = api.create(RECORD_SETS, "team-a", body) if method == "POST" else api.merge_patch(ZONES, ZONE, body)
-        return ClusterAnswer(json.loads(passive.clock.loop.run_until_complete(write)))
-
-    monkeypatch.setattr(passive, "request", request)
+    passive.writable = ["recordsets", "zones"]
     monkeypatch.setattr(time, "sleep", lambda seconds: passive.run(seconds=seconds))
     return passive
 

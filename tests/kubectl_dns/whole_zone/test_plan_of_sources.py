@@ -192,7 +192,6 @@ def test_a_team_may_plan_an_alias_to_a_name_of_the_zone(publish: Publish) -> Non
 
 def test_a_first_dnsendpoint_gets_the_chart_value_that_it_needs(publish: Publish) -> None:
     running = publish()
-    running.served = (*running.served, DNS_ENDPOINTS)
     running.start_sources()
     spec = {"endpoints": [{"dnsName": "www.example.com", "recordType": "A", "targets": [OLD]}]}
     metadata = {"namespace": "team-a", "name": "www"}

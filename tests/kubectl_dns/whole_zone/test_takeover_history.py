@@ -5,7 +5,6 @@ from collections.abc import Callable
 import pytest
 import yaml
 
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
@@ -31,7 +30,6 @@ def verification(**more: object) -> dict:
 
 
 def show_history(running: Running, name: str) -> str:
-    running.served = [*running.served, ZONE_HISTORIES]
     return called("history", name, OWNER).out
 
 

@@ -19,10 +19,10 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from tests.core_controller.zoneunit.objects import allow
-from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
 from tests.simulation.judge.choices import note_choice
 from tests.simulation.judge.quota_disposables import QUOTA
+from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.vpcs import listed
 from tests.simulation.world.world import World
 
@@ -148,7 +148,7 @@ class Owner:
         if zone := self._world.api.read(ZONES, self._key):
             with suppress(CommandError):
                 self._part = parts.read_part(
-                    WorldCluster(self._world), Zone.read(zone), Only(namespaces, ()), "", releases=releases
+                    Terminal(self._world), Zone.read(zone), Only(namespaces, ()), "", releases=releases
                 )
 
     def confirm_part(self) -> None:
@@ -156,7 +156,7 @@ class Owner:
         if part := self._part:
             note_choice(self._world.judge.objects, part.token, part.confirmed.values(), part.released.values())
             with suppress(CommandError):
-                parts.advance_request(WorldCluster(self._world), self._key, part)
+                parts.advance_request(Terminal(self._world), self._key, part)
 
     def choose(self, *namespaces: str, releases: bool = False) -> None:
         self.list_part(*namespaces, releases=releases)

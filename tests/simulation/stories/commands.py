@@ -2,43 +2,22 @@
 
 import pytest
 
-from kubectl_dns.client.cluster import Document
-from kubectl_dns.shared.plans import dry_run
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
-from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.teams import TeamCluster
 from tests.simulation.helpers import WWW
 from tests.simulation.simulation import Simulation
+from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE
 
-RESOURCES = {each.plural: each for each in (ZONES, RECORD_SETS, ZONE_UNITS, ZONE_UNIT_SLICES)}
 KEY = ObjectKey.parse(WWW)
-
-
-class SimulatedCluster(MemoryCluster):
-    """The simulation's objects at one moment. Writes go to the simulation."""
-
-    def __init__(self, monkeypatch: pytest.MonkeyPatch, s: Simulation) -> None:
-        self._world, api = s.world, s.world.api
-        super().__init__(monkeypatch, *(api.read(each, key) for each in RESOURCES.values() for key in api.keys(each)))
-        monkeypatch.setattr(dry_run, "Cluster", lambda _: self)
-
-    def get(self, resource: str, name: str, namespace: str = "", group: str = "") -> Document:
-        return {"metadata": {"labels": {"dns": "yes"}}} if group == "v1" else super().get(resource, name, namespace)
-
-    def _write(self, method: str, key: tuple[str, str, str], body: Document) -> None:
-        send = self._world.api.replace if method == "PUT" else self._world.api.merge_patch
-        self._world.run(send(RESOURCES[key[0]], ObjectKey(*key[1:]), body))
 
 
 def dns(s: Simulation, command: str) -> str:
     with pytest.MonkeyPatch.context() as monkeypatch:
-        SimulatedCluster(monkeypatch, s)
+        Terminal(s.world).serve_commands(monkeypatch)
         ended = called(*command.split(), *(() if "-A" in command.split() else ["-n=dns"]))
     assert ended.status == 0, ended
     return ended.out
@@ -59,5 +38,5 @@ def keep(s: Simulation) -> None:
 
 def restore(s: Simulation, *options: str) -> Ended:
     with pytest.MonkeyPatch.context() as monkeypatch:
-        SimulatedCluster(monkeypatch, s)
+        Terminal(s.world).serve_commands(monkeypatch)
         return called("restore", "--timeout=0", *options)

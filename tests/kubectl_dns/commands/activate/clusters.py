@@ -49,10 +49,10 @@ class Served(MemoryCluster):
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
         super().__init__(monkeypatch, *objects)
         monkeypatch.setattr("time.sleep", lambda _: None)
-        self.settle, self.obey = self._answer, switch
+        self.settle, self.obey = self._play_controller, switch
         self.confirmed: list[set[str]] = []
 
-    def _answer(self) -> None:
+    def _play_controller(self) -> None:
         for key, one in self.objects.items():
             if request := annotations(one).get(names.RECONCILE_REQUEST_ANNOTATION):
                 one["status"]["handledReconcileRequest"] = request

@@ -1,15 +1,12 @@
 """`kubectl dns activate`: what it lists, what its code covers, and what it says of a switch."""
 
-from typing import Any
-
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.activate import warnings
 from kubectl_dns.objects import inventory
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.takeovers import confirming
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION as CONFIRM
 from tests.apiserver.manifests import changed
@@ -26,6 +23,7 @@ from tests.kubectl_dns.commands.activate.clusters import (
     unprogrammed,
 )
 from tests.kubectl_dns.commands.restore.ledgers import OFFER, OLD, RIVAL, UNIT, WWW, ZONE
+from tests.kubectl_dns.connection.rights import READ, WRITE, Right
 from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, claim, zone
 from tests.kubectl_dns.shared.sources.beside import TARGET, TEAM, Beside, ingress
 
@@ -177,13 +175,8 @@ def test_more_rows_than_an_annotation_holds_are_confirmed_in_parts(monkeypatch: 
 
 @pytest.mark.parametrize("refused", ["GET", "PATCH"])
 def test_a_tenant_is_refused(refused: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    class Tenant(Served):
-        def request(self, method: str, *others: Any) -> ClusterAnswer:  # noqa: ANN401
-            if method == refused:
-                raise RequestError("zones is forbidden", 403)
-            return super().request(method, *others)
-
-    Tenant(monkeypatch, *group(entry("www")))
+    allowed = READ if refused == "PATCH" else WRITE
+    Served(monkeypatch, *group(entry("www"))).rights = [Right(verbs=allowed)]
     ended = called("activate", "--dry-run")
     assert (ended.status, "Only a Zone's owner can activate" in ended.err) == (2, True)
 
@@ -198,7 +191,8 @@ def test_only_an_unowned_record_with_a_replaced_value_gets_a_warning(monkeypatch
     cluster.objects[ZONE]["metadata"]["annotations"] = {inventory.LIST_UNMANAGED_ANNOTATION: "true"}
     cluster.objects[ZONE]["status"]["unmanagedRecordSets"] = 4
     page = {"provider": {}, "pages": 1, "omitted": 0, "recordSets": listed}
-    cluster.objects["zoneinventories", "dns", "public"] = {"metadata": {}, "spec": page}
+    metadata = {"labels": {inventory.INVENTORY_LABEL: "public"}}
+    cluster.objects["zoneinventories", "dns", "public"] = {"metadata": metadata, "spec": page}
     ended = called("activate", "--dry-run")
     assert [line.split()[1] for line in ended.out.splitlines() if "warning" in line] == ["old.example.com"]
     assert "Not checked: which records" not in ended.err

@@ -24,7 +24,8 @@ def list_unowned(cluster: Served, addresses: dict[str, str]) -> None:
     cluster.objects[ZONE]["metadata"]["annotations"] = {inventory.LIST_UNMANAGED_ANNOTATION: "true"}
     cluster.objects[ZONE]["status"]["unmanagedRecordSets"] = len(listed)
     page = {"provider": {}, "pages": 1, "omitted": 0, "recordSets": listed}
-    cluster.objects["zoneinventories", "dns", "public"] = {"metadata": {}, "spec": page}
+    metadata = {"labels": {inventory.INVENTORY_LABEL: "public"}}
+    cluster.objects["zoneinventories", "dns", "public"] = {"metadata": metadata, "spec": page}
 
 
 SYNCS = {

@@ -1,31 +1,26 @@
 """The pods and webhook configurations of an installation, and a cluster that lists them."""
 
 import base64
-from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi import __version__
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.rights import Right
+from tests.kubectl_dns.connection.stores import DictionaryStore
 from webhook.tls.authority import AUTHORITY_LIFE, new_authority
 
 
-@dataclass
-class Listed:
+class Listed(Connection):
     """A cluster with these objects; a kind that is missing may not be read."""
 
-    objects: dict[str, list[Document]]
-
-    def list(self, resource: str, *_namespace: str, **_: object) -> Sequence[Document]:
-        """Return the objects of a kind."""
-        if resource not in self.objects:
-            raise RequestError("no", FORBIDDEN)
-        return self.objects[resource]
-
-    def now(self) -> datetime:
-        """Return the server's time."""
-        return datetime.now(UTC)
+    def __init__(self, objects: dict[str, list[Document]]) -> None:
+        store = DictionaryStore()
+        for resource, documents in objects.items():
+            for number, document in enumerate(documents):
+                namespace = document.get("metadata", {}).get("namespace", "")
+                store.objects[resource, namespace, f"{resource}-{number}"] = document
+        super().__init__(store, rights=[Right(resources=[resource]) for resource in objects], writable=())
 
 
 def hook(days: int) -> Document:
@@ -37,5 +32,6 @@ def hook(days: int) -> Document:
 
 def pod(component: str, version: str = __version__) -> Document:
     labels = {"app.kubernetes.io/component": component, "app.kubernetes.io/version": version}
+    labels["app.kubernetes.io/name"] = "dnsapi"
     metadata = {"namespace": "dns-system", "name": component, "labels": labels}
     return {"metadata": metadata}

@@ -1,7 +1,6 @@
 """`kubectl dns check` also checks delegations, versions and certificates."""
 
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING, cast
 
 import dns.resolver
 import pytest
@@ -17,12 +16,9 @@ from tests.kubectl_dns.commands.check.installation import Listed, hook, pod
 from tests.kubectl_dns.commands.explain.records import resolver_at
 from tests.kubectl_dns.name_server import serving
 
-if TYPE_CHECKING:
-    from kubectl_dns.client.cluster import Cluster
-
 
 def told_by_pods(cluster: Listed) -> list[Finding]:
-    return list(pods.findings(cast("Cluster", cluster)))
+    return list(pods.findings(cluster))
 
 
 @pytest.mark.parametrize(
@@ -57,7 +53,7 @@ def test_programs_work_together_that_are_one_minor_version_apart(one: str, other
 def test_the_first_zone_without_a_delegation_is_named_with_its_name_servers(monkeypatch: pytest.MonkeyPatch) -> None:
     status = {"nameServers": ["ns1.zone.example"]}
     zones = [{"spec": {"domainName": f"{name}.example"}, "status": status} for name in ("one", "two")]
-    cluster = cast("Cluster", Listed({"zones": zones}))
+    cluster = Listed({"zones": zones})
     with serving({("one.example", "NS"): ["ns1.zone.example."]}) as server:
         monkeypatch.setattr(dns.resolver, "default_resolver", resolver_at(server))
         (found,) = delegations.findings(cluster)
@@ -75,7 +71,7 @@ def test_where_dns_is_blocked_delegations_are_unknown(monkeypatch: pytest.Monkey
         closed = resolver_at(server)
     monkeypatch.setattr(dns.resolver, "default_resolver", closed)
     monkeypatch.setattr("kubectl_dns.shared.diagnosis.dns_queries.SECONDS", 0.1)
-    (found,) = delegations.findings(cast("Cluster", Listed({"zones": [zone]})))
+    (found,) = delegations.findings(Listed({"zones": [zone]}))
 
     assert found.result == "unknown"
 
@@ -103,7 +99,7 @@ def test_an_instance_without_a_leader_fails_if_a_class_needs_it(
         specs = [{"provider": {"name": BRIDGE_GROUP}, "controllerName": controller_name(one)} for one in needed]
         objects["zoneclasses"] = [{"spec": spec} for spec in specs]
 
-    _core, *found = leaders.findings(cast("Cluster", Listed(objects)), "dns", [InstalledProvider(BRIDGE_GROUP, ())])
+    _core, *found = leaders.findings(Listed(objects), "dns", [InstalledProvider(BRIDGE_GROUP, ())])
 
     assert {one.id: one.result for one in found} == results
 
@@ -113,7 +109,7 @@ def test_an_identity_that_no_instance_has_checked_names_its_instance(monkeypatch
     monkeypatch.setattr(providers, "_list_identities", lambda *_: [Identity.read(identity)])
     bridge = InstalledProvider(BRIDGE_GROUP, ((BRIDGE_GROUP, "BridgeIdentity"),))
 
-    found = providers.accounts(cast("Cluster", Listed({})), [bridge])
+    found = providers.accounts(Listed({}), [bridge])
 
     assert (found.page, "no instance hoem has checked it" in found.message) == ("troubleshooting.md", True)
 
@@ -133,6 +129,6 @@ def test_pipelines_need_a_leader_of_the_sources(
     kind: str, holders: list[str], pipelines: list[Document], results: list[str]
 ) -> None:
     leases = [lease("any", holder) | {"metadata": {"name": "dnsapi-sources"}} for holder in holders]
-    found = leaders.findings(cast("Cluster", Listed({"leases": leases, kind: pipelines})), "apps", [])
+    found = leaders.findings(Listed({"leases": leases, kind: pipelines}), "apps", [])
 
     assert [one.result for one in found if one.id == "dnsapi-sources"] == results

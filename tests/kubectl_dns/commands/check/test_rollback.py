@@ -4,9 +4,8 @@ import json
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check.rollback.hazards import Hazard
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
 from libdnsapi.api.externaldns import names as sources
@@ -15,6 +14,7 @@ from libdnsapi.api.externaldns._labels import hashed
 from tests.apiserver.manifests import ITEM, PROVIDER_OBJECT, ZONE_CLASS, ZONE_UNIT, ZONE_UNIT_SLICE, changed
 from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.dnssec_zones import DS, RIGHT, fixed
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim, zone
 
@@ -25,24 +25,11 @@ ALIAS_TYPES = changed(PROVIDER_OBJECT, spec__versions__0__recordSet__aliasTypes=
 
 
 class ReadOnly(MemoryCluster):
-    """Has objects of any kind, and refuses the paths in `errors`."""
+    """Allows not even a dry run, and refuses the paths in `errors`."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, **errors: int) -> None:
-        super().__init__(monkeypatch)
-        self.objects = {
-            (f"{one['kind'].lower()}s".replace("sss", "sses"), "", str(number)): one
-            for number, one in enumerate(objects)
-        }
-        self.errors = errors
-
-    def request(self, method: str, path: str, body: object = None, content_type: str = "") -> ClusterAnswer:
-        assert method == "GET"
-        if status := next((status for word, status in self.errors.items() if word in path), None):
-            raise RequestError("refused", status)
-        if path.startswith("/api/v1/namespaces?"):
-            found = [one for one in self.objects.values() if one["kind"] == "Namespace"]
-            return ClusterAnswer({"items": found, "metadata": {}})
-        return super().request(method, path, body, content_type)
+        faults = [Fault(word, status) for word, status in errors.items()]
+        super().__init__(monkeypatch, *objects, faults=faults, writable=(), admit=lambda _: pytest.fail("a dry run"))
 
 
 def check(*more: str) -> Ended:

@@ -1,7 +1,5 @@
 """`kubectl dns check` reports each selector that somebody has added to the webhook's configuration."""
 
-from typing import TYPE_CHECKING, cast
-
 import pytest
 
 from kubectl_dns.client.cluster import Document
@@ -9,9 +7,6 @@ from kubectl_dns.commands.check import selectors
 from kubectl_dns.shared.installation.finding import Finding
 from tests.kubectl_dns.commands.check.installation import Listed
 from webhook.configuration import configuration, service_client
-
-if TYPE_CHECKING:
-    from kubectl_dns.client.cluster import Cluster
 
 OF_AKS = {
     "matchExpressions": [
@@ -31,7 +26,7 @@ def build_configuration(name: str = "dnsapi-webhook", **fields: Document) -> Doc
 
 def check(*configurations: Document) -> list[Finding]:
     cluster = Listed({"validatingwebhookconfigurations": [*configurations]})
-    return list(selectors.findings(cast("Cluster", cluster)))
+    return list(selectors.findings(cluster))
 
 
 @pytest.mark.parametrize("empty", [{}, {"matchLabels": {}, "matchExpressions": []}])
@@ -86,6 +81,6 @@ def test_each_installation_is_checked_and_no_other_projects_webhook() -> None:
 
 
 def test_who_may_not_read_the_configuration_gets_no_all_clear() -> None:
-    (finding,) = selectors.findings(cast("Cluster", Listed({})))
+    (finding,) = selectors.findings(Listed({}))
 
     assert finding.result == "unknown"

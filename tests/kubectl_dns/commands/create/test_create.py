@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, grants, inventory
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
@@ -184,16 +184,26 @@ def test_a_name_can_be_created_in_the_public_and_in_the_private_zone(monkeypatch
     assert done.out == "recordset.dns.appthrust.io/www.example.com-a-inside created (server dry run)\n"
 
 
+def report_status(cluster: MemoryCluster, status: Document) -> None:
+    """Let the controllers give a new RecordSet this status at once."""
+
+    def settle() -> None:
+        for (resource, _, _), stored in cluster.objects.items():
+            if resource == "recordsets":
+                stored["status"] = status
+
+    cluster.settle = settle
+
+
 def test_a_conflict_at_the_provider_says_how_to_adopt_the_record(monkeypatch: pytest.MonkeyPatch) -> None:
     conflict = {"type": "Programmed", "status": "False", "reason": "ProviderConflict", "observedGeneration": 1}
     cluster, answer = MemoryCluster(monkeypatch, PUBLIC), claim("www", status__conditions=[LIVE[0], conflict])
-    read = cluster.request
-    monkeypatch.setattr(cluster, "request", lambda *sent: ClusterAnswer(answer) if sent[0] == "POST" else read(*sent))
+    report_status(cluster, answer["status"])
 
     done = create("www.example.com A 192.0.2.1")
 
     assert done.status == 1
-    assert "kubectl patch recordset www --namespace team-a" in done.err
+    assert "kubectl patch recordset www.example.com-a --namespace team-a" in done.err
     assert """--patch '{"spec":{"adoption":{"enabled":true}}}'""" in done.err
 
 
@@ -219,8 +229,7 @@ def test_a_conflict_at_the_provider_begins_with_a_step_that_works(
     conflict = {"type": "Programmed", "status": "False", "reason": "ProviderConflict", "observedGeneration": 1}
     answer = claim("www", metadata__namespace=namespace, status__conditions=[LIVE[0], conflict])
     cluster = MemoryCluster(monkeypatch, PUBLIC | {"spec": PUBLIC["spec"] | {"protection": protection}})
-    read = cluster.request
-    monkeypatch.setattr(cluster, "request", lambda *sent: ClusterAnswer(answer) if sent[0] == "POST" else read(*sent))
+    report_status(cluster, answer["status"])
     record = replace(claims.describe_record(RecordSet.read(answer), {}, {}), name="www.example.com", type=existing)
     monkeypatch.setattr(inventory, "read_inventory", lambda *_: inventory.Inventory([inventory.Unmanaged(record, {})]))
 
@@ -248,9 +257,7 @@ def test_grants_tell_a_public_from_a_private_zone(monkeypatch: pytest.MonkeyPatc
 
 
 def test_a_cname_beside_an_own_record_is_told_to_be_alone(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster, refused = MemoryCluster(monkeypatch, PUBLIC, claim("www")), ClusterAnswer({}, (f"{NOT_ACCEPTED_NOW}no",))
-    read = cluster.request
-    monkeypatch.setattr(cluster, "request", lambda *sent: refused if sent[0] == "POST" else read(*sent))
+    MemoryCluster(monkeypatch, PUBLIC, claim("www"), admit=lambda _: (f"{NOT_ACCEPTED_NOW}no",))
 
     done = create("www.example.com CNAME a.example")
 

@@ -1,30 +1,26 @@
 """A cluster as a team sees it, with the objects of mistakes.yaml."""
 
-import re
-from copy import deepcopy
 from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
-from typing import Any
-from urllib.parse import parse_qs
 
 import pytest
 import yaml
 
-from kubectl_dns.client.admission import ABSENT
-from kubectl_dns.client.cluster import ClusterAnswer, Document
-from kubectl_dns.terminal.errors import RequestError
+from kubectl_dns.client.cluster import Document
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.admission import warn_of_probe
+from tests.kubectl_dns.connection.kinds import INSTALLED, make_kinds
+from tests.kubectl_dns.connection.rights import LEDGERS, Right
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 
-_PATH = re.compile(r"/apis?/.+?(?:/namespaces/([^/]+))?/(\w+)(?:/([^/?]+))?")
-SERVED = {
-    "gateway.networking.k8s.io/v1": ["httproutes", "gateways"],
-    "externaldns.k8s.io/v1alpha1": ["dnsendpoints", "dnsproviders", "clusterdnsproviders"],
-    "cert-manager.io/v1": ["certificates"],
-    "acme.cert-manager.io/v1": ["challenges"],
-}
+SERVED = (
+    *INSTALLED,
+    *make_kinds("gateway.networking.k8s.io/v1", "HTTPRoute", "Gateway"),
+    *make_kinds("cert-manager.io/v1", "Certificate"),
+    *make_kinds("acme.cert-manager.io/v1", "Challenge"),
+)
 
 
 @cache
@@ -40,57 +36,18 @@ def _recorded() -> list[Document]:
 
 
 class Team(MemoryCluster):
-    """Forbids everything outside the namespaces web and new, and the resources in `forbidden`."""
+    """Forbids ledgers, and everything outside the namespaces web and new."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        super().__init__(monkeypatch)
-        self.served, self.forbidden, self.paths = deepcopy(SERVED), {"zoneunits", "zoneunitslices"}, list[str]()
-        self.is_admin = False
-        self.add(*_recorded())
+        now = datetime(2027, 1, 1, tzinfo=UTC)
+        super().__init__(monkeypatch, *_recorded(), served=SERVED, admit=warn_of_probe, writable=(), now=lambda: now)
+        self.forbid_also()
 
-    def add(self, *objects: Document) -> None:
-        for one in deepcopy(objects):
-            resource = one["kind"].lower() + ("es" if one["kind"].endswith("s") else "s")
-            self.objects[resource, one["metadata"]["namespace"], one["metadata"]["name"]] = one
+    def forbid_also(self, *resources: str) -> None:
+        self.rights = [Right(namespace, but=["namespaces", *LEDGERS, *resources]) for namespace in ("web", "new")]
 
     def drop(self, resource: str) -> None:
         self.objects = {key: one for key, one in self.objects.items() if key[0] != resource}
-
-    def now(self) -> datetime:
-        return datetime(2027, 1, 1, tzinfo=UTC)
-
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        self.paths.append(path)
-        path, _, query = path.partition("?")
-        if path == "/apis":
-            groups = [{"name": one.partition("/")[0], "versions": [{"groupVersion": one}]} for one in self.served]
-            return ClusterAnswer({"groups": groups})
-        if resources := self.served.get(path.removeprefix("/apis/")):
-            return ClusterAnswer({"resources": [{"name": one} for one in resources]})
-        parts = _PATH.fullmatch(re.sub(r"^/apis/[^/]+", "/api", path))
-        assert parts is not None, path
-        namespace, resource, name = parts.groups()
-        if not self.is_admin and (namespace not in {"web", "new"} or resource in self.forbidden):
-            raise RequestError(f"{resource} is forbidden", 403)
-        if method != "GET":
-            assert "dryRun" in query
-            return ClusterAnswer(body, ("no such provider",) * (body["spec"]["provider"] == ABSENT))
-        return self._read(resource, namespace, name, "".join(parse_qs(query).get("fieldSelector", ())))
-
-    def _read(self, resource: str, namespace: str | None, name: str | None, selector: str) -> ClusterAnswer:
-        found = [one for key, one in self.objects.items() if key[0] == resource and namespace in (None, key[1])]
-        if name is None:
-            return ClusterAnswer({"items": [one for one in found if _selects(selector, one)], "metadata": {}})
-        if (resource, namespace, name) not in self.objects:
-            raise RequestError("not found", 404)
-        return ClusterAnswer(self.objects[resource, namespace, name])
-
-
-def _selects(selector: str, event: Document) -> bool:
-    return not selector or selector in (
-        f"involvedObject.uid={event['involvedObject']['uid']}",
-        f"reportingComponent={event['reportingComponent']}",
-    )
 
 
 def explain(typed: str) -> Ended:

@@ -121,7 +121,7 @@ def test_a_domain_in_place_of_a_zone_gives_a_choice(command: str, monkeypatch: p
     done = called(*command.split(), "example.com", "-n", "dns")
 
     assert (done.status, done.out, cluster.writes) == (2, "", [])
-    assert done.err.splitlines()[2:] == ["  dns/public  Public", "  dns/inside  Private"]
+    assert done.err.splitlines()[2:] == ["  dns/inside  Private", "  dns/public  Public"]
 
 
 def test_each_member_is_explained_and_dns_is_asked_once(server: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -212,9 +212,9 @@ def test_a_private_zone_is_shown_and_needs_no_delegation(monkeypatch: pytest.Mon
     listed = json.loads(called("zones", "-A", "--dns", "-ojson").out)["items"]
 
     assert [(one["visibility"], one["delegated"]) for one in listed] == [
-        ("Public", False),
         ("Private", None),
         (None, None),
+        ("Public", False),
     ]
     assert delegation.message.startswith("the parent zones delegate to 0 of 1 public Zones")
     assert ready.message == "2 of 2 are ready, 1 of them private"
@@ -236,13 +236,14 @@ def test_waiting_gives_the_other_members_some_seconds_to_follow_an_edit(
     fits_after: int, status: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     misfit = [condition("Accepted", "True", "Accepted"), condition("Programmed", "False", "ProviderConflict")]
-    cluster = MemoryCluster(monkeypatch, PUBLIC, changed(BLUE, status__conditions=misfit))
+    labelled = changed(BLUE, metadata__labels={"app": "shop"})
+    cluster = MemoryCluster(monkeypatch, PUBLIC, changed(labelled, status__conditions=misfit))
     pauses: list[float] = []
 
     def sleep(seconds: float) -> None:
         pauses.append(seconds)
         if sum(pauses) >= fits_after:
-            cluster.objects["recordsets", "team-a", "blue"] = BLUE
+            cluster.add(labelled)
 
     monkeypatch.setattr(wait, "time", SimpleNamespace(monotonic=lambda: sum(pauses), sleep=sleep))
 

@@ -4,6 +4,7 @@ import pytest
 
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.explain.team import Team, explain
+from tests.kubectl_dns.connection.rights import ADMIN
 from tests.kubectl_dns.memory_cluster import zone
 from tests.kubectl_dns.name_server import serving
 
@@ -199,7 +200,7 @@ def test_no_takeover_is_advised_while_another_cluster_is_active(name: str, monke
     warning = {"reason": "OtherClusterActive", "message": "Cluster green is active. Set spec.activePassive.group."}
     shop = changed(zone("shop.test", warnings=[warning]), metadata__namespace="dns-platform")
     cluster = Team(monkeypatch)
-    cluster.is_admin = True
+    cluster.rights = ADMIN
     cluster.add(changed(shop, spec__domainName="shop.test"))
 
     _, _, advice = explain(name).out.partition("Who can act: ")

@@ -4,6 +4,8 @@ import pytest
 
 from kubectl_dns.inputs import typed_names
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.admission import admit_all
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.teams import Tenant
 
@@ -38,7 +40,8 @@ def test_a_public_and_a_private_grant_are_told_apart(tenant: Tenant) -> None:
 
 @pytest.mark.parametrize("error", [0, 403, 500], ids=["no webhook", "a viewer", "a broken webhook"])
 def test_the_grant_answers_if_a_dry_run_cannot(tenant: Tenant, error: int) -> None:
-    tenant.has_webhook, tenant.dry_run_error = False, error
+    tenant.admit = admit_all
+    tenant.faults = [Fault("dryRun", error)] if error else []
 
     assert "The ZoneGrant of team-a allows A at this name" in explain("team-a.example.com").err
     for refused in (explain("team-b.example.com"), explain("team-a.example.com", "MX")):
@@ -50,7 +53,7 @@ def test_the_grant_answers_if_a_dry_run_cannot(tenant: Tenant, error: int) -> No
     ("name", "type_"), [("*", "A"), ("_acme-challenge", "TXT"), ("_sip._udp", "SRV"), ("_443._tcp.www", "TLSA")]
 )
 def test_a_name_without_a_type_is_tried_with_its_usual_one(tenant: Tenant, name: str, type_: str) -> None:
-    tenant.has_webhook = False
+    tenant.admit = admit_all
 
     assert f"allows {type_} at this name" in explain(f"{name}.team-a.example.com").err
 

@@ -9,6 +9,8 @@ from kubectl_dns.objects.source_kinds import KINDS
 from libdnsapi._sources.kinds.table import KINDS as SOURCE_FLAGS
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.team import Team, explain
+from tests.kubectl_dns.connection.kinds import make_kinds
+from tests.kubectl_dns.connection.rights import ADMIN
 from tests.kubectl_dns.name_server import serving
 
 NAME = "new.web.shop.test"
@@ -72,7 +74,7 @@ def test_the_steps_of_a_record_set_begin_at_its_object() -> None:
 def test_a_record_set_in_a_namespace_called_like_a_kind_keeps_its_meaning(team: Team) -> None:
     claim = team.objects["recordsets", "web", "api"]
     team.add(claim | {"metadata": claim["metadata"] | {"namespace": "ingress", "name": "site"}})
-    team.is_admin = True
+    team.rights = ADMIN
 
     assert "api.web.shop.test A is live" in explain("ingress/site").out
 
@@ -127,11 +129,9 @@ def test_an_object_that_cannot_be_explained_is_an_error(typed: str, said: str) -
     ],
 )
 def test_an_object_says_itself_what_it_lacks(objects: list[Document], said: str, team: Team) -> None:
-    team.served |= {
-        "networking.istio.io/v1": ["virtualservices"],
-        "traefik.io/v1alpha1": ["ingressroutes"],
-        "route.openshift.io/v1": ["routes"],
-    }
+    team.served += make_kinds("networking.istio.io/v1", "VirtualService")
+    team.served += make_kinds("traefik.io/v1alpha1", "IngressRoute")
+    team.served += make_kinds("route.openshift.io/v1", "Route")
     team.add(*objects)
     with serving({}) as server:
         done = explain(f"{NAME} --dns --name-server={server}")
@@ -177,7 +177,7 @@ def test_only_the_last_event_about_this_name_is_a_cause(events: list[Document], 
 
 
 def test_kinds_that_may_not_be_read_are_named_and_missing_ones_are_not(team: Team) -> None:
-    team.forbidden |= {"ingresses", "httproutes", "events", "virtualservices"}
+    team.forbid_also("ingresses", "httproutes", "events", "virtualservices")
     done = explain("site.web.shop.test")
 
     assert done.status == 2
@@ -186,7 +186,7 @@ def test_kinds_that_may_not_be_read_are_named_and_missing_ones_are_not(team: Tea
 
 
 def test_an_event_names_an_object_that_may_not_be_read(team: Team) -> None:
-    team.forbidden.add("httproutes")
+    team.forbid_also("httproutes")
     done = explain("blog.web.shop.test")
 
     assert (done.status, done.err) == (1, "")
@@ -195,7 +195,7 @@ def test_an_event_names_an_object_that_may_not_be_read(team: Team) -> None:
 
 
 def test_an_administrator_finds_an_object_of_any_namespace_and_sees_that_there_is_no_pipeline(team: Team) -> None:
-    team.is_admin = True
+    team.rights = ADMIN
 
     assert "no pipeline covers this name" in explain("try.labs.test --namespace=default").out
 
@@ -278,7 +278,7 @@ def test_what_a_filter_leaves_out_is_no_problem_for_a_team_either(team: Team) ->
 def test_a_gateway_of_istio_comes_before_one_of_the_gateway_api(team: Team) -> None:
     team.add(made("Gateway", {"servers": [{"hosts": [NAME]}]}, name="own", target="192.0.2.1"))
     of_gateway_api = explain("gateway/own")
-    team.served["networking.istio.io/v1"] = ["gateways"]
+    team.served += make_kinds("networking.istio.io/v1", "Gateway")
 
     assert "only gives its routes their addresses" in of_gateway_api.out
     assert "Gateway web/own has the target 192.0.2.1" in explain("gateway/own").out

@@ -12,8 +12,10 @@ from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import PIECES, Ended, called
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.histories import NOW, OLD_ZONE, RecordedCluster, a, at, live, page, ref, write
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC
+from tests.kubectl_dns.teams import event
 
 PAGES = (
     page(write(1, None, a(1)), write(3, None, a(7), name="api.example.com", recordSet=ref("api", 1, "team-b"))),
@@ -70,7 +72,7 @@ def test_a_question_selects_its_writes_oldest_first(typed: str, namespace: str, 
 def test_a_question_without_an_answer_gets_a_hint(
     cluster: RecordedCluster, typed: str, forbidden: tuple[str, ...], status: int, said: str
 ) -> None:
-    cluster.forbidden = forbidden
+    cluster.faults = forbid(*forbidden)
 
     ended = history(typed, "empty")
 
@@ -128,11 +130,6 @@ def test_the_time_before_the_first_page_is_a_gap_if_the_zone_had_it(
     assert [gap.reason for gap in history.gaps(since)] == reasons
 
 
-def event(name: str, minute: int, message: str) -> Document:
-    about = {"kind": "RecordSet", "namespace": "team-a", "name": name}
-    return {"kind": "Event", "involvedObject": about, "eventTime": at(minute), "reason": "R", "message": message}
-
-
 @pytest.mark.parametrize(
     ("typed", "messages"),
     [
@@ -148,7 +145,7 @@ def test_who_may_not_read_the_history_sees_their_events(
     monkeypatch: pytest.MonkeyPatch, typed: str, messages: list[str]
 ) -> None:
     events = event("www", 3, "last"), event("www", 1, "first"), event("old", 2, "Deleted A old.example.com.")
-    RecordedCluster(monkeypatch, PUBLIC, live(a(2)), *PAGES, *events).forbidden = ("/zones", "/zonehistories")
+    RecordedCluster(monkeypatch, PUBLIC, live(a(2)), *PAGES, *events).faults = forbid("/zones", "/zonehistories")
 
     ended = history(f"{typed} -o json")
 

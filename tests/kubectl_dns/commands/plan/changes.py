@@ -12,10 +12,12 @@ from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.manifests import RECORD_SET, changed
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.rights import Right
+from tests.kubectl_dns.connection.stores import DictionaryStore
 
 ZONE_KEY = ObjectKey("team-a", "example-com")
 DOMAINS = {ZONE_KEY: "example.com"}
@@ -42,16 +44,8 @@ def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedCha
     return draft.list_changes()
 
 
-class Stored:
-    """A cluster with RecordSets. With `only`, no other namespace may be listed."""
+class Stored(Connection):
+    """A cluster in which only RecordSets may be listed. With `only`, those of no other namespace."""
 
     def __init__(self, *record_sets: Document, only: str = "") -> None:
-        self.record_sets, self.only = record_sets, only
-
-    def get(self, *_: str) -> Document:
-        raise RequestError("forbidden", 403)
-
-    def list(self, _resource: str, namespace: str = "", *_: str, **__: object) -> list[Document]:
-        if self.only and namespace != self.only:
-            raise RequestError("no", FORBIDDEN)
-        return [one for one in self.record_sets if namespace in ("", one["metadata"]["namespace"])]
+        super().__init__(DictionaryStore(*record_sets), rights=[Right(only, ["recordsets"], ["list"])], writable=())

@@ -5,7 +5,6 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.shared.plans import dry_run
 from tests.apiserver.manifests import ABSENT, Document, changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
@@ -20,7 +19,6 @@ MANY = [claim(f"n{number}", spec__name=f"n{number}") for number in range(6)]
 
 
 def online(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, new: list, *stored: Document) -> Ended:
-    cluster = MemoryCluster(monkeypatch, *stored)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    MemoryCluster(monkeypatch, *stored)
     (tmp_path / "new.yaml").write_text(yaml.safe_dump_all(new))
     return called("plan", "-f", tmp_path / "new.yaml", "-n=dns")

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.shared.plans import dry_run
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster
@@ -16,8 +15,7 @@ def test_a_plan_says_what_the_class_lacks(
     status: str, reason: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     accepted = {"type": "Accepted", "status": status, "reason": reason, "message": "Why."}
-    cluster = MemoryCluster(monkeypatch, changed(SHARED_CLASS, status={"conditions": [accepted]}))
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    MemoryCluster(monkeypatch, changed(SHARED_CLASS, status={"conditions": [accepted]}))
     (tmp_path / "zone.json").write_text(json.dumps({key: part for key, part in PUBLIC.items() if key != "status"}))
 
     ended = called("plan", "-f", tmp_path / "zone.json", "--namespace=dns")

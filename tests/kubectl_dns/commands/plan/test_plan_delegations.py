@@ -1,7 +1,6 @@
 """A plan warns of a DS without an NS, and of names that a delegation in the same files hides."""
 
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -66,7 +65,7 @@ def test_the_files_show_what_a_delegation_means(
 def test_record_sets_outside_of_the_files_count(
     action: PlannedAction, type_: str, stored: list[Document], said: tuple[str, ...]
 ) -> None:
-    cluster: Any = Stored(*(changed(one, metadata__finalizers=[RECORDSET_FINALIZER]) for one in stored))
+    cluster = Stored(*(changed(one, metadata__finalizers=[RECORDSET_FINALIZER]) for one in stored))
     one = change(action, type_.lower(), name="lab", type=type_)
     draft = PlanDraft({one.key: one}, PlanContext(Manifests(), Manifests(), cluster), domains=DOMAINS)
 

@@ -104,8 +104,7 @@ def test_a_cluster_shows_it_for_objects_outside_the_files(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, case: Case
 ) -> None:
     same, old, new, said = case
-    cluster = MemoryCluster(monkeypatch, changed(SHARED_CLASS, spec__parameters={}), *same, *old)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    MemoryCluster(monkeypatch, changed(SHARED_CLASS, spec__parameters={}), *same, *old)
     for name, objects in {"old": old, "new": new or same}.items():
         (tmp_path / name).write_text(yaml.safe_dump_all(written(objects)))
 
@@ -159,8 +158,7 @@ def test_the_rights_in_one_namespace_are_enough_to_see_the_risky_steps(
 
 def test_a_type_and_a_state_of_a_later_release_end_no_plan(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     later = changed(IN_PARENT, spec__type="LATER", spec__a=ABSENT, spec__rdata={"values": ["1"]})
-    cluster = MemoryCluster(monkeypatch, PROTECTED, later)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    MemoryCluster(monkeypatch, PROTECTED, later)
     monkeypatch.setattr(dry_run, "has_webhook", lambda *_: True)
     new = [changed(PROTECTED, spec__dnssec={"state": "Later"}), changed(later, metadata__name="b", spec__name="b")]
     for name, objects in {"old": [later], "new": new}.items():

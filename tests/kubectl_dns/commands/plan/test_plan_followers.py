@@ -12,6 +12,7 @@ from kubectl_dns.shared.plans import followers
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.plan.manifests import CLASS, planned
+from tests.kubectl_dns.connection.admission import admit_all
 from tests.kubectl_dns.follower_zones import (
     CLOUDFLARE,
     COPY,
@@ -159,7 +160,7 @@ def test_the_leader_cannot_be_exchanged(tmp_path: Path) -> None:
 def test_only_the_namespaces_of_the_original_and_the_zone_override(
     monkeypatch: pytest.MonkeyPatch, plan: Plan, stored: list[Document], override: Document, *, team: str, verdict: str
 ) -> None:
-    RecordedCluster(monkeypatch, LEADER, FOLLOWER, *stored).has_webhook = False
+    RecordedCluster(monkeypatch, LEADER, FOLLOWER, *stored, admit=admit_all)
 
     assert plan([changed(override, metadata__namespace=team)])["own"]["verdict"] == verdict
 

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.shared.plans import dry_run
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.teams import Tenant
 
@@ -13,7 +12,6 @@ from tests.kubectl_dns.teams import Tenant
 def test_the_first_plan_shows_full_names(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     tenant = Tenant(monkeypatch)
     tenant.grant("public")
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: tenant)
     created = called(
         "create", "--namespace=team-a", "team-a.example.com", "A", "192.0.2.1", "--dry-run=client", "-ojson"
     )

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.shared.plans import dry_run
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, Document, changed
 from tests.kubectl_dns import memory_cluster
 from tests.kubectl_dns.calls import called
@@ -102,8 +101,7 @@ def test_the_answer_of_a_sibling_is_not_taken_for_somebody_elses_record(
     (tmp_path / "new.json").write_text(json.dumps(changed(new, status=ABSENT)))
     with serving({("www.example.com", "A"): ["192.0.2.9"]}) as server:
         zone = memory_cluster.zone("public", nameServers=[server])
-        cluster = memory_cluster.MemoryCluster(monkeypatch, zone, *siblings)
-        monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+        memory_cluster.MemoryCluster(monkeypatch, zone, *siblings)
         done = called("plan", "-f", tmp_path / "new.json", "-n", "dns", "--dns")
 
     assert (done.status, "only in a shared zone" in done.out) == (0, is_noted)

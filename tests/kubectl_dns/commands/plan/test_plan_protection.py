@@ -5,15 +5,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import DNS
-from kubectl_dns.shared.plans import dry_run
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, DELETION_POLICY_ANNOTATION
 from libdnsapi.testing.items import a
 from tests.apiserver.manifests import ABSENT, Document, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.plan.manifests import AS_CNAME, planned
 from tests.kubectl_dns.commands.plan.protected_zones import IPV6, MANY, RENAMED, RULES, THEIRS, WWW, ZONE, online
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.memory_cluster import SHARED_CLASS, MemoryCluster, member
 from tests.kubectl_dns.protected import DELAYING, DUE, MOVED, RESERVED, ledger
 from tests.kubectl_dns.teams import WithoutLedgers
@@ -93,8 +91,7 @@ def test_a_plan_uses_the_ledger_if_it_may(
     kind: type[MemoryCluster], stored: Document, new: list, said: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     old = [] if new else MANY
-    cluster = kind(monkeypatch, changed(DELAYING, spec__allowedRecordSets=RULES), stored, *old)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    kind(monkeypatch, changed(DELAYING, spec__allowedRecordSets=RULES), stored, *old)
     for name, documents in {"new.yaml": new, "old.yaml": old}.items():
         (tmp_path / name).write_text(yaml.safe_dump_all(documents))
     done = called("plan", "-f", tmp_path / "new.yaml", "--old", tmp_path / "old.yaml", "-n=dns")
@@ -118,10 +115,9 @@ def test_the_permission_to_overwrite_can_come_with_the_same_plan(
 
 
 class WithoutZones(WithoutLedgers):
-    def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
-        if resource == "zones":
-            raise RequestError("forbidden", 403)
-        return super().get(resource, name, namespace, group)
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
+        super().__init__(monkeypatch, *objects)
+        self.faults = forbid("/zones/")
 
 
 @pytest.mark.parametrize(
@@ -130,8 +126,7 @@ class WithoutZones(WithoutLedgers):
 def test_a_plan_says_if_it_cannot_see_what_blocks_a_new_name(
     kind: type[MemoryCluster], stored: list, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, is_said: bool
 ) -> None:
-    cluster = kind(monkeypatch, ZONE, RESERVED, *stored)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    kind(monkeypatch, ZONE, RESERVED, *stored)
     (tmp_path / "new.yaml").write_text(yaml.safe_dump(changed(WWW, spec__ttl=60)))
 
     assert ("kept" in called("plan", "-f", tmp_path / "new.yaml", "-n=dns").out) is is_said

@@ -5,7 +5,6 @@ from pathlib import Path
 
 import pytest
 
-from kubectl_dns.shared.plans import dry_run
 from tests.apiserver.manifests import ABSENT, RECORD_SET, ZONE, Document, changed
 from tests.kubectl_dns import memory_cluster
 from tests.kubectl_dns.calls import called
@@ -55,8 +54,7 @@ def test_a_deletion_names_the_record_sets_that_lose_their_target(
 def online(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, new: Document, old: Document, *stored: Document) -> str:
     for name, document in (("new", new), ("old", old)):
         (tmp_path / f"{name}.json").write_text(json.dumps(changed(document, status=ABSENT)))
-    cluster = memory_cluster.MemoryCluster(monkeypatch, memory_cluster.PUBLIC, new, old, *stored)
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
+    memory_cluster.MemoryCluster(monkeypatch, memory_cluster.PUBLIC, new, old, *stored)
     return called("plan", "-f", tmp_path / "new.json", "--old", tmp_path / "old.json", "-n", "team-a").out
 
 

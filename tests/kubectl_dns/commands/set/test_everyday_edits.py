@@ -3,16 +3,13 @@
 import io
 import shlex
 from collections.abc import Callable
-from copy import deepcopy
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
 from libdnsapi.dns import _shown_values
 from tests.apiserver.manifests import changed
@@ -26,28 +23,24 @@ WWW, SPF = "www.example.com", "v=spf1 mx -all"
 
 
 class Server(MemoryCluster):
-    """Refuses stale patches and second creations. Each write is live at once, and `rivals` write before it."""
+    """Each write is live at once, and `rivals` write before it."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        super().__init__(monkeypatch, PUBLIC, *(changed(one, metadata__resourceVersion="1") for one in objects))
+        super().__init__(monkeypatch, PUBLIC, *objects, admit=lambda _: self.warnings)
+        self.before_write = self._let_rival_write
+        self.settle = self._publish
         self.rivals = list[Callable[[], object]]()
         self.warnings: tuple[str, ...] = ()
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if method == "GET" or "dryRun" in path:
-            return ClusterAnswer(super().request(method, path, body, content_type).document, self.warnings)
+    def _let_rival_write(self) -> None:
         if self.rivals:
             self.rivals.pop()()
-        key = ("recordsets", "team-a", body["metadata"].get("name") or path.partition("?")[0].rpartition("/")[2])
-        version = self.objects[key]["metadata"]["resourceVersion"] if key in self.objects else None
-        if version != body["metadata"].get("resourceVersion"):
-            raise RequestError("conflict", 409)
-        super().request(method, path, body, content_type)
-        stored, number = self.objects[key], int(version or 0) + 1
-        stored["metadata"] |= {"resourceVersion": str(number), "generation": number, "uid": key[2]}
-        answer = ClusterAnswer(deepcopy(stored), self.warnings)
-        stored["status"] = {"conditions": [one | {"observedGeneration": number} for one in LIVE]}
-        return answer
+
+    def _publish(self) -> None:
+        namespace, name = self.writes[-1].split()[1].split("/")
+        stored = self.objects["recordsets", namespace, name]
+        seen = {"observedGeneration": stored["metadata"]["generation"]}
+        stored["status"] = {"conditions": [condition | seen for condition in LIVE]}
 
     def list_values(self, name: str = "www", type_: str = "TXT") -> list[str]:
         specs = (one["spec"] for one in self.objects.values() if one["kind"] == "RecordSet")

@@ -2,13 +2,11 @@
 
 import json
 import shlex
-from typing import Any
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.dns import _rdata
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
@@ -22,23 +20,23 @@ DELETED = {"metadata__deletionTimestamp": "2026-01-01T00:00:00Z"}
 
 
 class Versioned(MemoryCluster):
-    """Checks the resourceVersion of a patch, and answers with the object. `meanwhile` precedes the first patch."""
+    """Somebody else makes the changes of `meanwhile` just before the command's first write."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
-        super().__init__(monkeypatch, *(changed(one, metadata__resourceVersion="1") for one in objects))
+        super().__init__(monkeypatch, *objects)
         self.meanwhile: dict[str, object] = {}
+        self.before_write = self._edit_meanwhile
+        self.settle = self._confirm_status
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if method != "PATCH":
-            return super().request(method, path, body, content_type)
-        key = (*KEY[:2], path.partition("?")[0].rpartition("/")[2])
+    def _edit_meanwhile(self) -> None:
         if self.meanwhile:
-            self.objects[key] = changed(self.objects[key], metadata__resourceVersion="2", **self.meanwhile)
-        stored = self.objects[key]
-        if body["metadata"]["resourceVersion"] != stored["metadata"]["resourceVersion"]:
-            raise RequestError("the object has been modified", 409)
-        super().request(method, path, body, content_type)
-        return ClusterAnswer(stored | {"spec": stored["spec"] | body["spec"]})
+            self.objects[KEY] = changed(self.objects[KEY], metadata__resourceVersion="2", **self.meanwhile)
+
+    def _confirm_status(self) -> None:
+        """The controllers say the same about the new generation."""
+        for stored in self.objects.values():
+            for condition in stored.get("status", {}).get("conditions", ()):
+                condition["observedGeneration"] = stored["metadata"]["generation"]
 
 
 def set_(typed: str) -> Ended:

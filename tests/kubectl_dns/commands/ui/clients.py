@@ -20,30 +20,25 @@ from tests.kubectl_dns.memory_cluster import MemoryCluster
 
 
 class Api(ThreadingUnixStreamServer):
-    """Stands in for `kubectl proxy`. A path that contains `lost` fails as if the API server were gone."""
+    """Stands in for `kubectl proxy`. It passes each request on to a cluster in memory."""
 
     daemon_threads = True
 
     def __init__(self, socket: Path, cluster: MemoryCluster) -> None:
         super().__init__(str(socket), _Call)
-        self.cluster, self.lost, self.may_patch, self.paths = cluster, "", True, []
-
-    def answer(self, method: str, path: str, body: Document) -> ClusterAnswer:
-        self.paths.append(path)
-        if self.lost and self.lost in path:
-            raise RequestError("connection refused", 500)
-        if path == "/version" or path.endswith("accessreviews"):
-            return ClusterAnswer({"status": {"allowed": self.may_patch}})
-        return self.cluster.request(method, path, body)
+        self.cluster = cluster
 
 
 class _Call(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "null")
         try:
-            status, answer = 200, self.server.answer(self.command, self.path, body)
+            status, answer = (
+                200,
+                self.server.cluster.request(self.command, self.path, body, self.headers["Content-Type"]),
+            )
         except RequestError as error:
-            status, answer = error.status, ClusterAnswer({"message": error.message})
+            status, answer = error.status, ClusterAnswer({"message": error.message, "reason": error.reason})
         self.send_response_only(status)
         for warning in answer.warnings:
             self.send_header("Warning", f"299 - {json.dumps(warning)}")

@@ -7,6 +7,7 @@ from kubectl_dns.commands.ui.pages.actions import ACTIONS
 from libdnsapi.api.names import PAUSED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.ui.clients import Start
+from tests.kubectl_dns.connection.rights import ADMIN, READ, Right
 from tests.kubectl_dns.histories import at
 from tests.kubectl_dns.memory_cluster import MemoryCluster
 from tests.kubectl_dns.protected import DELAYING, HOLDING, ledger
@@ -57,7 +58,7 @@ def test_an_action_needs_the_option_and_the_right(
     start: Start, monkeypatch: pytest.MonkeyPatch, action: str, allowed: bool, reason: str
 ) -> None:
     client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger()), allow_changes=allowed)
-    client.api.may_patch = not allowed
+    client.api.cluster.rights = [Right(verbs=READ)] if allowed else ADMIN
     seen = client.get(action, zone=ZONE)
 
     assert seen.root.find(".//main//button[@disabled]") is not None

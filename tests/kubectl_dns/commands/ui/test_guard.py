@@ -53,7 +53,7 @@ def test_a_missing_wrong_or_used_key_gets_no_cookie(client: Client, path: str) -
 )
 def test_nothing_is_read_without_the_cookie_and_the_exact_host(client: Client, page: str, headers: Document) -> None:
     assert client.send("GET", client.root + page, None, headers).status == 403
-    assert client.api.paths == []
+    assert client.api.cluster.paths == []
 
 
 @pytest.mark.parametrize(
@@ -70,7 +70,7 @@ def test_nothing_is_read_without_the_cookie_and_the_exact_host(client: Client, p
 )
 def test_a_form_is_refused_by_its_headers_alone(client: Client, headers: Document, status: int) -> None:
     assert client.send("POST", f"{client.root}pause", "zone=dns/public", headers).status == status
-    assert client.api.paths == []
+    assert client.api.cluster.paths == []
 
 
 def test_the_sender_of_an_oversized_form_gets_the_message(client: Client) -> None:
@@ -97,7 +97,7 @@ def test_the_cookies_of_other_local_servers_do_no_harm(client: Client) -> None:
 )
 def test_a_request_cannot_name_a_file_or_a_path_at_the_api_server(client: Client, page: str, status: int) -> None:
     assert client.get(page).status == status
-    assert not [one for one in client.api.paths if ".." in one or "secrets" in one]
+    assert not [one for one in client.api.cluster.paths if ".." in one or "secrets" in one]
 
 
 def test_every_response_has_the_security_headers(client: Client) -> None:

@@ -2,21 +2,20 @@
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer
-from kubectl_dns.terminal.errors import RequestError
+from kubectl_dns.client.cluster import Document
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.ui.clients import Start
-from tests.kubectl_dns.teams import TeamCluster, grant
+from tests.kubectl_dns.connection.rights import READ, make_team_rights
+from tests.kubectl_dns.histories import RecordedCluster
+from tests.kubectl_dns.teams import grant
 
 
-class ViewerCluster(TeamCluster):
+class ViewerCluster(RecordedCluster):
     """Refuses dry runs, so that the ZoneGrant answers."""
 
-    def request(self, method: str, path: str, body: object = None, content_type: str = "") -> ClusterAnswer:
-        if method != "GET":
-            raise RequestError("forbidden", 403)
-        return super().request(method, path, body, content_type)
+    def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document, team: str = "team-a") -> None:
+        super().__init__(monkeypatch, *objects, rights=make_team_rights(team, READ))
 
 
 def test_zones_explain_and_the_console_tell_of_a_missing_label(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:

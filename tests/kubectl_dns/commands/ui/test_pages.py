@@ -10,12 +10,14 @@ from e2e.plugin import without_backticks
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.ui.routes import PAGES
 from kubectl_dns.shared.diagnosis import dns_queries
+from libdnsapi.api._inventory import INVENTORY_LABEL
 from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.commands.ui.clients import Client, Start
 from tests.kubectl_dns.commands.ui.records import ZONE, record, refusal
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.protected import DELAYING, DUE, ledger
@@ -179,7 +181,8 @@ def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
 
     entry = {"name": "legacy.example.com", "type": "A", "content": {"ttl": 60, "a": {"addresses": ["203.0.113.9"]}}}
     spec = {"zoneRef": {"name": "public"}, "provider": counting["spec"]["provider"], "page": 1, "pages": 1}
-    inventory = {"metadata": {"namespace": "dns", "name": "one"}, "spec": spec | {"recordSets": [entry], "omitted": 0}}
+    metadata = {"namespace": "dns", "name": "one", "labels": {INVENTORY_LABEL: "public"}}
+    inventory = {"metadata": metadata, "spec": spec | {"recordSets": [entry], "omitted": 0}}
     cluster.objects["zoneinventories", "dns", "one"] = inventory
     cluster.objects["zones", "dns", "public"]["metadata"]["annotations"] = {"dns.appthrust.io/list-unmanaged": "true"}
     client = start(cluster)
@@ -308,9 +311,9 @@ def test_every_page_says_what_the_user_may_not_read(
 @pytest.mark.parametrize("page", VIEWS)
 def test_a_lost_api_server_gives_a_message_on_every_page_until_it_is_back(owner: Client, page: str) -> None:
     owner.get()
-    owner.api.lost = "/"
+    owner.api.cluster.faults = [Fault("/", 500, "connection refused")]
     seen = owner.get(page, zone=ZONE, name="api.example.com")
-    owner.api.lost = ""
+    owner.api.cluster.faults = []
 
     assert (seen.status, seen.root.find(".//table")) == (503, None)
     assert "connection refused" in seen.text

@@ -12,6 +12,7 @@ from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.commands.ui.clients import Start
 from tests.kubectl_dns.commands.ui.records import record
+from tests.kubectl_dns.connection.rights import Fault
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, claim
 
@@ -24,7 +25,7 @@ def test_pages_share_one_list_until_it_is_old_or_refreshed(start: Start, monkeyp
 
     def lists_after(*pages: str) -> int:
         assert all(client.get(one).status < 400 for one in pages)
-        return sum("/recordsets?" in path for path in client.api.paths)
+        return sum("/recordsets?" in path for path in client.api.cluster.paths)
 
     assert lists_after("", "names", "name?name=a.example.com", "zone?zone=dns/public", "status") == 1
     ticks = count(30)
@@ -63,7 +64,7 @@ def test_an_open_page_learns_of_a_change_and_of_a_failed_list(start: Start, monk
     assert json.loads(client.get("status").body)["version"] == shown
     cluster.objects["recordsets", "team-a", "a"]["spec"]["ttl"] = 1
     assert json.loads(client.get("status").body)["version"] != shown
-    client.api.lost = "zoneunits"
+    client.api.cluster.faults = [Fault("zoneunits", 500, "connection refused")]
     assert "cannot be read" in json.loads(client.get("status").body)["problem"]
     assert client.get("deletions").status == 503
 

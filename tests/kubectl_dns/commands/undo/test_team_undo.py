@@ -9,6 +9,7 @@ from kubectl_dns.commands.undo.notes import Remark, Step
 from kubectl_dns.objects.unclaimed import UNSEEN
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.histories import (
     OLD_ZONE,
@@ -175,7 +176,7 @@ def test_an_owner_undoes_the_deletions_of_a_namespace_in_all_zones(monkeypatch: 
 def test_history_has_the_deletions_that_still_wait(
     monkeypatch: pytest.MonkeyPatch, objects: list[Document], forbidden: tuple[str, ...]
 ) -> None:
-    TeamCluster(monkeypatch, event("www", 1, "Created."), *objects).forbidden = forbidden
+    TeamCluster(monkeypatch, event("www", 1, "Created."), *objects).faults = forbid(*forbidden)
 
     ended, shown = dns("history www.example.com"), json.loads(dns("history -o=json").out)
 
@@ -185,7 +186,7 @@ def test_history_has_the_deletions_that_still_wait(
 
 
 def test_history_without_the_right_to_events_says_whom_to_ask(monkeypatch: pytest.MonkeyPatch) -> None:
-    TeamCluster(monkeypatch, live(a(1))).forbidden = ("/events",)
+    TeamCluster(monkeypatch, live(a(1))).faults = forbid("/events")
 
     ended = dns("history www.example.com")
 

@@ -20,9 +20,23 @@ from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import allow
 from tests.kubectl_dns.calls import PIECES, Ended, called
+from tests.kubectl_dns.connection.admission import admit_all
+from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.dnssec_zones import RIGHT
 from tests.kubectl_dns.exported import LIVE
-from tests.kubectl_dns.histories import NOW, OLD_ZONE, PROVIDER, RecordedCluster, a, at, live, page, ref, write
+from tests.kubectl_dns.histories import (
+    NOW,
+    OLD_ZONE,
+    PROVIDER,
+    RecordedCluster,
+    a,
+    at,
+    live,
+    make_namespace,
+    page,
+    ref,
+    write,
+)
 from tests.kubectl_dns.memory_cluster import PRIVATE
 from tests.kubectl_dns.protected import RESERVED
 
@@ -504,7 +518,9 @@ def test_a_namespace_must_exist_first(
     monkeypatch: pytest.MonkeyPatch, namespace: Document | None, objects: list[Document], step: Step
 ) -> None:
     cluster = RecordedCluster(monkeypatch, OLD_ZONE, page(*[] if objects else [DELETION]), *objects)
-    cluster.namespaces = {"team-a": namespace} if namespace else {}
+    del cluster.objects["namespaces", "", "team-a"]
+    if namespace:
+        cluster.add(make_namespace("team-a", **namespace))
 
     ended = undo(DELETIONS)
 
@@ -553,7 +569,7 @@ def test_a_name_that_changed_in_two_zones_needs_a_choice(monkeypatch: pytest.Mon
 def test_without_manifests_it_says_why(
     monkeypatch: pytest.MonkeyPatch, typed: str, forbidden: tuple[str, ...], status: int, said: str
 ) -> None:
-    RecordedCluster(monkeypatch, OLD_ZONE, page(EDIT), live(a(2))).forbidden = forbidden
+    RecordedCluster(monkeypatch, OLD_ZONE, page(EDIT), live(a(2))).faults = forbid(*forbidden)
 
     ended = undo(typed)
 
@@ -581,7 +597,9 @@ def test_the_result_is_judged_as_far_as_the_rights_allow(
     monkeypatch: pytest.MonkeyPatch, objects: list[Document], forbidden: tuple[str, ...], expected: set[Remark | Step]
 ) -> None:
     cluster = RecordedCluster(monkeypatch, page(DELETION), *objects)
-    cluster.has_webhook, cluster.forbidden, cluster.namespaces["team-a"] = False, forbidden, {"labels": {"dns": "yes"}}
+    cluster.admit = admit_all
+    cluster.faults = forbid(*forbidden)
+    cluster.add(make_namespace("team-a", labels={"dns": "yes"}))
 
     ended = undo(DELETIONS)
 

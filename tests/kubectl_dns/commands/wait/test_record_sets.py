@@ -1,12 +1,11 @@
 """`wait` follows a CNAME to an address, and its polls stay cheap."""
 
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.wait.conftest import Clock
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
@@ -113,13 +112,5 @@ def test_a_poll_of_many_record_sets_is_one_request(monkeypatch: pytest.MonkeyPat
     pending = [claim(f"host-{number}", status={}) for number in range(50)]
     cluster = MemoryCluster(monkeypatch, *pending)
     (tmp_path / "all.yaml").write_text(yaml.safe_dump_all(pending))
-    paths = []
-    send = cluster.request
 
-    def request(method: str, path: str, *more: Any) -> ClusterAnswer:  # noqa: ANN401
-        paths.append(path)
-        return send(method, path, *more)
-
-    monkeypatch.setattr(cluster, "request", request)
-
-    assert (called("wait", "-f", tmp_path, "--namespace=team-a", "--timeout=2s").status, len(paths)) == (4, 3)
+    assert (called("wait", "-f", tmp_path, "--namespace=team-a", "--timeout=2s").status, len(cluster.paths)) == (4, 3)

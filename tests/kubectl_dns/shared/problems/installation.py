@@ -4,16 +4,12 @@ import json
 from collections import Counter
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
-from urllib.parse import parse_qs
 
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.takeovers import confirming
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
-from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.engine.adapter import RecordSet
@@ -23,8 +19,9 @@ from route53_controller.aws.api import alias_of
 from sources_controller.assembly import add_sources
 from sources_controller.settings import SourcesSettings
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.stores import ComputedStore
 from tests.kubectl_dns.shared.sources import beside
-from tests.kubectl_dns.whole_zone.running import SERVED, TEAMS, ZONE, Running
+from tests.kubectl_dns.whole_zone.running import TEAMS, ZONE, Running
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import Process
 from tests.sources_controller import world as kinds
@@ -40,7 +37,10 @@ class Installation(Running):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *record_sets: RecordSet, **spec: object) -> None:
         super().__init__(monkeypatch, *record_sets, **spec)
-        self.served = [*dict.fromkeys([*SERVED, *beside.SERVED, ZONE_HISTORIES])]
+        self.served += beside.SERVED
+        self.store = ComputedStore(self.store, events=self._list_events)
+        self.writable = ["zones"]
+        self.settle = self.run
         self.sources: list[str] = []
         self._process: Process | None = None
         self._objects = kinds.World()
@@ -97,20 +97,13 @@ class Installation(Running):
                 return self.answer(target) if target.endswith(".example.com") else [target]
         return []
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        resource, _, query = path.partition("?")
-        if method == "PATCH" and "/zones/" in resource:
-            self.run(self.api.merge_patch(ZONES, ZONE, body))
-            return ClusterAnswer({})
-        if not resource.endswith("/events"):
-            return super().request(method, path, body, content_type)
-        terms = set(parse_qs(query)["fieldSelector"][0].split(","))
-        events = [_as_read(event, number) for number, event in enumerate(self.events)]
-        return ClusterAnswer({"items": [event for event in events if terms <= _fields_of(event)]})
+    def _list_events(self) -> list[Document]:
+        return [_as_read(event, number) for number, event in enumerate(self.events)]
 
 
 def _as_read(event: Event, number: int) -> Document:
     return {
+        "metadata": {"namespace": event.regarding.namespace or "default", "name": f"event-{number:06}"},
         "involvedObject": event.regarding.to_json(),
         "reportingComponent": "dnsapi-sources",
         "eventTime": f"2026-01-01T00:00:00.{number:06}Z",
@@ -118,11 +111,6 @@ def _as_read(event: Event, number: int) -> Document:
         "reason": event.reason,
         "message": event.note,
     }
-
-
-def _fields_of(event: Document) -> set[str]:
-    uid = event["involvedObject"].get("uid")
-    return {f"involvedObject.uid={uid}", f"reportingComponent={event['reportingComponent']}", f"type={event['type']}"}
 
 
 def document(resource: ResourceType, name: str, spec: Document, namespace: str = TEAM, **annotations: str) -> Document:

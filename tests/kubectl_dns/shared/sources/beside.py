@@ -45,7 +45,8 @@ class Beside(Looking):
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, **pipeline: object) -> None:
         self.world = world = World(source=[*SOURCE_FLAGS])
-        super().__init__(monkeypatch, world.api, SERVED)
+        super().__init__(monkeypatch, world.api)
+        self.served += SERVED
         world.install(*CUSTOM, kinds.GATEWAYS)
         world.put(ZONES, PUBLIC | {"status": {"provider": {"data": {"hostedZoneID": "Z1"}}}})
         world.cluster_provider("main", "public", **(AS_INIT_WRITES | pipeline))

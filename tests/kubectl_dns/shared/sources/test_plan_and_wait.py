@@ -5,17 +5,16 @@ import json
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.wait import command as wait
-from kubectl_dns.shared.plans import dry_run
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.meta import NAMESPACES
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.rights import forbid
+from tests.kubectl_dns.histories import make_namespace
 from tests.kubectl_dns.memory_cluster import MemoryCluster, claim
 from tests.kubectl_dns.shared.sources.beside import Beside
 from tests.kubectl_dns.teams import Tenant
@@ -34,7 +33,8 @@ def endpoint(*entries: object) -> Document:
 
 def event(reason: str, note: str) -> Document:
     """Return an Event of the sources about the first entry."""
-    about = {"involvedObject": {"fieldPath": "spec.endpoints[0]"}, "action": "Publish", "reason": reason}
+    about = {"kind": "Event", "metadata": {"namespace": "team-a", "name": "web.1"}}
+    about |= {"involvedObject": {"uid": "1", "fieldPath": "spec.endpoints[0]"}, "action": "Publish", "reason": reason}
     origin = {"reportingComponent": "dnsapi-sources", "eventTime": "2026-01-01T00:00:00Z"}
     return about | origin | {"message": f"spec.endpoints[0]: {note}"}
 
@@ -44,18 +44,6 @@ WWW, API = entry("www", "A", "192.0.2.1"), entry("api", "A", "192.0.2.2")
 
 class Team(Tenant):
     """Has DNSEndpoints and their Events."""
-
-    events: tuple[Document, ...] = ()
-    has_kind = True
-
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if "/events" in path:
-            return ClusterAnswer({"items": list(self.events)})
-        if "/dnsendpoints" in path and not self.has_kind:
-            raise RequestError("not found", 404)
-        if "dryRun" in path and (method == "DELETE" or "/dnsendpoints" in path):
-            return ClusterAnswer({})
-        return super().request(method, path, body, content_type)
 
     def apply(self, *entries: object) -> None:
         self.objects["dnsendpoints", "team-a", "web"] = endpoint(*entries)
@@ -84,7 +72,6 @@ async def _run_sources(document: Document) -> list[Document]:
 def team(monkeypatch: pytest.MonkeyPatch) -> Team:
     cluster, pauses = Team(monkeypatch), list[float]()
     cluster.grant("public")
-    monkeypatch.setattr(dry_run, "Cluster", lambda _: cluster)
     monkeypatch.setattr(wait, "time", SimpleNamespace(monotonic=lambda: sum(pauses), sleep=pauses.append))
     return cluster
 
@@ -156,7 +143,7 @@ def test_an_entry_without_targets_is_refused_once_a_default_of_the_pipeline_is_r
 
     team.apply(typo)
     assert waited().status == 4
-    team.events = (event("InvalidTarget", "it has no target"),)
+    team.add(event("InvalidTarget", "it has no target"))
     assert waited().status == 1
 
 
@@ -182,7 +169,7 @@ def test_a_name_outside_of_the_grants_is_refused(team: Team, plan: Plan) -> None
 
 
 def test_without_the_kind_both_commands_name_the_chart_value(team: Team, plan: Plan) -> None:
-    team.has_kind = False
+    team.served = [kind for kind in team.served if kind.kind != "DNSEndpoint"]
 
     assert CHART_VALUE in plan(WWW).out
     assert CHART_VALUE in waited().err
@@ -233,7 +220,7 @@ def test_wait_needs_the_verdict_on_the_present_record_set(team: Team) -> None:
 
 
 def test_an_event_ends_the_wait_only_while_its_entry_has_no_record_set(team: Team) -> None:
-    team.events = (event("NoPipeline", "nothing covers it"),)
+    team.add(event("NoPipeline", "nothing covers it"))
     team.apply(WWW)
     ended = waited()
     assert (ended.status, "nothing covers it" in ended.out) == (1, True)
@@ -259,17 +246,8 @@ def test_a_wait_that_another_entry_ends_names_the_cause_of_a_name_in_no_zone(tea
     assert (ended.status, "Pending, spec.endpoints[0].dnsName: www.example.org is in no Zone" in ended.out) == (1, True)
 
 
-def test_an_object_that_may_not_be_read_is_counted_once(
-    team: Team, plan: Plan, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    allowed = team.request
-
-    def request(method: str, path: str, *more: Any) -> ClusterAnswer:  # noqa: ANN401
-        if "/dnsendpoints" in path:
-            raise RequestError("forbidden", 403)
-        return allowed(method, path, *more)
-
-    monkeypatch.setattr(team, "request", request)
+def test_an_object_that_may_not_be_read_is_counted_once(team: Team, plan: Plan) -> None:
+    team.faults = forbid("/dnsendpoints")
 
     assert plan(WWW).err == "1 could not be checked, 0 unchanged.\n"
 
@@ -288,16 +266,8 @@ def test_a_namespace_called_like_a_kind_keeps_its_meaning(
     monkeypatch: pytest.MonkeyPatch, has_namespace: bool, meant: str
 ) -> None:
     cluster = MemoryCluster(monkeypatch, claim("www", metadata__namespace="ingress"))
-    read = cluster.request
-
-    def request(method: str, path: str, *more: Any) -> ClusterAnswer:  # noqa: ANN401
-        if path != "/api/v1/namespaces/ingress":
-            return read(method, path, *more)
-        if has_namespace:
-            return ClusterAnswer({})
-        raise RequestError("not found", 404)
-
-    monkeypatch.setattr(cluster, "request", request)
+    if has_namespace:
+        cluster.add(make_namespace("ingress"))
 
     assert called("wait", "ingress/www", "--namespace=team-a").status == 0
     assert called("wait", "ingress/old", "--for=gone", "--namespace=team-a").out.startswith(meant)

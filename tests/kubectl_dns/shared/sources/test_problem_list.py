@@ -5,10 +5,10 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.check import findings
-from kubectl_dns.terminal.errors import RequestError
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import Right
 from tests.kubectl_dns.shared.sources.beside import TARGET, TEAM, TRAEFIK, Beside, ingress, manifest
 from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES
 
@@ -94,18 +94,9 @@ async def test_check_says_nothing_good_of_record_sets_that_it_may_not_read(clust
     assert next(findings.records(cluster, TEAM)).result == "unknown"
 
 
-async def test_a_list_of_all_namespaces_names_the_kinds_that_it_saw_in_only_one(
-    cluster: Beside, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_a_list_of_all_namespaces_names_the_kinds_that_it_saw_in_only_one(cluster: Beside) -> None:
     await cluster.apply(ingress("a.example.com"))
-    allowed = cluster.request
-
-    def request(method: str, path: str, *more: str) -> ClusterAnswer:
-        if "/ingresses" in path and "/namespaces/dns/" not in path:
-            raise RequestError("forbidden", 403)
-        return allowed(method, path, *more)
-
-    monkeypatch.setattr(cluster, "request", request)
+    cluster.rights = [Right(but=["ingresses"]), Right("dns")]
 
     _, unseen = findings.records(cluster, "dns")
 

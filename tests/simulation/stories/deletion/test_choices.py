@@ -15,11 +15,11 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
-from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.choices import note_choice
 from tests.simulation.simulation import Simulation
 from tests.simulation.stories.protection.zones import count_held
+from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import ZONE
 
 JOB = [f"n{number}" for number in range(6)]
@@ -44,13 +44,13 @@ def hold_two_teams(*, protected: bool = True, policy: str = "Delete") -> Iterato
 
 
 def run(s: Simulation, command: str, *arguments: str) -> Ended:
-    def submit(cluster: WorldCluster, key: ObjectKey, part: parts.Part) -> None:
+    def submit(cluster: Terminal, key: ObjectKey, part: parts.Part) -> None:
         note_choice(s.world.judge.objects, part.token, part.confirmed.values(), part.released.values())
         original(cluster, key, part)
 
     original = parts.submit_part
     with (
-        patch.object(ConnectionOptions, "open", lambda _: nullcontext(WorldCluster(s.world))),
+        patch.object(ConnectionOptions, "open", lambda _: nullcontext(Terminal(s.world))),
         patch.object(parts, "submit_part", submit),
         patch("time.sleep", s.time.wait),
     ):

@@ -8,14 +8,15 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.stores import ComputedStore
 from tests.simulation.actors import contents
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.commands import SimulatedCluster, dns
+from tests.simulation.stories.commands import dns
 from tests.simulation.world.records import Key
+from tests.simulation.world.terminal import Terminal
 
 State = dict[Key, Document]
 """TTL, body and options of each record set."""
@@ -128,12 +129,18 @@ class People:
 
     def undo(self, typed: str) -> Ended:
         with pytest.MonkeyPatch.context() as monkeypatch:
-            cluster = SimulatedCluster(monkeypatch, self.s)
-            for key in self.api.keys(ZONE_HISTORIES):
-                cluster.objects["zonehistories", *key] = self.api.read(ZONE_HISTORIES, key)
-            for metadata in (one["metadata"] for one in cluster.objects.values() if one["kind"] == "RecordSet"):
-                metadata["managedFields"] = [{"time": self._edits[metadata["uid"]][1], "fieldsV1": {"f:spec": {}}}]
+            cluster = Terminal(self.s.world)
+            cluster.store = ComputedStore(cluster.store, recordsets=self._list_with_edit_times)
+            cluster.serve_commands(monkeypatch)
             return called("undo", *typed.split(), "-n=dns")
+
+    def _list_with_edit_times(self) -> list[Document]:
+        """The simulation's API server keeps no managedFields."""
+        record_sets = [self.api.read(RECORD_SETS, key) for key in self.api.keys(RECORD_SETS)]
+        for record_set in record_sets:
+            metadata = record_set["metadata"]
+            metadata["managedFields"] = [{"time": self._edits[metadata["uid"]][1], "fieldsV1": {"f:spec": {}}}]
+        return record_sets
 
     def follow(self, ended: Ended) -> None:
         """Apply the manifests, type the commands, and resume the Zone."""

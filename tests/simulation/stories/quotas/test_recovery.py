@@ -1,15 +1,13 @@
 """`restore` and `activate` take over existing records in a full quota, and a flood gains nothing from that."""
 
-from typing import Any
 from unittest.mock import patch
 
 import pytest
 
-from kubectl_dns.client.cluster import ClusterAnswer
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from tests.kubectl_dns.connection.rights import make_owner_rights
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import answers, publish, status
@@ -21,15 +19,6 @@ from tests.simulation.world.terminal import Terminal
 
 OURS = ["192.0.1.1"]
 OTHERS = ("cloudflare", "google", "azure", "rfc2136")
-
-
-class OwnersTerminal(Terminal):
-    """It may use only the Zone's namespace."""
-
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        if "/namespaces/dns/" not in path:
-            raise RequestError('it is forbidden: User "me" cannot use resource', 403)
-        return super().request(method, path, body, content_type)
 
 
 def leave_records(cluster: Cluster, *names: str) -> None:
@@ -144,7 +133,7 @@ def test_an_owner_who_sees_no_record_sets_gets_the_same_list() -> None:
         s.quotas.limit(each=0)
         leave_records(s, "www")
         publish(s, "www")
-        terminal = OwnersTerminal(s.world)
+        terminal = Terminal(s.world, make_owner_rights("dns"))
 
         code = terminal.run("restore", "--dry-run", "-n=dns").out.splitlines()[1].split()[0]
 

@@ -12,9 +12,9 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import Ended, called
-from tests.simulation.actors.commands import WorldCluster
 from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.crowd import Crowd, start_crowd
+from tests.simulation.world.terminal import Terminal
 
 DELAY, ROUND, MOST_ROUNDS = 300, 100, 12
 EDITED, UNDONE = ObjectKey("shop", "www"), ObjectKey("shop", "api")
@@ -72,7 +72,7 @@ def count_previews(crowd: Crowd) -> int:
 
 def confirm(crowd: Crowd, *arguments: str) -> Ended:
     with (
-        patch.object(ConnectionOptions, "open", lambda _: nullcontext(WorldCluster(crowd))),
+        patch.object(ConnectionOptions, "open", lambda _: nullcontext(Terminal(crowd))),
         patch("time.sleep", crowd.wait),
         patch("time.monotonic", crowd.clock.monotonic),
     ):

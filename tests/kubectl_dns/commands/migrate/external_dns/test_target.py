@@ -1,12 +1,11 @@
 """What the state of dnsapi in the cluster changes."""
 
-from dataclasses import dataclass
+from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 import yaml
 
-from kubectl_dns.client.cluster import ClusterAnswer
 from kubectl_dns.commands.migrate.external_dns import chart_values, target
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
@@ -15,41 +14,37 @@ from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider
 from kubectl_dns.shared.installation.kinds import Pod
-from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
+from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.meta import ResourceType
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, Document, deployment, with_sidecar
+from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, deployment, with_sidecar
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.kinds import INSTALLED
+from tests.kubectl_dns.connection.stores import DictionaryStore
 
 
-@dataclass
-class Closed:
-    """A cluster in which nothing may be listed."""
-
-    schema: str
-    groups: tuple[Document, ...] = ({"name": "dns.appthrust.io"},)
-
-    def request(self, *_: str) -> ClusterAnswer:
-        return ClusterAnswer({"groups": self.groups})
-
-    def text(self, _: str) -> str:
-        return self.schema
-
-    def list(self, *_: str, **__: str) -> None:
-        raise RequestError("no", FORBIDDEN)
+def connect_without_rights(schema: str, served: Sequence[ResourceType] = INSTALLED) -> Connection:
+    cluster = Connection(DictionaryStore(), rights=[], served=served)
+    cluster.schema = schema
+    return cluster
 
 
 def test_an_older_crd_stops_the_translation_also_for_a_user_without_rights() -> None:
     with pytest.raises(CommandError) as told:
-        target.look(Closed('{"adoption": {}}'))
+        target.look(connect_without_rights('{"adoption": {}}'))
 
     assert (told.value.code, told.value.hints[0]) == (1, "The CRD of ClusterDNSProvider has no spec.takeOver.")
 
 
 def test_what_may_not_be_listed_is_named() -> None:
-    assert "You may not list pods, so they were not checked" in target.look(Closed('{"takeOver": {}}')).unchecked
+    assert (
+        "You may not list pods, so they were not checked"
+        in target.look(connect_without_rights('{"takeOver": {}}')).unchecked
+    )
 
 
 def test_a_cluster_without_dnsapi_has_no_upgrade_to_wait_for() -> None:
-    assert not target.look(Closed("", ())).is_installed
+    assert not target.look(connect_without_rights("", ())).is_installed
 
 
 def test_without_a_cluster_a_file_is_translated_and_the_report_says_what_was_not_checked(

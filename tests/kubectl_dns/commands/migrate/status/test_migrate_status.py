@@ -1,30 +1,29 @@
 """`migrate status` and `migrate remove-markers` against a cluster in memory whose time passes only in their pauses."""
 
-import contextlib
 import json
 import re
 import sys
 import time
 from collections.abc import Callable
-from copy import deepcopy
 from typing import Any
 
 import click
 import pytest
 
-from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.commands.migrate.progress.results import Result, rows
-from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.objects.ledgers import LedgerReader
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.codes import Codes
-from kubectl_dns.terminal.errors import RequestError
 from libdnsapi.api import names
 from libdnsapi.api.dns._marker_report import MarkerReport
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
+from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.connection import Connection
+from tests.kubectl_dns.connection.rights import READ, Right
+from tests.kubectl_dns.connection.stores import ComputedStore, DictionaryStore
 
 Document = dict[str, Any]
 LIST, REMOVE = names.LIST_MARKERS_ANNOTATION, names.REMOVE_MARKERS_ANNOTATION
@@ -46,11 +45,21 @@ def record_set(name: str, reason: str, pipeline: str = "ClusterDNSProvider/main"
     return {"metadata": metadata, "spec": spec, "status": {"conditions": [condition(*each) for each in said]}}
 
 
-class World(Cluster):
+class World(Connection):
     """One pipeline with one Zone. The controllers act during each pause of the command."""
 
     def __init__(self) -> None:
-        self.now = 0.0
+        self._written = DictionaryStore()
+        computed = ComputedStore(
+            self._written,
+            clusterdnsproviders=lambda: [self.pipeline],
+            zones=self._list_zones,
+            zoneunits=lambda: self.units,
+            recordsets=lambda: self.record_sets,
+        )
+        super().__init__(computed, writable=["zones"])
+        self.settle = self._share_annotations
+        self.seconds = 0.0
         zones = [{"ref": {"namespace": "dns", "name": "z"}, "domainName": "example.com"}]
         self.pipeline: Document = {
             "metadata": {"name": "main", "generation": 1},
@@ -65,7 +74,6 @@ class World(Cluster):
         self.more_status: Document = {}
         self.more_zones: dict[str, Document] = {}
         """By name: how their status differs. They share the annotations of the first one."""
-        self.may_annotate = True
         self.act: Callable[[], None] = self.answer
 
     def answer(self) -> None:
@@ -79,34 +87,19 @@ class World(Cluster):
         self.zone["status"] = status | self.more_status
 
     def sleep(self, seconds: float) -> None:
-        self.now += seconds
+        self.seconds += seconds
         self.act()
 
-    def request(self, method: str, path: str, body: Any = None, content_type: str = "") -> ClusterAnswer:  # noqa: ANN401
-        del content_type
-        if method == "PATCH":
-            if not self.may_annotate:
-                raise RequestError("forbidden", 403)
-            for name, value in body["metadata"]["annotations"].items():
-                self.annotations.pop(name, None)
-                self.annotations.update({} if value is None else {name: value})
-        known = {
-            "clusterdnsproviders/main": self.pipeline,
-            "namespaces/dns/zones/z": self.zone,
-            **{
-                f"namespaces/dns/zones/{name}": self.zone | {"status": self.zone.get("status", {}) | status}
-                for name, status in self.more_zones.items()
-            },
-            "namespaces/dns/zoneunits": {"items": self.units, "metadata": {}},
-            "namespaces/dns/zoneunitslices": {"items": [], "metadata": {}},
-            "recordsets": {"items": self.record_sets, "metadata": {}},
-        }
-        if (found := known.get(path.partition("v1alpha1/")[2].partition("?")[0])) is None:
-            raise RequestError("not found", 404)
-        return ClusterAnswer(deepcopy(found))
+    def _list_zones(self) -> list[Document]:
+        zones = [self.zone]
+        for name, status in self.more_zones.items():
+            zones.append(changed(self.zone, metadata__name=name, status=self.zone.get("status", {}) | status))
+        return zones
 
-    def close(self) -> None:
-        """There is no connection."""
+    def _share_annotations(self) -> None:
+        _, zone = self._written.objects.popitem()
+        self.annotations.clear()
+        self.annotations.update(zone["metadata"]["annotations"])
 
     def switch(self) -> None:
         del self.pipeline["spec"]["preview"]
@@ -116,9 +109,9 @@ class World(Cluster):
 @pytest.fixture
 def world(monkeypatch: pytest.MonkeyPatch) -> World:
     world = World()
-    monkeypatch.setattr(ConnectionOptions, "open", lambda _: contextlib.nullcontext(world))
+    world.serve_commands(monkeypatch)
     monkeypatch.setattr(time, "sleep", world.sleep)
-    monkeypatch.setattr(time, "monotonic", lambda: world.now)
+    monkeypatch.setattr(time, "monotonic", lambda: world.seconds)
     return world
 
 
@@ -191,7 +184,7 @@ def test_the_printed_switch_reaches_the_same_cluster_and_shows_no_token(world: W
 def test_a_status_that_comes_after_the_answer_of_the_zone_counts(world: World) -> None:
     def late() -> None:
         world.answer()
-        world.record_sets = [record_set("www", "WouldOverwrite" if world.now >= 3 else "WouldAdopt")]
+        world.record_sets = [record_set("www", "WouldOverwrite" if world.seconds >= 3 else "WouldAdopt")]
 
     world.act = late
     assert migrate("status").status == 3
@@ -216,7 +209,7 @@ def old_controller(world: World) -> None:
         (not_ready, 2, "is not Ready: AuthFailed: why"),
         (without_permission, 2, "cannot be compared, such as api.example.com"),
         (old_controller, 2, "does not list its markers"),
-        (lambda world: setattr(world, "may_annotate", False), 2, "may not read or annotate Zone dns/z"),
+        (lambda world: setattr(world, "rights", [Right(verbs=READ)]), 2, "may not read or annotate Zone dns/z"),
         (lambda world: world.markers.update(count=0, encryptedCount=2), 2, "seem to be encrypted"),
         (lambda world: setattr(world, "act", lambda: None), 4, "Timed out. Waiting for the comparison of 1 Zone"),
     ],
