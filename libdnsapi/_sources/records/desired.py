@@ -10,6 +10,7 @@ from libdnsapi._sources.pipelines.routing import Routing, ZonePlacement, publish
 from libdnsapi._sources.pipelines.routing_policies import policy_refusal
 from libdnsapi._sources.pipelines.unselected import unselected
 from libdnsapi._sources.records.coexistence import note_flattening
+from libdnsapi._sources.records.delegated_names import Placed, drop_delegating_parents
 from libdnsapi._sources.records.families import drop_incomplete_families
 from libdnsapi._sources.records.members import merge_members
 from libdnsapi._sources.records.merged import Content
@@ -69,9 +70,9 @@ def _group_by_placement(
     table: PipelineTable,
     existing: Sequence[RecordSet],
     waited: frozenset[Wait],
-) -> Iterable[tuple[ZonePlacement, list[SourceEndpoint]]]:
+) -> list[Placed]:
     """Return each pipeline and Zone that gets the name, with its endpoints. Note in `result` what cannot be routed."""
-    groups: dict[tuple[ObjectKey, ObjectKey], tuple[ZonePlacement, list[SourceEndpoint]]] = {}
+    groups: dict[tuple[ObjectKey, ObjectKey], Placed] = {}
     other_readers: dict[SourceKey, frozenset[ObjectKey]] = {}
     for endpoint in endpoints:
         source = endpoint.source
@@ -86,7 +87,7 @@ def _group_by_placement(
             requests.extend(published_as(endpoint, placement.pipeline))
             result.published_in.add((source, placement.pipeline.key))
     _keep_in_former_pipelines(result, other_readers)
-    return groups.values()
+    return drop_delegating_parents([*groups.values()], existing)
 
 
 def _route_endpoint(result: Desired, endpoint: SourceEndpoint, table: PipelineTable) -> Routing:

@@ -146,3 +146,11 @@
   new: plan.actions = [action for action in plan.actions if action not in final[:1]]
   provider: pipelines
   seed: 22
+
+# A Zone and its child, each with a pipeline
+- rule: A parent that does not delegate a name publishes it
+  function: source_rules.records.delegated_names:_sends_on
+  old: all(delegates(zone, child.zone) for zone in zones if is_above(zone, child.zone))
+  new: 'True'
+  provider: sources
+  story: test_the_parents_record_answers_without_a_delegation_and_goes_on_following_its_object
