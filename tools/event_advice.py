@@ -56,7 +56,7 @@ WARNINGS: dict[str, Advice] = {
     WarningReason.SAME_VALUES: Advice(
         "Another RecordSet owns the name, and its live record has the same values. In a private Zone and for a proxied "
         "record, only RecordSets in the namespace of that RecordSet or of the Zone get this warning.",
-        "Nothing. This RecordSet takes over when the other one is deleted.",
+        "Nothing. If the Zone allows it the name, this RecordSet takes over when the other one is deleted.",
     ),
     WarningReason.SAME_VALUES_PENDING: Advice(
         "Like `SameValues`, but the other RecordSet's record is still on its way.", "Wait."

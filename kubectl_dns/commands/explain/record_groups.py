@@ -45,7 +45,7 @@ def explain_group(
     if excuse is not None and (excuse.result is not Result.NOT_WANTED or subject.is_object):
         own = [_with_excuse(explanation, excuse) for explanation in own]
         is_unmanaged = problems.meets_unmanaged_record(first.claim, first.record.summary)
-        if excuse.result is not Result.OTHER_RECORD or is_unmanaged:
+        if excuse.result is not Result.OTHER_RECORD or is_unmanaged or excuse == excuses.IN_CHILD:
             return [Explained(explanation) for explanation in own]
     elif excuses.may_be_answered(first, view, servers):
         # The conflict keeps its step and its advice, since the record would follow no edit.
@@ -71,7 +71,7 @@ def _with_excuse(explanation: Explanation, excuse: Excuse) -> Explanation:
     """Return an explanation in which the RecordSet's refusal stops nothing."""
     kept = []
     for step in explanation.steps:
-        if step.id not in {"policy", "provider", "grant"}:
+        if step.id not in {"policy", "provider", "grant", "hidden"}:
             kept.append(step)
         elif step.stops and excuse.result is Result.OTHER_RECORD:
             kept.append(replace(step, result=ExplanationResult.INFO))

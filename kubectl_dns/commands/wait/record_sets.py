@@ -1,6 +1,7 @@
 """The row of one RecordSet."""
 
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
@@ -14,6 +15,9 @@ from libdnsapi.api._waits import IS_PASSIVE, WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.view import View
 
 
 class RecordSetJudge:
@@ -29,10 +33,16 @@ class RecordSetJudge:
             return Row(key, str(key), None, ABSENT)
         record = claims.describe_record(claim, {})
         row = _read_status(claim, record)
-        may_be_excused = row.state is State.CONFLICT or problems.has_shared_answer(claim)
+        may_be_excused = (
+            row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim)
+        )
         if may_be_excused and poll.goal is not Goal.GONE:
             row, record = _judge_conflict(poll, row, claim, record)
-        if row.state is not State.LIVE or poll.goal is not Goal.RESOLVABLE:
+        if row.state is not State.LIVE or poll.goal is Goal.GONE:
+            return row
+        if in_child := _excuse_delegated(poll, claim):
+            return replace(row, message=in_child, is_excused=True)
+        if poll.goal is not Goal.RESOLVABLE:
             return row
         if differs := zone_facts.warnings(claim).get(WarningReason.ANSWERS_DIFFER):
             return replace(row, state=State.PENDING, message=f"{WarningReason.ANSWERS_DIFFER}: {differs}")
@@ -70,13 +80,33 @@ def _read_status(claim: RecordSet, record: ClaimedRecord) -> Row:
     return replace(row, is_provisional=is_group_edited or may_change_type)
 
 
+def _is_refused_host(row: Row, claim: RecordSet) -> bool:
+    return row.reason == Reason.NOT_ALLOWED_BY_ZONE and bool(marks.contributors(claim))
+
+
+def _describe_fully(claim: RecordSet, view: "View") -> ClaimedRecord:
+    domains = {place.zone: place.domain for place in view.known}
+    return marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
+
+
+def _excuse_delegated(poll: Poll, claim: RecordSet) -> str:
+    """Return why the name servers of a RecordSet's Zone need not answer for it, or ""."""
+    if WarningReason.HIDDEN_BY_DELEGATION not in zone_facts.warnings(claim):
+        return ""
+
+    from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for hidden records only
+
+    view = poll.view(claim.key.namespace)
+    excuse = excuses.find_excuse(Pair(claim, _describe_fully(claim, view)), view, None)
+    return excuses.IN_CHILD.message if excuse == excuses.IN_CHILD else ""
+
+
 def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> tuple[Row, ClaimedRecord]:
     """Ask the list of problems whether DNS gives the values anyway. Also return the record with its full name."""
     from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for conflicts only
 
     view = poll.view(record.owner.namespace)
-    domains = {place.zone: place.domain for place in view.known}
-    record = marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
+    record = _describe_fully(claim, view)
     excuse = excuses.find_excuse(Pair(claim, record), view, poll.dns)
     if excuse is not None and excuse.result is Result.OTHER_RECORD:
         return replace(row, state=State.LIVE, message=excuse.message, reason="", is_provisional=False), record
@@ -85,6 +115,8 @@ def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecor
     if excuses.may_be_answered(Pair(claim, record), view, poll.dns):
         message = f"an unmanaged record is in its way, and may give the same answer. {row.message}"
         return replace(row, message=message, is_unknown=True), record
+    if _is_refused_host(row, claim):
+        return row, record
 
     beside = view.at_name(record.zone, record.name)
     deleted = [other for _, other in beside if other.deleted and other.owner.namespace == record.owner.namespace]

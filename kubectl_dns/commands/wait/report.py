@@ -75,7 +75,7 @@ def add_problems(cluster: Cluster, rows: Sequence[Row]) -> list[Row]:
 
 
 def _add_problem(row: Row, zones: Mapping[ObjectKey, Zone]) -> Row:
-    if row.record_set is None or row.state is not State.LIVE:
+    if row.record_set is None or row.state is not State.LIVE or row.is_excused:
         return row
     record = claims.describe_record(row.record_set, {}, zones)
     if record.summary.state is not State.LIVE or not record.problem:

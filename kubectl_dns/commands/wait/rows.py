@@ -41,6 +41,8 @@ class Row:
     more: Document = field(default_factory=dict)
     """More fields for scripts."""
     record_set: RecordSet | None = None
+    is_excused: bool = False
+    """True if the RecordSet's warnings need nobody, because another Zone gives its answer."""
 
     @property
     def word(self) -> str | None:

@@ -13,6 +13,7 @@ from libdnsapi._sources.forecast.outcomes import (
     RequestOutcome,
     group_requests,
     judge_request,
+    with_answer_of_others,
 )
 from libdnsapi._sources.forecast.pipelines import Pipelines
 from libdnsapi._sources.forecast.reading import SourceObjects
@@ -133,7 +134,12 @@ class _Run:
         metadata = evaluation.metadata or SourceMetadata()
 
         for request, endpoints in group_requests([self._with_addresses(version) for version in versions]):
-            outcome = self._judge(request, endpoints, versions) if endpoints else request
+            if endpoints:
+                outcome = self._judge(request, endpoints, versions)
+            elif request.name:
+                outcome = with_answer_of_others(request, self._plan(HostKey(source.namespace, request.name)))
+            else:
+                outcome = request
             outcome = with_choices(outcome, endpoints, metadata, table)
             # A request without endpoints was not routed, so nothing has noticed yet if there is no pipeline at all.
             has_no_reader = not endpoints and not table.candidates(source.namespace)

@@ -18,6 +18,7 @@ from libdnsapi._sources.objects.endpoints import (
     SourceKey,
     concerned_entries,
 )
+from libdnsapi._sources.objects.shared_names import note_address_of_others
 from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import UNROUTED, route
@@ -98,7 +99,7 @@ class Outcome:
     is_tls_wildcard: bool = False
     """True for a wildcard that an Ingress has only in `spec.tls`. It names a certificate, and no host."""
     has_same_target: bool = False
-    """True if the annotation `target` of another object wins the name, and has all values of this request."""
+    """True if it gets no record, but other objects of its namespace give the name all that it asks for."""
     has_opted_out: bool = False
     """True if an annotation or a filter leaves it out on purpose."""
     lacks_pipeline: bool = False
@@ -244,14 +245,36 @@ def judge_request(
             return replace(request, fate=RequestOutcome.WRITTEN)
         fate = RequestOutcome.UNKNOWN
 
-    return replace(
+    judged = replace(
         request,
         fate=fate,
         cause=cause,
         fault=next((finding for finding in causes if finding.reason in _ANY_PIPELINE), None),
         remarks=tuple(finding for finding in findings if not finding.refuses and finding != cause),
-        has_same_target=cause.reason == "TargetOfAnotherObject" and _has_all_values(host.wanted, request),
     )
+    return with_answer_of_others(judged, host)
+
+
+def with_answer_of_others(outcome: Outcome, host: PlannedHost) -> Outcome:
+    """Return a refused request that says whether its name answers as it asks anyway. Its cause is then a remark."""
+    cause = outcome.cause
+    if cause is None or outcome.fate is not RequestOutcome.REFUSED:
+        return outcome
+
+    targets: set[str] = set()
+    for record_set in host.wanted:
+        is_of_others = outcome.source not in record_set.contributors
+        if is_of_others and record_set.refusal is None and record_set.set_key.identifier == outcome.identifier:
+            targets.update(targets_of(RecordSet.model_validate(record_set.body())))
+
+    # An object that has no address, such as a Service behind an Ingress, asks only for the name.
+    asks_for_name = cause.reason == "NoTarget" and not outcome.entries
+    is_known = bool(outcome.values) or asks_for_name
+    if not is_known or not targets or not targets.issuperset(outcome.values):
+        return outcome
+    remark = cause if outcome.values else note_address_of_others(cause)
+    remarks = outcome.remarks if cause.reason == "TargetOfAnotherObject" else (*outcome.remarks, remark)
+    return replace(outcome, has_same_target=True, remarks=remarks)
 
 
 def _select_wanted(request: Outcome, host: PlannedHost, *, any_address: bool) -> tuple[DesiredRecordSet, ...]:
@@ -290,15 +313,6 @@ def _accept_request(
 def _depends_on_pipeline(cause: SourceFinding, endpoint: SourceEndpoint) -> bool:
     """Return True if another pipeline might publish a refused request, for example with its default targets."""
     return cause.reason not in _ANY_PIPELINE or endpoint.lack is MissingValue.TARGET
-
-
-def _has_all_values(wanted: Sequence[DesiredRecordSet], request: Outcome) -> bool:
-    """Return True if the RecordSets of a name have each value of a request."""
-    targets: set[str] = set()
-    for record_set in wanted:
-        if record_set.refusal is None:
-            targets.update(targets_of(RecordSet.model_validate(record_set.body())))
-    return bool(request.values) and targets.issuperset(request.values)
 
 
 def _fits(request: Outcome, spec: JsonObject, *, any_address: bool) -> bool:

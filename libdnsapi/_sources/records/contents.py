@@ -9,7 +9,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from libdnsapi._sources.objects.cloudflare import with_options
-from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceKey
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, owner_problem, target_problems
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.routing import ZonePlacement
@@ -42,6 +42,7 @@ from libdnsapi.dns.validations import RecordSetValidation
 _LATEST = datetime.max.replace(tzinfo=UTC)
 _AT_CLOUDFLARE = frozenset({RecordSetValidation.FORBID_CNAME_APEX})
 """Validations that Cloudflare's Provider disables."""
+_ABOUT_UNUSED_HOSTS = frozenset({"RecordTypesConflict", "SeveralHostnameTargets", "TargetIsItself"})
 _EXAMPLES = {RecordType.MX: "10 mail.example.com", RecordType.CAA: '0 issue "ca.example.net"'}
 _ALIAS_NEEDS = (
     "the hosted zone for an alias is unknown. Set it in the annotation external-dns.kubernetes.io/alias-hosted-zone-id"
@@ -76,7 +77,35 @@ def merge(
     able = [endpoint for endpoint in hosts if _is_able(merged, name, placement, endpoint, others)]
     if able:
         _add_host(merged, name, placement, able, others)
+    _drop_findings_of_spare_hosts(merged, asked)
     return merged
+
+
+def _drop_findings_of_spare_hosts(merged: Merged, asked: tuple[SourceEndpoint, ...]) -> None:
+    """Say nothing of an unused host name that a load balancer reports beside its address.
+
+    Nobody has asked for both, and nobody can edit that status.
+    """
+    served: set[SourceKey] = set()
+    for content in merged.contents:
+        if content.type in ALIAS_TYPES:
+            served.update(content.contributors)
+
+    reported = [endpoint for endpoint in asked if endpoint.written is False]
+    with_address = {(endpoint.source, endpoint.through) for endpoint in reported if endpoint.type in ALIAS_TYPES}
+    spare = {source for source, _ in with_address if source in served}
+    for endpoint in asked:
+        # The host name of a second Gateway is the only way to reach that one.
+        is_spare = endpoint.written is False and (endpoint.source, endpoint.through) in with_address
+        if endpoint.type is RecordType.CNAME and not is_spare:
+            spare.discard(endpoint.source)
+
+    kept = []
+    for source, finding in merged.findings:
+        is_about_host = finding.reason in _ABOUT_UNUSED_HOSTS and finding.subject.type not in ALIAS_TYPES
+        if source not in spare or not is_about_host:
+            kept.append((source, finding))
+    merged.findings = kept
 
 
 def _fitting(

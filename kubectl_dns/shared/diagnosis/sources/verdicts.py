@@ -78,6 +78,9 @@ class RequestCheck:
         is_ours = outcome.fate is not RequestOutcome.NOT_OURS
         if outcome.is_tls_wildcard or (outcome.has_opted_out and not is_ours):
             return Verdict(request, Result.NOT_WANTED)
+        # No cause matters while the name answers as its objects ask.
+        if outcome.has_same_target and self._is_answered(outcome):
+            return Verdict(request, Result.OTHER_RECORD)
         if outcome.lacks_pipeline:
             lack = setup.explain_lack(request.source.kind, outcome, self._find_place(request))
             return self._judge_overlooked(request, outcome, lack)
@@ -92,8 +95,6 @@ class RequestCheck:
 
         if outcome.fate is RequestOutcome.NO_ADDRESS:
             return self._judge_without_address(request, outcome)
-        if outcome.has_same_target and self._is_answered(outcome):
-            return Verdict(request, Result.OTHER_RECORD)
         return Verdict(request, Result.MISSING, self._explain_cause(request, outcome))
 
     def excuse(self, pair: Pair) -> Excuse | None:

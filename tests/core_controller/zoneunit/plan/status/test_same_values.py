@@ -11,7 +11,10 @@ from core_controller.zoneunit.plan.status.same_values import find_shared_record,
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused
 from libdnsapi.contract.conversion import Converted
 from libdnsapi.ledger.edits import LedgerRef
 from tests.core_controller.zoneunit.objects import ZONE, condition, record_set, renamed
@@ -74,3 +77,20 @@ async def test_a_team_is_sent_to_the_owner_only_for_values_that_are_missing(
     served.put(renamed(record_set("www", type="TXT", a=None, txt={"values": [text]}), "second"))
     await served.settle()
     assert ("ask the owner" in message(served, ObjectKey("platform", "second"))) is asks
+
+
+@pytest.mark.parametrize(("domain", "is_told"), [(None, True), ("guessed.example", False)])
+def test_a_refused_record_set_is_told_only_if_it_knows_the_domain(
+    base: UnitSnapshot, domain: str | None, *, is_told: bool
+) -> None:
+    assert base.zone is not None
+    stored = record_set("www", "blog")[1]
+    stored["metadata"]["annotations"] = {HOSTNAME_ANNOTATION: f"www.{domain or base.zone.spec.domain_name}"}
+    owner = ClaimFacts(RecordSet.model_validate(record_set("www", "shop")[1]), {}, Converted({}))
+    second = ClaimFacts(RecordSet.model_validate(stored), {}, Converted({}))
+    status = RecordSetItemStatus.model_validate({"recordSetNamespace": "shop", "recordSetName": "www"} | LIVE)
+    group = NameGroup("www", (owner, second), (PlacedItem(LedgerRef(ZONE), desired_item(owner), status),), {})
+
+    shared = find_shared_record(base, group, ClaimDecision(second, refused(Reason.NOT_ALLOWED_BY_ZONE, "No rule.")))
+
+    assert (shared is not None) is is_told

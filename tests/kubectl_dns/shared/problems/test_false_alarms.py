@@ -1,0 +1,183 @@
+"""While a name answers as its objects ask, no command reports a problem, and no object gets a Warning."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+import yaml
+
+from e2e.bulk_objects import zone_of
+from kubectl_dns.client.cluster import Document
+from kubectl_dns.shared.plans import dry_run
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.meta import NAMESPACES
+from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.name_server import serving
+from tests.kubectl_dns.shared.problems.installation import (
+    ADDRESS,
+    TEAM,
+    Installation,
+    document,
+    gateway,
+    ingress,
+    route,
+)
+from tests.kubectl_dns.shared.problems.other_zones import InPrivateZone
+from tests.kubectl_dns.whole_zone.running import ZONE, read_json, stranger
+from tests.sources_controller.world import SERVICES
+
+pytestmark = pytest.mark.slow
+Install = Callable[..., Installation]
+Judge = Callable[..., dict[str, int]]
+HOST = "app.example.com"
+IN_CHILD = "app.dev.example.com"
+EDGE = "edge"
+"""A namespace that the Zone does not admit."""
+FINE = {"problems": 0, "wait": 0, "wait for the name": 0, "explain": 0, "explain the name": 0, "plan": 0}
+BEHIND_INGRESS = document(SERVICES, "app", {"type": "ClusterIP", "clusterIP": "10.0.0.1"}, hostname=HOST)
+
+
+@pytest.fixture
+def judge(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Judge:
+    """Return a function that asks all commands about an object: the number of problems, and their exit statuses."""
+    monkeypatch.setattr(dry_run, "has_webhook", lambda *_: False)
+
+    def ask(cluster: Installation, source: Document, host: str = HOST) -> dict[str, int]:
+        monkeypatch.setattr("time.sleep", lambda seconds: cluster.run(seconds=seconds))
+        namespace = f"--namespace={source['metadata']['namespace']}"
+        typed = f"{source['kind'].lower()}/{source['metadata']['name']}"
+        file = tmp_path / "source.yaml"
+        file.write_text(yaml.safe_dump(source))
+        return {
+            "problems": len(read_json("records", "--problems", namespace)["problems"]),
+            "wait": called("wait", typed, namespace, "--timeout=0s").status,
+            "wait for the name": called("wait", host, namespace, "--timeout=0s").status,
+            "explain": called("explain", typed, namespace, "--no-dns").status,
+            "explain the name": called("explain", host, namespace, "--no-dns").status,
+            "plan": called("plan", "-f", file, namespace).status,
+        }
+
+    return ask
+
+
+def start(cluster: Installation) -> Installation:
+    cluster.api.seed(NAMESPACES, {"metadata": {"name": EDGE}})
+    cluster.run_sources(["ingress", "gateway-httproute", "service"])
+    cluster.add_pipeline(sources=["ingress", "gateway-httproute", "service"])
+    return cluster
+
+
+def list_warnings(cluster: Installation) -> list[str]:
+    """Return the reasons of the Warnings that source objects have got."""
+    of_sources = [event for event in cluster.events if event.regarding.kind in {"Ingress", "Service", "HTTPRoute"}]
+    return [event.reason for event in of_sources if event.type == "Warning"]
+
+
+@pytest.mark.parametrize("tenant", ["", TEAM])
+def test_a_service_behind_an_ingress_needs_no_address(install: Install, judge: Judge, tenant: str) -> None:
+    cluster = start(install())
+    cluster.put(ingress(HOST), BEHIND_INGRESS)
+    cluster.tenant = tenant
+
+    assert judge(cluster, BEHIND_INGRESS) == FINE
+
+
+def test_a_service_without_an_address_is_a_problem_until_an_ingress_has_its_name(
+    install: Install, judge: Judge
+) -> None:
+    cluster = start(install())
+    cluster.put(BEHIND_INGRESS)
+    assert all(judge(cluster, BEHIND_INGRESS).values())
+    assert list_warnings(cluster) == ["NoTarget"]
+
+    cluster.put(ingress(HOST))
+    assert judge(cluster, BEHIND_INGRESS) == FINE
+
+
+@pytest.mark.parametrize("host_name", ["nb-1.balancer.example", "web-123.eu-central-1.elb.amazonaws.com", HOST])
+def test_a_status_may_have_an_address_and_a_host_name(install: Install, judge: Judge, host_name: str) -> None:
+    cluster = start(install())
+    both = ingress(HOST) | {"status": {"loadBalancer": {"ingress": [{"ip": ADDRESS, "hostname": host_name}]}}}
+    cluster.put(both)
+
+    assert (cluster.answer(HOST), list_warnings(cluster)) == ([ADDRESS], [])
+    assert judge(cluster, both) == FINE
+
+
+def test_a_person_who_asks_for_an_address_and_a_host_name_is_warned(install: Install) -> None:
+    cluster = start(install())
+    cluster.put(ingress(HOST, target=f"{ADDRESS},nb-1.balancer.example"))
+    assert list_warnings(cluster) == ["RecordTypesConflict"]
+
+
+def test_a_route_that_the_zone_refuses_needs_no_record_while_the_name_has_its_values(
+    install: Install, judge: Judge
+) -> None:
+    cluster = start(install())
+    redirect = route(HOST)
+    redirect["metadata"]["namespace"] = EDGE
+    cluster.put(gateway(ADDRESS), ingress(HOST), redirect)
+    assert (judge(cluster, redirect), list_warnings(cluster)) == (FINE, [])
+
+    cluster.put(ingress(HOST, "192.0.2.99"))
+    assert judge(cluster, redirect) == dict.fromkeys(FINE, 1) | {"explain the name": 0}
+    assert list_warnings(cluster) == ["NotAllowedByZone"]
+
+
+def test_only_a_reader_of_both_learns_that_a_refused_name_has_the_same_private_values(
+    install: Install, judge: Judge
+) -> None:
+    cluster = start(install(at=InPrivateZone))
+    refused = ingress(HOST, namespace=EDGE)
+    cluster.put(ingress(HOST), refused)
+
+    assert (judge(cluster, refused), list_warnings(cluster)) == (FINE, ["NotAllowedByZone"])
+
+
+def add_child(cluster: Installation) -> Callable[[], None]:
+    """Add a child Zone with its own pipeline, and return what delegates it."""
+    hosted = cluster.route53.add_zone("dev.example.com")
+    child = zone_of("child", hosted.name)
+    rules = cluster.api.read(ZONES, ZONE)["spec"]["allowedRecordSets"]
+    child["spec"] |= {"adoption": {"hostedZoneId": hosted.id}, "allowedRecordSets": rules}
+    cluster.api.seed(ZONES, child)
+    spec = {"type": "dns-api", "zones": {"refs": [{"namespace": ZONE.namespace, "name": "child"}]}}
+    cluster.put(document(CLUSTER_DNS_PROVIDERS, "child", spec | {"sources": ["ingress"]}, namespace=""))
+
+    def delegate() -> None:
+        cluster.route53.put(cluster.zone_id, stranger("dev", "NS", *hosted.name_servers))
+        cluster.compare()
+
+    return delegate
+
+
+@pytest.mark.parametrize("tenant", ["", TEAM])
+@pytest.mark.parametrize("record_sets", [1, 2], ids=["delegated first", "published first"])
+def test_a_host_of_a_delegated_child_is_no_problem(
+    install: Install, judge: Judge, record_sets: int, tenant: str
+) -> None:
+    cluster = start(install())
+    delegate = add_child(cluster)
+    if record_sets == 1:
+        delegate()
+    cluster.put(ingress(IN_CHILD))
+    delegate()
+    cluster.tenant = tenant
+
+    assert len(cluster.api.keys(RECORD_SETS)) == record_sets
+    assert (judge(cluster, ingress(IN_CHILD), IN_CHILD), list_warnings(cluster)) == (FINE, [])
+
+
+def test_nobody_waits_for_the_parents_name_servers_to_answer_for_a_delegated_name(install: Install) -> None:
+    cluster = start(install())
+    delegate = add_child(cluster)
+    cluster.put(ingress(IN_CHILD))
+    delegate()
+
+    with serving({(IN_CHILD, "A"): [ADDRESS]}) as server:
+        options = ("--for=resolvable", f"--name-server={server}", "--timeout=0s", f"--namespace={TEAM}")
+        waited = called("wait", "ingress/app", *options)
+
+    assert (waited.status, waited.out.count("the name is delegated to a Zone")) == (0, 1), waited
