@@ -1,11 +1,12 @@
 """Decides whether one CNAME is the copy of a name's aliases. The planner then takes it for the original. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from core_controller.followers import writes
 from core_controller.followers.snapshot import Entry, NameFacts, set_key
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.contract._follower_copies import HOST_TYPES, ZonePair, alias_target, as_cname
 from libdnsapi.dns._record_set_key import RecordSetKey
 
@@ -20,8 +21,34 @@ class AliasCopy(NamedTuple):
     aliases: tuple[Entry, ...]
 
 
-def find_alias_copy(pair: ZonePair, facts: NameFacts, published: Mapping[RecordSetKey, Entry]) -> AliasCopy | None:
+def find_former_addresses(pair: ZonePair, facts: NameFacts, published: Collection[Entry]) -> list[Entry]:
+    """Return the addresses that wait for their deletion, and have another form than all those that stay.
+
+    A host that moves from a dual-stack load balancer to an IPv4 address leaves such an AAAA alias behind. The follower
+    can have only one form, and the addresses that stay decide which. If none stays, each copy waits with its original.
+    """
+    addresses = [entry for entry in published if entry.item.type in (RecordType.A, RecordType.AAAA)]
+    staying_forms = {_read_form(pair, entry) for entry in addresses if not entry.ends}
+    if not staying_forms:
+        return []
+    former = []
+    for entry in addresses:
+        # A retained record goes on answering, and a backup's deletion proves nothing.
+        may_stay = entry.item.key in facts.retaining or entry.item.restored is not None
+        if not may_stay and _read_form(pair, entry) not in staying_forms:
+            former.append(entry)
+    return former
+
+
+def _read_form(pair: ZonePair, address: Entry) -> str:
+    """Return the target of the CNAME that could answer for an address, or ""."""
+    return alias_target(address.item) if pair.fits_cname(address.item) else ""
+
+
+def find_alias_copy(pair: ZonePair, facts: NameFacts, owners: Mapping[RecordSetKey, Entry]) -> AliasCopy | None:
     """Return the CNAME that a name has or gets. It stays when another type appears, because the host needs it."""
+    former = find_former_addresses(pair, facts, owners.values())
+    published = {key: entry for key, entry in owners.items() if entry not in former}
     aliases = {key: entry for key, entry in published.items() if pair.fits_cname(entry.item)}
     if not aliases or CNAME in published:
         return None
@@ -45,7 +72,7 @@ def find_alias_copy(pair: ZonePair, facts: NameFacts, published: Mapping[RecordS
 
     # A new CNAME must hide none of the leader's other records, not even one that is about to be published.
     is_new = copy is None and copy_entry is None
-    possible = [original.item for original in facts.originals if original.place.may_have_record]
+    possible = [entry.item for entry in facts.originals if entry.place.may_have_record and entry not in former]
     if is_new and not pair.gets_cname(first.item, possible):
         return None
 

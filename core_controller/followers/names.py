@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from core_controller.followers import writes
-from core_controller.followers.aliases import CNAME, AliasCopy, find_alias_copy
+from core_controller.followers.aliases import CNAME, AliasCopy, find_alias_copy, find_former_addresses
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts, set_key
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from libdnsapi.api.dns.recordset import RecordSet
@@ -51,9 +51,20 @@ class NamePair:
         return find_alias_copy(self.zones.pair, self.facts, self.published)
 
     @cached_property
+    def superseded(self) -> list[Entry]:
+        """The published items that wait for their deletion, and whose copies give way to another form before that."""
+        former = find_former_addresses(self.zones.pair, self.facts, self.published.values())
+        if self.alias_copy is not None:
+            return former
+        # Without a CNAME, a copy of the same type is in nobody's way. So it waits with its original.
+        aliases = [entry for entry in former if self.zones.pair.fits_cname(entry.item)]
+        return [entry for entry in aliases if set_key(entry.item) not in self.copies]
+
+    @cached_property
     def originals(self) -> dict[RecordSetKey, Entry]:
         """The published items, by the record set that their copies have."""
-        return {set_key(entry.item): entry for entry in map(self._as_copied, self.published.values())}
+        copied = [self._as_copied(entry) for entry in self.published.values() if entry not in self.superseded]
+        return {set_key(entry.item): entry for entry in copied}
 
     def _as_copied(self, original: Entry) -> Entry:
         found = self.alias_copy
@@ -87,7 +98,7 @@ class NamePair:
         """Return the leader's items that have, or may soon get, the clients of a record set."""
         related = []
         for original in self.facts.originals:
-            if not original.place.may_have_record or not self._is_needed(original):
+            if not original.place.may_have_record or not self._is_needed(original) or original in self.superseded:
                 continue
             copied = self._as_copied(original)
             if copied.item.type == key.type or key.cname_excludes(set_key(copied.item)):

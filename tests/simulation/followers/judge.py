@@ -156,7 +156,7 @@ class PairJudge:
             self.broken(EVIDENCE, f"core deleted a RecordSet for {key} that is no copy")
         if self.is_frozen and self._frozen[-1][0] < self.objects.now - LATEST_WRITE:  # a stale cache is no excuse
             self.broken(FROZEN, f"the copy of {key} was deleted")
-        if self._heirs(key, copy) or self._changes_form(key, copy):
+        if self._heirs(key, copy) or self._changes_form(key, copy) or self._yields_to_form(key, copy):
             return
         key = key._replace(type=_annotation(copy, "alias-type") or key.type)
         policy = _annotation(copy, "deletion-policy")
@@ -175,6 +175,11 @@ class PairJudge:
             return any(key in each for each in aliases)
         key = key._replace(type=type_)
         return key in set().union(*self._believed(self.originals.published)) - set.intersection(*aliases)
+
+    def _yields_to_form(self, key: Key, copy: Document) -> bool:
+        """Return True if the original is deleted, and another form stays at its name. `_check_gap` judges that too."""
+        original = key._replace(type=_annotation(copy, "alias-type") or key.type)
+        return any(original in keys for keys in self._believed(self.originals.former_addresses))
 
     def _heirs(self, key: Key, copy: Document) -> set[str]:
         """Return the namespaces that override a copy and may do so. Only they get it without delay and guard."""

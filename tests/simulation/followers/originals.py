@@ -54,6 +54,17 @@ def contests(one: Key, other: Key) -> bool:
     return competes(one, other) or (one.name == other.name and {one.type, other.type} <= ADDRESS_TYPES)
 
 
+def _list_former_addresses(items: list[Document]) -> set[Key]:
+    addresses = [item for item in items if item["type"] in {"A", "AAAA"}]
+    waiting = [item for item in addresses if "deletionDueAt" in item or item.get("deletionRequested")]
+    former = set()
+    for old in waiting:
+        forms = [as_cname(item) for item in addresses if item["name"] == old["name"] and item not in waiting]
+        if forms and as_cname(old) not in forms:
+            former.add(key_of(old))
+    return former
+
+
 class Originals:
     """A record set is published from our first write or report until its last item leaves the ledger."""
 
@@ -74,6 +85,8 @@ class Originals:
         """Those that the ledger shows as live."""
         self.aliases = Timeline(first=set())
         """The published aliases, once the follower has asked for their CNAMEs."""
+        self.former_addresses = Timeline(first=set())
+        """The addresses that wait for their deletion, while one of another form stays at their name."""
         self.copies_aliases = False
         self._published: set[Key] = set()
         self._our_records: set[str] = set()
@@ -156,6 +169,8 @@ class Originals:
             if None not in contents:
                 copyable.add(key)
         self.aliases.note(zone.now, value=aliases)
+        published = [item for key, item in staying if key in self._published]
+        self.former_addresses.note(zone.now, value=_list_former_addresses(published) if aliases else set())
         self.copyable.note(zone.now, value=answering & copyable)
         self.answering.note(zone.now, value=answering)
         live = {key for key, _, entry in items if condition(entry, "Programmed")["status"] == "True"}

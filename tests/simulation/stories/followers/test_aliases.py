@@ -156,3 +156,60 @@ def test_the_cname_ends_as_its_alias_did(retains: bool) -> None:
         s.owner.allow_retain(allowed=True)
         (s.tenants.abandon if retains else s.tenants.delete)(WWW)
         assert (settled(s, 400), s.follower.copies()) == (OLD * retains, [])
+
+
+@pytest.mark.parametrize("pause", [0, pytest.param(20, marks=pytest.mark.repetition)])
+def test_an_address_replaces_the_cname_while_the_other_alias_waits_for_its_deletion(pause: int) -> None:
+    with copied_alias(SIX) as s:
+        s.owner.protect("5m")
+        s.end_alias(WWW, series=2)
+        s.time.wait(pause)
+        s.tenants.delete(SIX)
+        assert (settled(s), state(s), warnings(s, WWW)) == (SECOND, ("Equal", 1, 0), [])
+        assert len(s.world.records) == 2
+        assert (settled(s, 400), len(s.world.records)) == (SECOND, 1)
+
+
+@pytest.mark.parametrize("pause", [0, pytest.param(20, marks=pytest.mark.repetition)])
+def test_a_cname_replaces_both_addresses_while_one_waits_for_its_deletion(pause: int) -> None:
+    with equal_pair("www") as s:
+        s.owner.protect("5m")
+        s.follower.copy_aliases()
+        s.tenants.create("team-a", "www", "AAAA")
+        assert len(settled(s)) == 2
+        s.put_alias(WWW)
+        s.time.wait(pause)
+        s.tenants.delete(SIX)
+        assert (settled(s), state(s), warnings(s, WWW)) == (OLD, ("Equal", 1, 0), [])
+        assert len(s.world.records) == 2
+        assert (settled(s, 400), len(s.world.records)) == (OLD, 1)
+
+
+@pytest.mark.repetition
+def test_the_cname_follows_the_alias_that_stays() -> None:
+    with copied_alias(SIX) as s:
+        s.owner.protect("5m")
+        s.put_alias(SIX, series=2)
+        s.tenants.delete(WWW)
+        assert (settled(s), state(s), warnings(s, SIX)) == (NEW, ("Equal", 1, 0), [])
+
+
+@pytest.mark.repetition
+def test_the_cname_waits_with_its_aliases_if_no_address_stays() -> None:
+    with copied_alias(SIX) as s:
+        s.owner.protect("5m")
+        s.tenants.delete(WWW, SIX)
+        assert settled(s) == OLD
+        assert settled(s, 400) == []
+
+
+@pytest.mark.repetition
+def test_a_copy_waits_with_its_original_if_the_alias_that_stays_gets_no_cname() -> None:
+    with equal_pair("www") as s:
+        s.owner.protect("5m")
+        s.tenants.create("team-a", "www", "AAAA")
+        both = settled(s)
+        s.put_alias(WWW)
+        s.tenants.delete(SIX)
+        assert (len(both), settled(s)) == (2, both)
+        assert settled(s, 400) == FIRST
