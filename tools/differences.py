@@ -15,6 +15,19 @@ publishes other records than ExternalDNS for the same Ingress, route, Service or
 or the reason of the object's Event. [Flags](external-dns.md) have their own page.
 """
 
+WITHOUT_AN_ID = """
+## Without an id
+
+| case | dnsapi | ExternalDNS | what to do |
+| --- | --- | --- | --- |
+| a wildcard that an Ingress has only in `spec.tls` | creates no record at level 3, which `init` sets | publishes it \
+| Add a rule with that host to the Ingress. |
+| a deleted object that a finalizer keeps | deletes its RecordSets at once, and its records after the Zone's delay \
+| publishes it until it is gone | Let another object ask for the name before you delete this one. |
+| the apex or a wildcard, in a Zone from `init --all-namespaces` | refuses both | publishes both \
+| Give the namespace a rule of its own in the Zone. |
+"""
+
 
 def _table(title: str, *, ending: bool) -> str:
     rows = "".join(
@@ -27,7 +40,8 @@ def _table(title: str, *, ending: bool) -> str:
 
 def page() -> str:
     """Return the page."""
-    return HEAD + _table("In all pipelines", ending=False) + _table("Without spec.compatibility", ending=True)
+    with_ids = _table("In all pipelines", ending=False) + _table("Without spec.compatibility", ending=True)
+    return HEAD + with_ids + WITHOUT_AN_ID
 
 
 if __name__ == "__main__":

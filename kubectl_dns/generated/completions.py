@@ -40,6 +40,7 @@ records|--selector|text|Only RecordSets with these labels.
 records|--problems||Only the names that do not work, with the reason.
 records|--unmanaged||Only the records at the provider that no RecordSet owns.
 records|--dns||With --problems: query the name servers where the cluster's objects do not show whether a name works.
+records|--name-server|text|Query this server instead of the Zone's name servers.
 records|-o|table,wide,json,yaml,name|Output format.
 records|--output|table,wide,json,yaml,name|Output format.
 records|-A||Look at all namespaces.

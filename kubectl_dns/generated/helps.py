@@ -148,6 +148,8 @@ Options:
   --dns                           With --problems: query the name servers
                                   where the cluster's objects do not show
                                   whether a name works.
+  --name-server HOST[:PORT]       Query this server instead of the Zone's name
+                                  servers.
   -o, --output [table|wide|json|yaml|name]
                                   Output format.  [default: table]
   -A, --all-namespaces            Look at all namespaces.

@@ -7,6 +7,7 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import reading
 from kubectl_dns.objects.fitting import read_member
 from kubectl_dns.objects.models import Zone, ZoneGrant
+from kubectl_dns.objects.zone_rules import describe_records
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api._active_passive import Role
@@ -102,7 +103,7 @@ def find_refusal(grant: ZoneGrantSpec, name: str, type_: str) -> str | None:
 
 def describe_allowed(grant: ZoneGrantSpec) -> str:
     """Return the patterns and types of a grant, for messages."""
-    entries = [f"{entry.name.pattern} ({','.join(entry.types)})" for entry in grant.records]
+    entries = [describe_records(entry) for entry in grant.records]
     return "; ".join([*entries, *describe_missing_labels(grant)])
 
 

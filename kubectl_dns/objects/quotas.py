@@ -17,7 +17,10 @@ from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.dns.zone import Quota
 
 LARGEST = 5
-_LEFT_OVER = "kept, or left by an earlier namespace of this name. Ask the Zone's owner to remove them."
+_LEFT_OVER = (
+    "deleted by an earlier namespace of this name, or kept. A deleted record goes by itself after the Zone's delay. "
+    "Ask the Zone's owner to remove any that stays."
+)
 
 
 @dataclass(frozen=True, slots=True)

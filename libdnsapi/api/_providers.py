@@ -57,6 +57,8 @@ class ProviderRow:
     """True if a wildcard also answers for a name that has only records below it, unlike RFC 4592."""
     can_be_passive: bool = True
     """False if its Zones cannot have `activePassive`, which needs a current read of one name before each write."""
+    reports_signing: bool = True
+    """False if its controller cannot read a zone's DNSSEC keys, so that a Zone never offers a DS."""
 
     @property
     def has_instances(self) -> bool:
@@ -144,6 +146,7 @@ BUILT_IN = (
         more_pipeline_types=("azure-private-dns",),
         adopts_by_name=True,
         import_format="azure",
+        reports_signing=False,
     ),
     ProviderRow(
         "bridge",
@@ -155,6 +158,7 @@ BUILT_IN = (
         keeps_ttls=True,
         can_serve_together=False,
         can_be_passive=False,
+        reports_signing=False,
     ),
 )
 
@@ -186,3 +190,8 @@ def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:
 def wildcards_cover_empty_names(provider: str) -> bool:
     """Return True if the Provider of this name is known to answer for empty non-terminals from a wildcard."""
     return any(row.wildcards_cover_empty_names and row.group == provider for row in BUILT_IN)
+
+
+def lacks_signing_reports(provider: str) -> bool:
+    """Return True if the Provider of this name is known to report no DNSSEC keys."""
+    return any(not row.reports_signing and row.group == provider for row in BUILT_IN)

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 
+from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
@@ -21,6 +22,16 @@ def child_mismatch(child: Zone, domain: str, body: str = "ns") -> str | None:
     if child.status.visibility is not None:
         return f"{named} is private and needs no delegation. Name a public Zone, or delete this RecordSet."
     return None
+
+
+def explain_impossible_ds(child: Zone) -> str | None:
+    """Return why `rdata.fromZone` can never get a DS from a Zone, with the way that works. None if it can."""
+    if not lacks_signing_reports(child.spec.provider.name):
+        return None
+    step = "Write the DS into spec.rdata.values instead"
+    if child.spec.dnssec is not None:
+        step += ", and remove that Zone's spec.dnssec"  # with it, the written DS would wait for the keys too
+    return f"spec.rdata.fromZone gets no DS, because the provider of Zone {child.key} reports no keys. {step}."
 
 
 def name_servers(child: Zone) -> tuple[str, ...]:

@@ -24,7 +24,7 @@ from webhook.lookup.acme_orders import unsolvable_names
 from webhook.lookup.caches import Caches
 from webhook.lookup.contracts import Contracts
 from webhook.lookup.cpu_time import CPU_TIME
-from webhook.lookup.neighbours import CachedZone, delegations, near_zones, own_child, reviewed
+from webhook.lookup.neighbours import CachedZone, delegations, named_child, near_zones, reviewed
 from webhook.review import Operation, Review
 from webhook.routes import AdmissionEntry
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
@@ -156,7 +156,7 @@ class ClusterLookup:
             labels=labels,
             contracts=self._known_contracts(zone.spec.provider.name),
             visibility=seen,
-            child=own_child(review, self._caches.zones),
+            child=named_child(review, self._caches.zones),
             other_zones={other.key: other for other in others if other is not None},
         )
 

@@ -87,11 +87,11 @@ def reviewed(review: Review, zone: Zone) -> KnownRecordSet | None:
     return KnownRecordSet(review.key, zone.key, name, RecordType(type_), servers=named)
 
 
-def own_child(review: Review, zones: Store[Zone]) -> Zone | None:
-    """Return the Zone that `fromZone` of the reviewed RecordSet names, if it is in the same namespace."""
+def named_child(review: Review, zones: Store[Zone]) -> Zone | None:
+    """Return the Zone that `fromZone` of the reviewed RecordSet names."""
     body = "rdata" if text_at(review.object, "spec", "type") == RecordType.DS else "ns"
     namespace, name = (text_at(review.object, "spec", body, "fromZone", part) for part in ("namespace", "name"))
-    return zones.fitting(ObjectKey(review.namespace, name)) if namespace in {"", review.namespace} else None
+    return zones.fitting(ObjectKey(namespace or review.namespace, name))
 
 
 def near_zones(zones: Store[Zone], wanted: ObjectKey) -> tuple[Zone, ...]:

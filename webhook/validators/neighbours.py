@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 
 from libdnsapi.api.admission_warnings import ZONE_MISSING
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.dns._addresses import address_rivals, shared_name
-from libdnsapi.dns._child_zones import child_mismatch
+from libdnsapi.dns._child_zones import child_mismatch, explain_impossible_ds
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.readers import TenantReader
 from libdnsapi.dns.visibility_advice import lasting_advice, passing_advice
@@ -36,8 +37,7 @@ def surroundings(review: Review, record_set: KnownRecordSet, zone: Zone, snapsho
     reader = TenantReader(review.namespace, snapshot.labels.get(review.namespace), zone, snapshot.other_zones)
     domain = zone.spec.domain_name
     if snapshot.child is not None:
-        if mismatch := child_mismatch(snapshot.child, fqdn(record_set.name, domain), record_set.type.body):
-            yield mismatch
+        yield from _warn_of_child(record_set, snapshot.child, domain)
     for advice in lasting_advice(record_set, snapshot.visibility, domain, reader):
         yield advice.message
     staying = (
@@ -48,6 +48,15 @@ def surroundings(review: Review, record_set: KnownRecordSet, zone: Zone, snapsho
     if review.operation is Operation.CREATE:
         for advice in passing_advice(record_set, snapshot.visibility, domain, reader):
             yield advice.message
+
+
+def _warn_of_child(record_set: KnownRecordSet, child: Zone, domain: str) -> Iterator[str]:
+    """Yield why `fromZone` cannot work. Of another namespace's Zone, it tells only if that has the right domain."""
+    if mismatch := child_mismatch(child, fqdn(record_set.name, domain), record_set.type.body):
+        if child.key.namespace == record_set.key.namespace:
+            yield mismatch
+    elif record_set.type is RecordType.DS and (obstacle := explain_impossible_ds(child)):
+        yield obstacle
 
 
 def left_delegations(review: Review, snapshot: Snapshot) -> Iterator[str]:

@@ -207,6 +207,8 @@ def _explain_obstacle(obstacle: Obstacle, facts: AdoptionFacts, existing: Unmana
         return "It has more or fewer records than spec.adoption has ids, so it is not adopted."
     if facts.is_same or facts.overwrites or not facts.is_asked:
         return ""
+    if existing.has_ttl_zero:
+        return f"It is not adopted: {existing.difference}."
     if not existing.is_usable:
         return "No RecordSet can say exactly that, so it is not adopted."
     return f"It has {mismatch}, so it is not adopted."

@@ -17,6 +17,7 @@ from kubectl_dns.inputs.options import (
     ConnectionOptions,
     all_namespaces,
     connected,
+    name_servers,
     namespace_of,
 )
 from kubectl_dns.inputs.options import output as output_option
@@ -71,6 +72,7 @@ class Query:
     is_flag=True,
     help="With --problems: query the name servers where the cluster's objects do not show whether a name works.",
 )
+@name_servers
 @output_option("table", "wide", "json", "yaml", "name")
 @all_namespaces
 @connected
@@ -89,6 +91,7 @@ def command(  # noqa: PLR0913 — one argument an option
     problems: bool,
     unmanaged: bool,
     ask: bool,
+    servers: tuple[str, ...],
 ) -> None:
     """List records with their full names, values and states.
 
@@ -106,6 +109,8 @@ def command(  # noqa: PLR0913 — one argument an option
         raise click.UsageError("--unmanaged cannot be used with --problems, --selector, --owner, --state or -o name")
     if ask and not problems:
         raise click.UsageError("--dns needs --problems")
+    if servers and not ask:
+        raise click.UsageError("--name-server needs --problems and --dns")
     namespace = namespace_of(connection, everywhere=all_namespaces)
 
     name = pattern or ""
@@ -121,7 +126,7 @@ def command(  # noqa: PLR0913 — one argument an option
         answer = _read_answer(cluster, namespace, query, tests)
         if problems:
             home = namespace or namespace_of(connection)
-            answer = _keep_problems(answer, _read_problems(cluster, home, namespace, ask=ask), query)
+            answer = _keep_problems(answer, _read_problems(cluster, home, namespace, servers if ask else None), query)
         has_chosen_namespace = all_namespaces or bool(connection.namespace)
         may_look_further = shape != "json" and answer.is_empty and not has_chosen_namespace
         has_others = may_look_further and listing.has_others(cluster, namespace)
@@ -162,11 +167,11 @@ def _keep_problems(answer: report.Answer, every: "ProblemList", query: Query) ->
     return replace(answer, found=found, troubles=_choose_problems(every, query.chosen, found))
 
 
-def _read_problems(cluster: Cluster, home: str, namespace: str, *, ask: bool) -> "ProblemList":
+def _read_problems(cluster: Cluster, home: str, namespace: str, servers: Sequence[str] | None) -> "ProblemList":
     from kubectl_dns.shared.diagnosis.view import read_view  # noqa: PLC0415 — slow imports that only --problems needs
     from kubectl_dns.shared.problems.finding import find_problems  # noqa: PLC0415 — the same
 
-    return find_problems(read_view(cluster, home, None), namespace, () if ask else None, with_copies=True)
+    return find_problems(read_view(cluster, home, None), namespace, servers, with_copies=True)
 
 
 def _choose_problems(every: "ProblemList", chosen: RecordFilter, found: listing.RecordList) -> "ProblemList":

@@ -75,7 +75,9 @@ class RestoreDialogue(Dialogue):
         if self.has_warned or not without_roles:
             return
         self.has_warned = True
-        if without_roles - found.superseded.keys():
+        # An overwritten record is no longer the other cluster's, so only an equal one needs the warning.
+        with_equal_records = {takeover.zone for takeover in records if not takeover.wanted}
+        if (with_equal_records & without_roles) - found.superseded.keys():
             output.say(STILL_OWNED)
         for key in sorted(without_roles & found.superseded.keys()):
             output.say(

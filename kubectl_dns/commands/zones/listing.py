@@ -18,6 +18,7 @@ from kubectl_dns.objects import (
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.times import spell_time
+from kubectl_dns.objects.zone_rules import spell_selector
 from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -28,13 +29,10 @@ from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.zone import AllowedRecords
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
 _SHOWN_ELSEWHERE = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that are not listed, because other status fields report them in more detail."""
-
-_SELECTS = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,7 +183,7 @@ def _describe_zone(
 ) -> ListedZone:
     rules: list[Rule] = []
     for allowed in zone.spec.allowed_record_sets or ():
-        rules += _list_rules(allowed.records, _spell_selector(allowed.namespaces.selector))
+        rules += _list_rules(allowed.records, spell_selector(allowed.namespaces.selector))
     notices = _list_notices(zone)
     if delegated is False:
         notices.append("the parent zone does not delegate to it")
@@ -234,13 +232,6 @@ def _copy_role(zone: Zone) -> Document:
 
 def _list_rules(records: Sequence[AllowedRecords], namespaces: str = "") -> list[Rule]:
     return [Rule(entry.name.pattern, list(entry.types), namespaces) for entry in records]
-
-
-def _spell_selector(selector: LabelSelector) -> str:
-    terms = [f"{key}={value}" for key, value in (selector.match_labels or {}).items()]
-    for expression in selector.match_expressions or ():
-        terms.append(_SELECTS[expression.operator].format(expression.key, ",".join(expression.values or ())))
-    return ",".join(terms)
 
 
 def _ask_for_delegations(zones: Sequence[Zone]) -> dict[ObjectKey, bool | None]:

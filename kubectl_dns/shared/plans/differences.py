@@ -2,10 +2,15 @@
 
 import json
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 
+from pydantic import ValidationError
+
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.zone_rules import describe_records, describe_rule
 from kubectl_dns.shared.plans.changes import PlannedAction, values_of
+from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule
 from libdnsapi.dns._content import read_value
 from libdnsapi.dns._rdata import body_field
 
@@ -17,6 +22,13 @@ class ValueDifference:
     removed: tuple[str, ...]
     added: tuple[str, ...]
     unchanged: int
+
+
+@dataclass(frozen=True, slots=True)
+class _Words:
+    """A field's value, as people would say it."""
+
+    text: str
 
 
 def action(before: Document | None, after: Document) -> PlannedAction:
@@ -52,6 +64,8 @@ def fields(before: Document, after: Document) -> Iterator[tuple[str, object, obj
 
 def shown(value: object) -> str:
     """Return a field's value in one line."""
+    if isinstance(value, _Words):
+        return value.text
     return "unset" if value is None else json.dumps(value, ensure_ascii=False)
 
 
@@ -68,8 +82,41 @@ def _list_differing(path: str, old: object, new: object) -> Iterator[tuple[str, 
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, pair in enumerate(zip(old, new, strict=True)):
             yield from _list_differing(f"{path}[{number}]", *pair)
+    elif _has_objects(old) or _has_objects(new):
+        yield from _list_differing_entries(path, old, new)
     else:
         yield path, old, new
+
+
+def _has_objects(value: object) -> bool:
+    return isinstance(value, list) and any(isinstance(entry, dict) for entry in value)
+
+
+def _list_differing_entries(path: str, old: object, new: object) -> Iterator[tuple[str, object, object]]:
+    """Yield the entries that a list has lost or gained, such as a Zone's rules. The others would only hide them."""
+    if not (isinstance(old, list | None) and isinstance(new, list | None)):
+        yield path, old, new
+        return
+    before = old or []
+    added = dict(enumerate(new or []))
+    for number, entry in enumerate(before):
+        twin = next((position for position, other in added.items() if other == entry), None)
+        if twin is None:
+            yield f"{path}[{number}]", _put_into_words(path, entry), None
+        else:
+            del added[twin]
+    for number, entry in added.items():
+        yield f"{path}[{number}]", None, _put_into_words(path, entry)
+
+
+def _put_into_words(path: str, entry: object) -> object:
+    """Return a Zone's rule, or a part of one, in words. Other entries and invalid ones stay as they are."""
+    with suppress(ValidationError):
+        if path == "allowedRecordSets":
+            return _Words(describe_rule(AllowedRecordSetsRule.model_validate(entry)))
+        if path.startswith("allowedRecordSets") and path.endswith(".records"):
+            return _Words(describe_records(AllowedRecords.model_validate(entry)))
+    return entry
 
 
 def _index_by_meaning(spec: Document) -> dict[object, str]:

@@ -16,9 +16,11 @@ from kubectl_dns.shared.plans.references import read_new_class
 from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api._dnssec import SIGNED, UNSIGNED
 from libdnsapi.api._domains import is_below, relative_name
+from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
+from libdnsapi.dns._child_zones import explain_impossible_ds
 from libdnsapi.dns._dnssec import fits
 from libdnsapi.dns._followers import class_visibility
 from libdnsapi.dns._other_zones import ZoneVisibility
@@ -146,6 +148,8 @@ class _Chains:
             return change
         if zone.spec.dnssec is None:
             return change.with_notes(REMOVED)
+        if lacks_signing_reports(zone.spec.provider.name):
+            return change  # nothing is watched, and the Zone has a warning that says so
         if state and (obstacle := self._find_obstacle(zone, change.stored_zone)):
             return change.warned(NO_STATE.format(obstacle))
         return change.with_notes(EFFECTS[state]) if state in EFFECTS else change  # a later release may have more states
@@ -177,6 +181,8 @@ class _Chains:
     def _note_ds(self, change: PlannedChange, place: Place, claim: RecordSet) -> PlannedChange:
         if claim.child_key is not None:
             child = self._context.zone(claim.child_key)
+            if child is not None and (obstacle := explain_impossible_ds(child)):
+                return change.warned(obstacle)
             is_unwatched = child is not None and child.spec.dnssec is None and child.status.dnssec is None
             return change.warned(UNWATCHED) if is_unwatched and change.before is None else change
 

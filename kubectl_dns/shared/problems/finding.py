@@ -7,7 +7,7 @@ from dataclasses import replace
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.models import Zone
-from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, SourceName
+from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Kind, SourceName
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
 from kubectl_dns.shared.diagnosis.explanation import Action, Explanation, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair
@@ -170,9 +170,22 @@ def _find_unread_kinds(view: View, namespace: str) -> list[UnreadKinds]:
     for kind in KINDS:
         if kind is CERTIFICATE:
             continue
-        if cause := view.context.reader.find_gap(kind, namespace):
+        cause = view.context.reader.find_gap(kind, namespace)
+        if cause is None:
+            continue
+        # Most teams may not list some kinds that they never use. Naming those would only raise doubts.
+        is_closed_to_team = cause is GapCause.NO_RIGHTS and bool(namespace)
+        if not is_closed_to_team or _may_be_used(kind, view, namespace):
             names_by_cause[cause].append(kind.name)
     return [UnreadKinds(cause, names, namespace) for cause, names in names_by_cause.items()]
+
+
+def _may_be_used(kind: Kind, view: View, namespace: str) -> bool:
+    """Return True if a RecordSet or an Event of a namespace names an object of a kind."""
+    for claim, record in view.pairs:
+        if record.owner.namespace == namespace and any(key.kind == kind.name for key in marks.contributors(claim)):
+            return True
+    return view.context.reader.may_have_events(kind, namespace)
 
 
 def _find_closed_zones(view: View, pairs: Sequence[Pair]) -> Iterator[str]:

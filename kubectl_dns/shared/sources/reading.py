@@ -113,6 +113,12 @@ class SourceReader:
             self._events[path] = [read_stored(Event, document) for document in documents]
         return self._events[path]
 
+    def may_have_events(self, kind: Kind, namespace: str) -> bool:
+        """Return True if a namespace has an Event about an object of a kind, or if its Events may not be read."""
+        query = urlencode({"fieldSelector": f"involvedObject.kind={kind.name}", "limit": 1})
+        answer = self._get(f"{collection('events', namespace, 'v1')}?{query}")
+        return isinstance(answer, int) or bool(answer["items"])
+
     def granted(self, namespace: str) -> list[ZoneGrantSpec]:
         """Return the specs of a namespace's ZoneGrants."""
         return self._grants.read_granted(namespace)

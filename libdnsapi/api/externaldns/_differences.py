@@ -131,7 +131,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         _ANY,
     ),
     Difference.APEX: Explanation(
-        "publishes the apex of a zone like any other name",
+        "publishes the apex of a zone if the Zone's rules allow it",
         "skips the apex if NS is among its managed types, and writes no marker that would be outside the zone",
         "After the switch, `migrate status` prints the command that takes an unmarked record over",
         Effect.ADDS | Effect.UNMARKED,
@@ -251,7 +251,8 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         _ANY,
     ),
     Difference.LIVE_CNAME: Explanation(
-        "keeps a live CNAME or alias while its object asks for it, and refuses the records that would replace it",
+        "keeps a live CNAME or alias while its object asks for it, and refuses the records that would replace it; "
+        "only addresses in `target` replace a CNAME from another object's status",
         "deletes the CNAME when the name also gets addresses",
         "Remove the CNAME's entry or target from the object",
         _ANY,

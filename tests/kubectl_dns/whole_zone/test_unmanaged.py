@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import Callable
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -149,3 +150,15 @@ def test_an_import_says_that_it_joins_the_strings_of_a_text(start: Start) -> Non
     assert [new["spec"]["txt"]["values"] for new in yaml.safe_load_all(done.out)] == [["part1part2"]]
     assert "its strings are joined into one text" in done.err
     assert "can say exactly" not in done.err + exported.err
+
+
+def test_a_plan_says_that_a_ttl_of_0_prevents_an_adoption(start: Start, tmp_path: Path) -> None:
+    start(replace(LEGACY, ttl=0))
+    manifest = record_set(ZONE.namespace, "legacy", "A", "203.0.113.9")
+    manifest["spec"]["adoption"] = {"enabled": True}
+    file = tmp_path / "legacy.yaml"
+    file.write_text(yaml.safe_dump(manifest))
+
+    said = " ".join(called("plan", f"--filename={file}").out.split())
+
+    assert "It is not adopted: its TTL is 0, and the lowest that a RecordSet can have is 1." in said

@@ -109,3 +109,18 @@ async def test_only_an_active_child_is_said_to_lose_its_delegation(role: str, is
     entry, review = BY_PATH["/warn-dns-appthrust-io-v1alpha1-zone"], deletion(zone)
     async with lookup(cluster(published(following()), zones=(zone,))) as asked:
         assert ("is withdrawn" in str(entry.delete(review, await asked.gather(entry, review)).warnings)) is is_told
+
+
+@pytest.mark.parametrize(
+    ("provider", "domain", "is_told"),
+    [("azure", "eu", True), ("bridge", "eu", True), ("google", "eu", False), ("azure", "us", False)],
+)
+async def test_who_asks_for_a_ds_that_can_never_come_is_told(provider: str, domain: str, is_told: bool) -> None:
+    zone = changed(child(spec__domainName=f"{domain}.example.com"), spec__provider__name=f"{provider}.dns.appthrust.io")
+    body: JsonObject = {"fromZone": {"namespace": "team-b", "name": "eu"}}
+    claim = changed(following("dns-platform"), spec__type="DS", spec__rdata=body)
+    del claim["spec"]["ns"]
+
+    found = await warnings(cluster(zones=(zone,)), creation(claim))
+
+    assert ["Write the DS into spec.rdata.values" in warning for warning in found] == [True] * is_told

@@ -15,7 +15,7 @@ from webhook.validators.snapshot import Snapshot
 from webhook.validators.zone import validate_spec
 
 
-@pytest.mark.parametrize("package", ["rfc2136_controller", "bridge_controller"])
+@pytest.mark.parametrize("package", ["rfc2136_controller", "bridge_controller", "azure_controller"])
 @pytest.mark.parametrize("dnssec", [None, {}, {"state": "Signed"}, {"state": "Unsigned"}])
 def test_only_a_state_is_refused_and_the_message_has_its_path(package: str, dnssec: JsonObject | None) -> None:
     file = Path(__file__).parents[3] / "providers" / package / "provider.yaml"
@@ -24,3 +24,5 @@ def test_only_a_state_is_refused_and_the_message_has_its_path(package: str, dnss
     snapshot = Snapshot(contracts={name: compile_contract(provider, InterpretingEngine())})
     answer = validate_spec(creation(zone(spec__provider={"name": name, "version": "v1alpha1"}, **field)), snapshot)
     assert (answer.allowed, "spec.dnssec.state" in message(answer.problems)) == (not dnssec, bool(dnssec))
+    cannot_work = dnssec == {} and package != "rfc2136_controller"
+    assert any("spec.dnssec cannot work" in warning for warning in answer.warnings) is cannot_work

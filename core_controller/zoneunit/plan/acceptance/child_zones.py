@@ -15,7 +15,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.dns._child_zones import child_mismatch, is_failing, name_servers
+from libdnsapi.dns._child_zones import child_mismatch, explain_impossible_ds, is_failing, name_servers
 from libdnsapi.dns._dnssec import fits
 
 
@@ -116,7 +116,7 @@ def child_verdict(facts: ClaimFacts) -> Verdict | None:
         advice = (
             "see its status" if zone.spec.dnssec or zone.status.dnssec else "it needs spec.dnssec, even an empty one"
         )
-        cause = f"Waiting for the DS of Zone {key}; {advice}."
+        cause = explain_impossible_ds(zone) or f"Waiting for the DS of Zone {key}; {advice}."
     else:
         cause = f"Waiting for the name servers of Zone {key}; see its status."
     stays = (

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.status.undelegated import list_reports_about
 from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
+from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import ZONES, Zone, ZoneStatus
 from libdnsapi.api.meta import reference_to
@@ -32,9 +33,19 @@ def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Ite
             yield Advice(
                 WarningReason.INSECURE_DELEGATION,
                 f"{parent.spec.domain_name} is signed, but has no DS for {domain}, so resolvers cannot validate it. "
-                "Give this Zone spec.dnssec, and add a DS RecordSet with rdata.fromZone to the parent.",
+                + _advise_signing(zone),
             )
             return
+
+
+def _advise_signing(zone: Zone) -> str:
+    """Return the step that is left for an unsigned child."""
+    if lacks_signing_reports(zone.spec.provider.name):
+        return "Sign the zone at its provider, and add a DS RecordSet with rdata.values to the parent."
+    if zone.spec.dnssec is None:
+        return "Give this Zone spec.dnssec, and add a DS RecordSet with rdata.fromZone to the parent."
+    step = "Turn on its signing" if zone.spec.dnssec.state is None else "Set spec.dnssec.state to Signed"
+    return f"{step}. The parent needs a DS RecordSet with rdata.fromZone, unless it has one."
 
 
 def _is_stalled(zone: Zone, signing: DNSSECStatus) -> bool:

@@ -7,6 +7,7 @@ from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, 
 from libdnsapi.api._source_advice import SOURCES
 from libdnsapi.api.advice import AUTHOR, NOTHING, OPERATOR
 
+GATEWAY_OWNER = "owner of the Gateway"
 NOT_WRITTEN = "RecordSetNotWritten"
 _FOR_THE_OPERATOR = {
     "AddressesNotRead",
@@ -22,10 +23,12 @@ _FOR_THE_OPERATOR = {
     "PipelineDeleted",
     "PipelineNotValid",
     "PodsNotRead",
+    "RoutingPolicyNotSupported",
     "WebhookUnreachable",
     "ZoneNotFound",
 }
 """The reasons that lie in a pipeline or in the settings of the sources."""
+_FOR_THE_GATEWAYS_OWNER = {"GatewayWithoutAddress"}
 _LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 
 
@@ -58,4 +61,10 @@ def advice(reason: str, own_step: str = "") -> Action | None:
         return Action(AUTHOR, f"{own_step}.")
     if reason not in SOURCES or SOURCES[reason].action == NOTHING:
         return None
-    return Action(OPERATOR if reason in _FOR_THE_OPERATOR else AUTHOR, _LINK.sub(r"\1", SOURCES[reason].action))
+    return Action(_find_actor(reason), _LINK.sub(r"\1", SOURCES[reason].action))
+
+
+def _find_actor(reason: str) -> str:
+    if reason in _FOR_THE_OPERATOR:
+        return OPERATOR
+    return GATEWAY_OWNER if reason in _FOR_THE_GATEWAYS_OWNER else AUTHOR

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
 
+from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
@@ -60,6 +61,8 @@ class RelatedZone:
     children: Mapping[str, ChildReport] = field(default_factory=dict, compare=False)
     """Those of its reports that are about DNSSEC, by domain."""
     is_followed: bool = False
+    lacks_reports: bool = False
+    """True if its provider never reports keys."""
 
     @property
     def had_dnssec(self) -> bool:
@@ -72,8 +75,16 @@ class RelatedZone:
         zone, status = unit.spec.zone, unit.status.zone or ZoneTargetStatus()
         children = {child.domain_name: child for child in status.child_zones or () if child.dnssec is not None}
         servers = server_names(with_vanity_servers(status.name_servers, zone.dnssec))
-        has_dnssec, is_followed = zone.dnssec is not None, bool(zone.followed)
-        return cls(unit.metadata.uid, zone.domain_name, servers, has_dnssec, status.dnssec, children, is_followed)
+        return cls(
+            unit.metadata.uid,
+            zone.domain_name,
+            servers,
+            has_dnssec=zone.dnssec is not None,
+            signing=status.dnssec,
+            children=children,
+            is_followed=bool(zone.followed),
+            lacks_reports=lacks_signing_reports(unit.spec.provider.name),
+        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -393,3 +393,13 @@ def test_two_hundred_owners_fit_and_too_many_are_refused_in_plain_words() -> Non
 
     assert init(" ".join([AWS, *owners[:200]])).out.count("pattern:") == 200
     assert "a Zone has at most 1000 rules" in init(" ".join([AWS, *owners])).err
+
+
+def test_a_follower_admits_teams_by_the_options_that_its_advice_names() -> None:
+    follower = f"{GOOGLE} --follows example.com"
+    assert "--owner, --subdomains or --all-namespaces" in " ".join(init(follower).err.split())
+
+    rules = printed(f"{follower} --all-namespaces")["Zone"]["spec"]["allowedRecordSets"]
+
+    assert rules == printed(f"{GOOGLE} --all-namespaces")["Zone"]["spec"]["allowedRecordSets"]
+    assert "the leader's options" not in " ".join(init(f"{follower} --all-namespaces").err.split())

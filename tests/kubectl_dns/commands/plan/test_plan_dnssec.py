@@ -167,3 +167,13 @@ def test_a_type_and_a_state_of_a_later_release_end_no_plan(monkeypatch: pytest.M
     ended = called("plan", "-f", tmp_path / "new", "--old", tmp_path / "old", "--namespace=dns")
 
     assert (ended.status, ended.out.count(" LATER "), "stays at least 5m" in ended.out) == (0, 2, True), ended
+
+
+def test_a_plan_advises_no_spec_dnssec_for_a_child_whose_provider_reports_no_keys(tmp_path: Path) -> None:
+    at_azure = child(spec__dnssec=ABSENT, status__dnssec=ABSENT, spec__provider__name="azure.dns.appthrust.io")
+    staying = [PUBLIC, at_azure, NS]
+
+    said = " ".join(planned(tmp_path, [*staying, DS], staying).out.split())
+
+    assert "Write the DS into spec.rdata.values instead." in said
+    assert UNWATCHED not in said

@@ -217,3 +217,19 @@ def test_a_change_of_an_azure_alias_shows_the_whole_id_only_if_needed(
         for each in (("a", "old"), (group, name))
     )
     assert shown in planned(tmp_path, [after], [before]).out
+
+
+def test_a_changed_list_of_rules_shows_only_what_differs_in_words(tmp_path: Path) -> None:
+    before = shared("www")
+    [rule] = before["spec"]["allowedRecordSets"]
+    more_names = rule | {"records": [*rule["records"], {"name": {"pattern": "api"}, "types": ["A", "TXT"]}]}
+    with_rule = changed(before, spec__allowedRecordSets=[build_open_rule(), rule])
+
+    def show(old: Document, new: Document) -> str:
+        return " ".join(planned(tmp_path, [new], [old]).out.split())
+
+    words = "all namespaces may use any host name, but no apex or wildcard (A,AAAA,CNAME)"
+    assert f"allowedRecordSets[0] unset -> {words}" in show(before, with_rule)
+    assert f"allowedRecordSets[0] {words} -> unset" in show(with_rule, before)
+    assert "www" not in show(before, with_rule)
+    assert "records[1] unset -> api (A,TXT)" in show(before, changed(before, spec__allowedRecordSets=[more_names]))

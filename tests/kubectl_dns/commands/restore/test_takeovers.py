@@ -132,3 +132,12 @@ def test_a_policy_of_a_later_release_grants_no_removal(namespaces: Document, mon
     ended = called("restore", "--timeout=0", "--replace-other-types", "--dry-run")
 
     assert (ended.status, "policy cannot be checked, because" in ended.out, "removes:" in ended.out) == (1, True, False)
+
+
+@pytest.mark.parametrize("is_equal", [False, True])
+def test_only_an_equal_record_brings_the_warning_of_another_cluster(
+    monkeypatch: pytest.MonkeyPatch, *, is_equal: bool
+) -> None:
+    served(monkeypatch, offering(wanted=None) if is_equal else offering())
+    ended = called("restore", "--dry-run", "--timeout=0")
+    assert ("equal" in ended.out, "keeps owning an equal record" in ended.err) == (is_equal, is_equal)

@@ -27,6 +27,7 @@ def test_a_recreated_namespace_counts_what_the_earlier_one_left(monkeypatch: pyt
 
     assert "team-a uses 5 of 5 record sets." in said
     assert "4 of them have no RecordSet" in said
+    assert "A deleted record goes by itself after the Zone's delay." in said
 
 
 @pytest.mark.parametrize(("other", "used"), [("*", 1), ("*.elsewhere", 2), ("shop", 2)])

@@ -106,6 +106,8 @@ class _Delegation:
         asked_at = self.report.asked_at or self.now
         is_read = signing is not None and signing.keys is not None and asked_at in (signing.answers or ())
         if not is_read:
+            if zone.has_dnssec and zone.lacks_reports:
+                return Wait(WaitCause.UNREPORTED_KEYS)
             if zone.had_dnssec:
                 return Wait(WaitCause.CHILD_KEYS)
             if self.until(asked_at + ANSWER_TIME):

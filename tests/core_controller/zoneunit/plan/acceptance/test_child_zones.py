@@ -25,7 +25,7 @@ from tests.core_controller.zoneunit.families import (
     servers,
     warnings,
 )
-from tests.core_controller.zoneunit.objects import ZONE, Body, allow, condition, record_set, zone
+from tests.core_controller.zoneunit.objects import ALL_TYPES, ZONE, Body, allow, condition, provider, record_set, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, items, message, words
 from tests.core_controller.zoneunit.world import World
 
@@ -266,3 +266,20 @@ async def test_a_child_must_be_public_and_have_the_domain(domain: str, reported:
 async def test_a_followed_delegation_hides_the_names_below_it() -> None:
     world = await delegated(record_set("www.team"))
     assert warnings(world, ObjectKey("platform", "www.team")) == ["HiddenByDelegation"]
+
+
+@pytest.mark.parametrize("dnssec", [None, {}])
+async def test_a_ds_that_can_never_come_names_the_way_that_works(dnssec: JsonObject | None) -> None:
+    world = prepared()
+    at_azure = {"name": "azure.dns.appthrust.io", "version": "v1alpha1"}
+    ds = delegation(type="DS", ns=None, rdata={"fromZone": {"name": CHILD.name}})
+    with_ds = provider({"recordSet": {"supportedTypes": ALL_TYPES, "rdataTypes": ["DS"]}})
+    world.put(with_ds, zone(allowedRecordSets=[allow(".*", "DS")]), ds)
+    world.put(zone(CHILD, domainName="team.example.com", provider=at_azure, dnssec=dnssec))
+    await world.settle()
+    assert "Write the DS into spec.rdata.values instead" in message(world, NS)
+    assert ("remove that Zone's spec.dnssec" in message(world, NS)) is (dnssec is not None)
+
+    world.put(delegation(type="DS", ns=None, rdata={"values": [f"1 13 2 {'ab' * 32}"]}))
+    await world.settle()
+    assert words(world, NS) == PROGRAMMED

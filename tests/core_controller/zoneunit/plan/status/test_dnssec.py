@@ -57,3 +57,26 @@ def test_another_state_or_ds_has_an_event(old: object, new: object, warns: list[
     before, after = (Zone.model_validate(changed(ZONE, status={"dnssec": one})) for one in (old, new))
 
     assert [one.warning for one in signing_events(before, after.status)] == warns
+
+
+@pytest.mark.parametrize(
+    ("provider", "asked", "step"),
+    [
+        ("route53", None, "Give this Zone spec.dnssec"),
+        ("rfc2136", {}, "Turn on its signing."),
+        ("route53", {"state": "Unsigned"}, "Set spec.dnssec.state to Signed."),
+        ("azure", None, "rdata.values"),
+    ],
+)
+def test_an_insecure_child_gets_the_step_that_is_left(provider: str, asked: object, step: str) -> None:
+    report = {"domainName": "example.net", "delegatedAt": "example.net", "nameServers": ["ns"]}
+    conditions = [PROGRAMMED | {"lastTransitionTime": "2026-03-01T00:00:00Z"}]
+    parent = Zone.model_validate(
+        changed(ZONE, status={"conditions": conditions, "childZones": [report], "dnssec": READY})
+    )
+    manifest = changed(ZONE, spec__domainName="example.net", spec__dnssec=asked, status={"nameServers": ["NS."]})
+    child = Zone.model_validate(changed(manifest, spec__provider__name=f"{provider}.dns.appthrust.io"))
+
+    [advice] = signing_advice(child, child.status, [parent])
+
+    assert step in advice.message

@@ -1,18 +1,19 @@
 """A child Zone that has a follower: which DS its parent publishes, and which NS the history takes for its own."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._dnssec import DSReport, SigningReport
 from libdnsapi.api.dns._followers import ApexServers
-from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
+from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.engine._history.recorder import _leads_to
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _find_ds_wait
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from tests.apiserver.manifests import ZONE_UNIT, changed
 from tests.libdnsapi.dns.keys import DS, KEY
 
 NOW, DOMAIN = datetime(2026, 3, 1, tzinfo=UTC), "example.net"
@@ -53,3 +54,26 @@ def test_a_ds_must_fit_the_leader_on_server_a_and_its_follower(
 def test_the_history_recognises_a_delegation_to_both_providers(servers: str, leads: bool) -> None:
     zone = ZoneTargetStatus(name_servers=("a",), apex_servers=ApexServers(added=("b",)))
     assert _leads_to(delegation(servers), zone) is leads
+
+
+@pytest.mark.parametrize(
+    ("provider", "dnssec", "cause"),
+    [("azure", {}, WaitCause.UNREPORTED_KEYS), ("azure", None, None), ("google", {}, WaitCause.CHILD_KEYS)],
+)
+def test_a_written_ds_enters_once_a_child_without_reports_has_no_spec_dnssec(
+    provider: str, dnssec: object, cause: WaitCause | None
+) -> None:
+    unit = changed(
+        ZONE_UNIT,
+        spec__provider__name=f"{provider}.dns.appthrust.io",
+        spec__zone__dnssec=dnssec,
+        status={"zone": {"nameServers": ["a"]}},
+    )
+    zones = [RelatedZone.of(ZoneUnit.model_validate(unit))]
+    name = _Delegation(
+        NameDraft(DOMAIN, (delegation("a"),)), DSReport(asked_at=NOW), zones, [], NOW + timedelta(hours=1)
+    )
+
+    wait = _find_ds_wait(name, RecordSet(RecordKey(DOMAIN, "DS"), 60, (DS,)))
+
+    assert (wait and wait.cause) == cause
