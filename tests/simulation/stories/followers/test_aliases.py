@@ -199,7 +199,7 @@ def test_the_cname_waits_with_its_aliases_if_no_address_stays() -> None:
     with copied_alias(SIX) as s:
         s.owner.protect("5m")
         s.tenants.delete(WWW, SIX)
-        assert settled(s) == OLD
+        assert (settled(s), state(s)) == (OLD, ("Equal", 2, 0))
         assert settled(s, 400) == []
 
 
