@@ -1,5 +1,10 @@
 """Sentences that core and the provider controllers both say about held deletions."""
 
+FOR_PREVIEWS = (
+    " If these are preview environments, make them disposable in spec.quotas; `kubectl dns confirm` shows how."
+)
+"""The sentence to append to a hold that the number of deletions has caused."""
+
 
 def advise_choice(namespaces: int | None) -> str:
     """Return the sentences to append if a hold has the deletions of several namespaces, or ""."""

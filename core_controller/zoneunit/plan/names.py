@@ -33,6 +33,7 @@ from core_controller.zoneunit.plan.ownership.new_claims import decide_newcomer
 from core_controller.zoneunit.plan.ownership.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership.quotas import store_totals
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
+from core_controller.zoneunit.plan.ownership.waiting_line import tell_who_is_next
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
@@ -126,6 +127,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     offer_due_records,
     # What happens to each RecordSet?
     _decide_claims_without_item,
+    tell_who_is_next,
     hand_over_pipeline_records,
     _decide_claims_with_item,
     annotate_displaced_copies,

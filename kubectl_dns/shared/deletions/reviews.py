@@ -42,9 +42,12 @@ def confirmation(cluster: Cluster, key: ObjectKey, name: str) -> Confirmation:
     zone = reading.get_object(cluster, Zone, key)
     going = deletions.read_deletions(cluster, zone, name)
     if going.count:
-        notes = [*_list_notes(going, zone), *unsaved.warning(going.record_sets, zone, "confirming")]
+        warning = unsaved.warning(going.record_sets, zone, "confirming")
+        notes = [*_list_notes(going, zone), *warning]
         if not name:
             notes += _advise_on_followers(cluster, key)
+        if not name and not warning:  # records that somebody has tried to save are no previews
+            notes += _advise_on_previews(going, zone)
     elif name:
         notes = [f"No deletion of {name} waits in Zone {key}."]
     elif zone_facts.delays_deletions(zone):
@@ -98,6 +101,30 @@ def _advise_on_followers(cluster: Cluster, leader: ObjectKey) -> Iterator[str]:
                 f"The follower {name} has its own guard, which may hold the same deletions. "
                 f"When the records are gone here, run: {spell_dns('confirm', name)}"
             )
+
+
+def _advise_on_previews(going: Deletions, zone: Zone) -> Iterator[str]:
+    """Yield how to prevent the next hold, if disposable namespaces would have prevented this one."""
+    other_causes = {WarningReason.RESTORE_UNFINISHED, WarningReason.OTHER_CLUSTER_ACTIVE}
+    if not going.since or zone.metadata.deleting or not other_causes.isdisjoint(zone_facts.warnings(zone)):
+        return
+    # A follower's copies are as disposable as their originals, and the records of a Zone's own namespace never are.
+    if zone.leader_key is not None or count_namespaces(going.record_sets).keys() == {zone.key.namespace}:
+        return
+
+    if names := [quota.name for quota in zone.spec.quotas or () if quota.disposable]:
+        step = f"give their namespaces the labels that the disposable quota {names[0]} selects"
+    else:
+        label = "dns-preview"
+        entry = f'{{name: previews, namespaces: {{selector: {{matchLabels: {{{label}: "true"}}}}}}, disposable: true}}'
+        step = (
+            f"add `{entry}` to spec.quotas of the Zone, or of the pipeline that made it, and create their "
+            f"namespaces with the label {label}=true"
+        )
+    yield (
+        f"If these are preview environments, they need not start a hold: {step}. Only new records become "
+        "disposable, so delete the remaining previews before you confirm."
+    )
 
 
 def _name_namespaces(going: Deletions, zone: Zone) -> Iterator[str]:

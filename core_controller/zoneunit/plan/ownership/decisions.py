@@ -35,6 +35,8 @@ class ClaimDecision:
     """A Programmed condition from core that replaces the provider's. It says why a deletion is not passed on yet."""
     due_in: timedelta | None = None
     """If set, the name is decided again in each pass, and after this time at the latest."""
+    is_behind: bool = False
+    """True if the claim waits for a deleted record, but another RecordSet has or gets the name after that."""
 
     @property
     def awaits_finalizer(self) -> bool:

@@ -11,6 +11,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.deletion.due import waiting_deletions
 from core_controller.zoneunit.plan.deletion.outages import outage_advice
 from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.orphans import orphan_advice
 from core_controller.zoneunit.plan.ownership.restores import restore_advice
 from core_controller.zoneunit.plan.status.dnssec import signing_advice, wrong_ds
@@ -22,7 +23,7 @@ from core_controller.zoneunit.plan.status.same_values import SharedRecord, share
 from core_controller.zoneunit.plan.status.undelegated import delegation_advice
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
-from libdnsapi.api._held_deletions import advise_choice, deleted_before
+from libdnsapi.api._held_deletions import FOR_PREVIEWS, advise_choice, deleted_before
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._active_passive import OtherActive
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
@@ -63,19 +64,24 @@ of their conflict, and the end of a wildcard's answer has its own.
 
 
 def with_notices(
-    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, status: RecordSetStatus, shared: SharedRecord | None
+    snapshot: UnitSnapshot,
+    group: NameGroup,
+    decision: ClaimDecision,
+    status: RecordSetStatus,
+    shared: SharedRecord | None,
 ) -> RecordSetStatus:
     """Return a RecordSet's status with its full name, values and warnings.
 
     A settled status from an earlier release gets these fields only with its next change, or from the backfill.
     """
+    facts = decision.facts
     claim = facts.claim
     was = claim.status
     if claim.metadata.deleting:
         name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
     else:
         name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
-        takeover = takeover_advice(snapshot, group, facts, status.conditions)
+        takeover = () if decision.is_behind else takeover_advice(snapshot, group, facts, status.conditions)
         about_shared = _shared_advice(snapshot, group, facts, shared) if shared is not None else ()
         about_own = _record_set_advice(snapshot, group, facts, name, delegation)
         warnings = _as_warnings(chain(takeover, about_shared, about_own))
@@ -273,6 +279,8 @@ def _zone_advice(zone: Zone, status: ZoneStatus) -> Iterator[Advice]:
         waits, them = ("deletion waits", "this one") if deletions.count == 1 else ("deletions wait", "these")
         message = f"{deletions.count} {waits} for a confirmation. To confirm exactly {them}, set the annotation "
         gone = advise_choice(deletions.namespace_count) + deleted_before(deletions.already_deleted)
+        if (deletions.namespace_count or 0) > 1 and not zone.metadata.deleting:
+            gone += FOR_PREVIEWS
         yield Advice(
             WarningReason.DELETIONS_HELD, f"{message}{CONFIRM_DELETIONS_ANNOTATION}={deletions.token}.{other}{gone}"
         )

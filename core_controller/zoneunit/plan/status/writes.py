@@ -114,7 +114,7 @@ def _build_record_set_status(
         status = status.model_copy(update={field: values})
     if last_edit := find_last_edit(snapshot, decision.facts):
         status = status.model_copy(update={"last_edit": last_edit})
-    return with_notices(snapshot, group, decision.facts, status, shared)
+    return with_notices(snapshot, group, decision, status, shared)
 
 
 def _find_refused_release(snapshot: UnitSnapshot, decision: ClaimDecision) -> Verdict | None:

@@ -42,6 +42,7 @@ def test_the_common_advice_fits_a_screen_and_ends_with_the_next_command(options:
         ("--set sources.enabled=true", f"{AWS} --pipeline", AWS),
         ("add --zone-id", AWS, f"{AWS} --zone-id Z1"),
         ("To admit teams", AWS, f"{AWS} --all-namespaces"),
+        ("disposable", f"{AWS} --all-namespaces", AWS),
         ("WARNING: rules add up", f"{AWS} --all-namespaces --owner shop", f"{AWS} --all-namespaces"),
         ("WARNING: rules add up", f"{AWS} --all-namespaces --owner shop", f"{AWS} --owner shop"),
         ("Cloudflare's proxy", f"{CLOUDFLARE} --pipeline --cloudflare-proxied", f"{CLOUDFLARE} --pipeline"),

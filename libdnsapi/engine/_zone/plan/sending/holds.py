@@ -7,6 +7,7 @@ from itertools import chain
 
 from libdnsapi.api import names as api_names
 from libdnsapi.api._chosen_deletions import is_chosen, read_choices
+from libdnsapi.api._held_deletions import FOR_PREVIEWS
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._held_namespaces import MOST_HELD_NAMESPACES, HeldNamespace
 from libdnsapi.api.dns.notices import HeldDeletions
@@ -78,6 +79,8 @@ def _report_hold(
         cause = WaitCause.RESTORED_DELETION
     report_waiting(verdict.held, snapshot, work, cause)
     message = outcomes.held_message(work.held, protected=case.protected, other_active=snapshot.state.other_active)
+    if cause is WaitCause.CONFIRMATION and not snapshot.unit.metadata.deleting:
+        message += FOR_PREVIEWS
     _tell_of_held(snapshot, guard, message, work)
 
 

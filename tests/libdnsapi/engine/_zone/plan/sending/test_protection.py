@@ -119,7 +119,7 @@ async def test_the_event_names_the_token_of_all_that_is_held_in_the_end() -> Non
         token = world.zone_message().partition("confirm-deletions=")[2]
         told = [event.note for event in world.events if event.reason == "Route53DeletionsHeld"]
         assert len(told) == count - 4
-        assert told[-1].endswith(token)
+        assert told[-1].partition(" If these are preview environments")[0].endswith(token)
 
 
 async def test_what_is_held_says_the_same_however_many_follow() -> None:
