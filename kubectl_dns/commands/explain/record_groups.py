@@ -10,7 +10,7 @@ from kubectl_dns.objects import grants, problems, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
-from kubectl_dns.shared.diagnosis import refusals, relations, targets
+from kubectl_dns.shared.diagnosis import handovers, refusals, relations, targets
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.groups import Group
 from kubectl_dns.shared.diagnosis.record_index import Pair
@@ -117,6 +117,7 @@ def _explain_owner(
         sources=authors,
         source_actions=[finding.action for finding in of_sources if finding.action],
         own_action=refusal.action,
+        handover=handovers.advise_holder(record, view) if group.waiting_for(record) else None,
         is_asked_for=any(_asks_for(request, record) for request in subject.requests),
     )
     if zone is None:

@@ -76,6 +76,8 @@ class Explanation:
     """The advice for faults of these objects."""
     own_action: Action | None = None
     """The advice for the RecordSet's reason, if there is better than the general one."""
+    handover: Action | None = None
+    """The advice for giving the name of a live record set to a team that waits for it."""
     excuse: Result | None = None
     """Why the RecordSet needs nobody although it is not live, or UNKNOWN."""
     is_asked_for: bool = False
@@ -118,7 +120,10 @@ class Explanation:
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record
             remedies = self._remedies()
-        return [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
+        actions = [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
+        if self.handover is not None and self.handover not in actions:
+            actions.append(self.handover)
+        return actions
 
     def _advise_waiting_record(self) -> list[Action]:
         """Return the advice if the record has lost its RecordSet, or the RecordSet waits for such a record."""

@@ -15,6 +15,7 @@ from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_step
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import excuses, marks
 from kubectl_dns.shared.diagnosis.view import View
+from kubectl_dns.shared.diagnosis.waits import FOLLOW_MESSAGE
 from kubectl_dns.shared.problems.model import SHOWN, Doubt, Problem, ProblemList, UnreadKinds
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._dnssec import SigningState
@@ -127,17 +128,18 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     cause = found.stopped or next(warnings, None)
     if not found.actions and cause is not None and cause.reason == WarningReason.SHARED_NAME:
         action = Action(ZONE_OWNER, cause.message)  # only the controller knows whose the other record is
+    message = cause.message if cause else record.summary.message
     return Problem(
         subject=SourceName("RecordSet", *record.owner),
         name=record.name,
         type=record.title,
         zone=record.zone,
         reason=record.problem,
-        message=cause.message if cause else record.summary.message,
+        message=message,
         actor=action.who,
         record=record,
         sources=sources,
-        next_step=action.text,
+        next_step=action.text.replace(FOLLOW_MESSAGE, message),
     )
 
 

@@ -8,9 +8,10 @@ from functools import partial
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers, reading, zone_facts
+from kubectl_dns.objects import claims, ledgers, reading, rivals, zone_facts
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.comparing import has_role
 from kubectl_dns.shared.takeovers.folding import Note
@@ -126,17 +127,23 @@ def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[S
     states = _sort_zones(zones, offers)
     live_ledgers = [ledger for ledger in found if ledger.key in states.live]
     quotas = survey_quotas(zones, live_ledgers, record_sets, sees_all=sees_all)
+    obstacles = states.obstacles | _find_conflicts(published, states.live)
+    undecided = _find_undecided(found, record_sets, states.live)
+    for claim, text in _list_reserved_out(live_ledgers, record_sets):
+        obstacles.setdefault(claim.zone_key, []).append(text)
+        undecided[claim.zone_key].discard(claim.key)
+
     survey = Survey(
         listed=offers,
         uncompared=frozenset(states.pending | quotas.pending),
-        obstacles=states.obstacles | _find_conflicts(published, states.live),
+        obstacles=obstacles,
         sees_all=sees_all,
         staying=staying,
         with_roles=frozenset(key for key, zone in zones.items() if zone.spec.active_passive is not None),
         quotas=quotas,
         superseded=_find_superseded(zones),
     )
-    return survey, _find_undecided(found, record_sets, states.live)
+    return survey, {key: owners for key, owners in undecided.items() if owners}
 
 
 def _sort_zones(zones: Mapping[ObjectKey, Zone], offers: Sequence[Takeover]) -> _ZoneStates:
@@ -173,7 +180,9 @@ def _find_superseded(zones: Mapping[ObjectKey, Zone]) -> dict[ObjectKey, str]:
     return warnings
 
 
-def _find_undecided(found: Sequence[Ledger], record_sets: Sequence[RecordSet], live: set[ObjectKey]) -> _Undecided:
+def _find_undecided(
+    found: Sequence[Ledger], record_sets: Sequence[RecordSet], live: set[ObjectKey]
+) -> defaultdict[ObjectKey, set[ObjectKey]]:
     live_ledgers = [ledger for ledger in found if ledger.key in live]
     undecided = defaultdict[ObjectKey, set[ObjectKey]](set)
     for key, owner in _list_new_items(live_ledgers):
@@ -227,6 +236,23 @@ def _list_new_claims(
         summary = summarise(claim.document)
         if summary.state is State.PENDING or summary.reason in _ZONE_IS_LATE:
             yield claim.zone_key, claim.key
+
+
+def _list_reserved_out(found: Sequence[Ledger], record_sets: Sequence[RecordSet]) -> Iterator[tuple[RecordSet, str]]:
+    """Yield each RecordSet whose name is reserved for a missing one, with its line. Only a person ends that wait."""
+    domains: dict[RecordPlace, Mapping[ObjectKey, str]] = {}
+    for ledger in found:
+        for item in ledger.items():
+            if (item.reserved or item.kept or item.orphaned) and not item.is_leaving:
+                domains[RecordPlace(ledger.key, item.name)] = ledger.domains
+
+    for claim in record_sets:
+        place = rivals.place(claim)
+        if place not in domains or claims.has_name(claim):
+            continue
+        record = claims.describe_record(claim, domains[place])
+        if record.summary.reason == Reason.OWNER_STATE_NOT_RESOLVED:
+            yield claim, f"{record.name}  {record.title}  {record.owner}: {record.summary.message}"
 
 
 def _describe_conflicts(ledger: Ledger) -> Iterator[str]:

@@ -83,7 +83,11 @@ MISTAKES = {
         ["first.shop.test A is not live (Refused). Ingress new/first asks for it", "namespace is not allowed"],
         'to allow A at "first" for namespace new',
     ),
-    "another team's name": ("shared.shop.test", ["allocated to RecordSet other/shared"], "Or choose another name"),
+    "another team's name": (
+        "shared.shop.test",
+        ["allocated to RecordSet other/shared"],
+        "shows the owner what to delete: kubectl dns explain shared.shop.test",
+    ),
     "a full name in spec.name": (
         "full.web.shop.test",
         ["RecordSet web/full has the full name in spec.name"],
@@ -99,7 +103,7 @@ MISTAKES = {
     "a stranger's record at the provider": (
         "legacy.web.shop.test",
         ["Ingress web/legacy asks for it", "which no RecordSet of this Zone owns", "ask its owner for the annotation"],
-        "the command that confirms it: kubectl dns restore --dry-run --namespace dns-platform",
+        "owner of the Zone. Follow the message.",
     ),
     "a Certificate whose token is not allowed": (
         "certificate/www",

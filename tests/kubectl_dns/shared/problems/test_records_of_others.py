@@ -1,5 +1,6 @@
 """A source object meets a record that somebody else has made. The commands say so, and their steps work."""
 
+import re
 import shlex
 from collections.abc import Callable
 from pathlib import Path
@@ -80,12 +81,12 @@ def test_the_command_for_the_owner_lacks_the_identity_of_the_team(install: Insta
     cluster.put(ingress(HOST))
     cluster.tenant = TEAM
     explained = explain("ingress/app", "--no-dns", "--as=alice", "--context=prod")
-    step = explained.out.partition("Who can act")[2].partition("\n")[0]
-    assert step.endswith("kubectl dns restore --dry-run --namespace bench --context=prod")
+    (command,) = re.findall(r"kubectl dns restore[^`\n]*", explained.out)
+    assert command == "kubectl dns restore --namespace bench"
     assert "Where a command above is for you" in explained.err
 
     cluster.tenant = ""
-    take_over(step)
+    take_over(f"{command} --dry-run")
     cluster.run()
 
     assert cluster.answer(HOST) == [ADDRESS]
