@@ -172,7 +172,8 @@ _OF_RECORD_SETS = (
         ),
         Writer.CONTROLLER,
         "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its real "
-        "`spec.name`, after core has checked that.",
+        "`spec.name`, after core has checked that. With the right `hostname`, a refused RecordSet can get "
+        "`SameValues`, which says only what public DNS shows.",
         "The history and a pipeline's status can ascribe a team's RecordSet to that pipeline.",
     ),
     TrustRow(
