@@ -3,7 +3,7 @@
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
-.PHONY: bench-teams bench-first-address bench-switch bench-namespaces
+.PHONY: bench-teams bench-first-address bench-switch bench-namespaces bench-preview
 
 N ?= 10000
 ZONES ?= 200
@@ -92,6 +92,9 @@ bench-console: $(VENV) ## CPU and memory of `kubectl dns ui` with N record sets,
 
 bench-namespaces: $(VENV) ## CPU and requests of `records --problems`, `zones` and the console with 100 and 1,000 namespaces; JSON lines
 	@$(PY) -m benchmarks.namespaces $(call given,RUNS,runs)
+
+bench-preview: $(VENV) ## CPU of `plan` for a first pipeline and 1,000 Ingresses, beside that of `records --problems`; JSON lines
+	@$(PY) -m benchmarks.preview $(call given,RUNS,runs)
 
 bench-libraries: $(VENV) ## our CEL evaluator and Kubernetes client beside those of cel-python and kubernetes-asyncio; JSON lines
 	@$(PY) -m benchmarks.cel_python

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from functools import cache, cached_property
 
-from kubectl_dns.commands.plan.unmanaged import ProviderRecords
+from kubectl_dns.commands.plan.unmanaged import ProviderRecords, may_have_records
 from kubectl_dns.objects import availability, claims
 from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
@@ -53,7 +53,7 @@ class FutureAnswers:
             return False
         if self._context.stored_zone(place.zone) is Absent.MISSING:
             new_zone = self._context.zone(place.zone)
-            return new_zone is None or new_zone.spec.adoption is None
+            return new_zone is None or not may_have_records(new_zone)
         inventory = self._provider_records.read_inventory(place.zone)
         return inventory is not None and not inventory.doubt
 

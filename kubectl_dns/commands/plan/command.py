@@ -60,7 +60,8 @@ def command(  # noqa: PLR0913 — one argument an option
 
     Each change is sent to the API server as a dry run, so you need the RBAC permission to make it. All changes are then
     judged together: a deletion frees its name, and a Zone's new rules apply. An Ingress, route, Service or DNSEndpoint
-    gets a line for each record set that dnsapi would publish for it.
+    gets a line for each record set that dnsapi would publish for it. A new, changed or deleted pipeline adds a line
+    for each record set of the cluster's objects that it concerns. These lines never change the exit status.
 
     A line begins with + for a new record, ~ for a change, - for a deletion, or = for the adoption of an existing
     record. With !, the change would be refused; for an invalid value, the line names the file, the field and the
@@ -78,11 +79,11 @@ def command(  # noqa: PLR0913 — one argument an option
     new = manifests.read(files, namespace, recursive=recursive)
     before = manifests.read(old, namespace, recursive=recursive)
     has_sources = new.endpoints or before.endpoints or manifests.source_keys(new) or manifests.source_keys(before)
-    if not any((new.objects, new.unnamed, before.objects, has_sources, offline and new.unplanned)):
-        message = f"there are no Zones, ZoneClasses, RecordSets and source objects in these files: {', '.join(files)}"
-        if pipelines.list_pipelines(new) or pipelines.list_pipelines(before):
-            raise CommandError(message, pipelines.NOT_PREDICTED)
-        raise CommandError(message)
+    has_pipelines = pipelines.list_pipelines(new) or pipelines.list_pipelines(before)
+    if not any((new.objects, new.unnamed, before.objects, has_sources, has_pipelines, offline and new.unplanned)):
+        raise CommandError(
+            f"there are no Zones, ZoneClasses, RecordSets and source objects in these files: {', '.join(files)}"
+        )
     if offline:
         plan = planning.offline(new, before)
     else:
@@ -90,7 +91,7 @@ def command(  # noqa: PLR0913 — one argument an option
             plan = planning.online(cluster, new, before, prune, ask=ask)
     _print(plan, shape, name, limit)
     output.say(plan.summary)
-    return _choose_exit_code(plan.changes, exit_code=exit_code)
+    return _choose_exit_code([change for change in plan.changes if not change.is_indirect], exit_code=exit_code)
 
 
 def _print(plan: planning.Plan, shape: str, name: str, limit: int) -> None:

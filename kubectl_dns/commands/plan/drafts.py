@@ -46,6 +46,7 @@ class Draft:
             is_disposable=judged.is_disposable,
             is_passive=judged.is_passive,
             adoption=judged.adoption,
+            lacks_name=judged.lacks_name,
         )
         if judged.is_answered:
             change = replace(change, action=PlannedAction.NONE, is_answered=True)
@@ -53,5 +54,5 @@ class Draft:
         notes = [f"{change.entry}: {note}" if change.entry else note for note in judged.notes]
         is_deleted = self.manifest is None
         if is_deleted and judged.notes and not judged.is_passive:
-            notes.append(_COMES_BACK.format(change.key.kind))
+            notes.append(_COMES_BACK.format("pipeline" if change.is_indirect else change.key.kind))
         return change.with_notes(*notes)

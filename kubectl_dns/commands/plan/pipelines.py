@@ -1,15 +1,61 @@
-"""Finds the pipelines that manifests create, change or delete. A plan does not predict what that does to records."""
+"""Finds the pipelines that manifests create, change or delete."""
+
+from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Stored
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider
-from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
+from kubectl_dns.shared.plans import other_kinds
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 
-NOT_PREDICTED = "This plan does not predict what a pipeline's change does to records."
 _MODELS: dict[str, type[Stored]] = {"DNSProvider": DNSProvider, "ClusterDNSProvider": ClusterDNSProvider}
+
+
+@dataclass(frozen=True, slots=True)
+class PipelineChange:
+    """A pipeline that differs, or may."""
+
+    key: ManifestKey
+    before: Document | None
+    after: Document | None
+    is_known: bool = True
+    """False if neither the cluster nor the old manifests tell what it is today."""
+    problems: tuple[str, ...] = ()
+    """Why the server would refuse it. It then stays as it is."""
+
+    @property
+    def resource(self) -> InputResource:
+        """The group and the plural of its kind."""
+        resource = _MODELS[self.key.kind].resource
+        return InputResource(resource.group, resource.plural)
+
+    @property
+    def title(self) -> str:
+        """Its kind and name."""
+        return f"{self.key.kind} {self.key.object_key}"
+
+    @property
+    def discovers_zones(self) -> bool:
+        """True if it will look for its zones at the DNS provider. It must have no problems."""
+        return self.after is not None and PipelineSpec.model_validate(spec_of(self.after)).is_managed
+
+    def describe(self) -> str:
+        """Say in one sentence what happens to it."""
+        if self.after is None:
+            return f"{self.title} is deleted."
+        if not self.is_known:
+            return f"{self.title} may be new or changed."
+        return f"{self.title} is new." if self.before is None else f"{self.title} changes."
+
+    def refuse(self) -> PlannedChange:
+        """Return the line of a pipeline that has problems."""
+        action = PlannedAction.CREATE if self.before is None else PlannedAction.CHANGE
+        return PlannedChange(action, self.key).refused(*self.problems)
 
 
 def list_pipelines(manifests: Manifests) -> dict[ManifestKey, Document]:
@@ -17,35 +63,35 @@ def list_pipelines(manifests: Manifests) -> dict[ManifestKey, Document]:
     return {key: document for key, document in manifests.unplanned.items() if key.kind in _MODELS}
 
 
-def find_changes(cluster: Cluster | None, new: Manifests, old: Manifests, prune: str = "") -> dict[ManifestKey, str]:
-    """Return a note for each pipeline that differs, or may. The old manifests stand in for one that cannot be read."""
+def find_changes(cluster: Cluster | None, new: Manifests, old: Manifests, prune: str = "") -> list[PipelineChange]:
+    """Return each pipeline that differs, or may. The old manifests stand in for one that cannot be read."""
     reader = SourceReader(cluster) if cluster else None
     given = list_pipelines(new)
     earlier = list_pipelines(old)
     labelled = _list_labelled(cluster, prune) if cluster and prune else []
 
-    notes = {}
+    changes = []
     for key in dict.fromkeys([*given, *earlier, *labelled]):
         resource = _MODELS[key.kind].resource
         stored = reader.named_object(resource.group, resource.plural, key.object_key) if reader else None
-        if stored is not None:
-            change = _describe_change(next(iter(stored), None), given.get(key))
-        elif key in earlier:
-            change = _describe_change(earlier[key], given.get(key))
-        else:
-            change = "may be new or changed" if key in given else "is deleted"
-        if change:
-            name = str(key.object_key) if key.name else key.namespace
-            notes[key] = f"{key.kind} {name} {change}. {NOT_PREDICTED}"
-    return notes
+        before = earlier.get(key) if stored is None else next(iter(stored), None)
+        after = given.get(key)
+        if _is_same(before, after):
+            continue
+
+        # Without a cluster, the check of all other kinds reports the problems.
+        problems = []
+        if cluster and after is not None:
+            problems = other_kinds.problems(after, spec_of(before) if stored and before else None)
+        is_known = stored is not None or key in earlier
+        changes.append(PipelineChange(key, before, after, is_known, tuple(problems)))
+    return changes
 
 
-def _describe_change(before: Document | None, after: Document | None) -> str:
-    if before is None:
-        return "" if after is None else "is new"
-    if after is None:
-        return "is deleted"
-    return "" if spec_of(before) == spec_of(after) else "changes"
+def _is_same(before: Document | None, after: Document | None) -> bool:
+    if before is None or after is None:
+        return before is after
+    return spec_of(before) == spec_of(after)
 
 
 def _list_labelled(cluster: Cluster, selector: str) -> list[ManifestKey]:

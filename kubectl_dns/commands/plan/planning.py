@@ -1,11 +1,12 @@
 """Makes the whole plan for manifests, with a cluster or without one."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.commands.plan import new_targets, pipelines, shared_hosts, unmanaged, wildcards
+from kubectl_dns.commands.plan import new_targets, pipeline_effects, pipelines, shared_hosts, unmanaged, wildcards
 from kubectl_dns.commands.plan.answers import FutureAnswers
+from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.commands.plan.sources import SourcePlan
 from kubectl_dns.shared.plans import changes, dry_run, evaluation, targets, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
@@ -24,7 +25,7 @@ class Plan:
     domains: texts.Domains
     summary: str
     changes_pipeline: bool = False
-    """True if records may change in ways that `changes` does not show."""
+    """True if a pipeline differs. The notes then matter, even without any `changes`."""
 
 
 def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *, ask: bool = False) -> Plan:
@@ -32,9 +33,10 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     gone: list[ManifestKey] = [key for key in old.objects if key not in new.objects]
     if prune:
         gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
-    entries = SourcePlan(cluster, new, old, prune)
+    changed_pipelines = pipelines.find_changes(cluster, new, old, prune)
+    entries = SourcePlan(cluster, new, old, prune, changed_pipelines)
     gone += [key for key in entries.gone if key not in gone]
-    planned = evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask)
+    planned = evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask, indirect=entries.indirect)
 
     context = PlanContext(new, old, cluster)
     provider_records = unmanaged.ProviderRecords(cluster, context)
@@ -46,8 +48,10 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     planned = new_targets.warn_of_missing_targets(wildcards.warn_of_lost_hosts(planned), answers)
     planned = wildcards.tell_of_taken_hosts(planned, answers)
     entries.judge_overlooked(answers)
-    unpredicted = pipelines.find_changes(cluster, new, old, prune)
-    return _complete_plan(entries.merge_lines(planned), new, entries.previewed, unpredicted, is_online=True)
+    planned = entries.merge_lines(planned)
+    refused_pipelines = [pipeline.refuse() for pipeline in changed_pipelines if pipeline.problems]
+    planned = planned._replace(changes=[*refused_pipelines, *pipeline_effects.mark_races(planned.changes)])
+    return _complete_plan(planned, new, entries, changed_pipelines, is_online=True)
 
 
 def offline(new: Manifests, old: Manifests) -> Plan:
@@ -55,14 +59,19 @@ def offline(new: Manifests, old: Manifests) -> Plan:
     entries = SourcePlan(None, new, old)
     planned = unmanaged.mark_offline_adoptions(evaluation.offline(entries.with_record_sets(new), old))
     planned = wildcards.warn_of_lost_hosts(planned)
-    unpredicted = pipelines.find_changes(None, new, old)
-    return _complete_plan(entries.merge_lines(planned), new, entries.previewed, unpredicted, is_online=False)
+    changed_pipelines = pipelines.find_changes(None, new, old)
+    return _complete_plan(entries.merge_lines(planned), new, entries, changed_pipelines, is_online=False)
 
 
 def _complete_plan(
-    planned: Planned, new: Manifests, previewed: int, unpredicted: Mapping[ManifestKey, str], *, is_online: bool
+    planned: Planned,
+    new: Manifests,
+    entries: SourcePlan,
+    changed_pipelines: Sequence[PipelineChange],
+    *,
+    is_online: bool,
 ) -> Plan:
-    """Add the last notes and the summary. `unpredicted` has a note for each pipeline that differs."""
+    """Add the last notes and the summary."""
     found = [change.in_file(new.files.get(change.key, "")) for change in planned.changes]
     for manifest in new.unnamed:
         after = None if manifest.key.kind == "DNSEndpoint" else manifest.spec
@@ -73,9 +82,9 @@ def _complete_plan(
         notes += targets.dangling(found)
 
     summary = texts.summary(found)
-    skipped = new.others - previewed
+    skipped = new.others - entries.previewed
     if is_online:
-        skipped -= len(unpredicted.keys() & new.unplanned.keys())
+        skipped -= sum(pipeline.after is not None for pipeline in changed_pipelines)
     elif new.unplanned:
         skipped -= len(new.unplanned)
         summary += f" {len(new.unplanned)} of other kinds only checked."
@@ -83,7 +92,22 @@ def _complete_plan(
         summary += f" {skipped} of other kinds skipped."
     if any(change.may_lack_pipeline for change in found):
         summary += " Cannot tell whether a pipeline selects every object."
-    if unpredicted:
-        notes += unpredicted.values()
-        summary += f" The effect of {count(len(unpredicted), 'pipeline')} on records is not predicted."
-    return Plan(found, notes, texts.marked(planned.domains), summary, changes_pipeline=bool(unpredicted))
+
+    accepted = [pipeline for pipeline in changed_pipelines if not pipeline.problems]
+    notes += [_describe_pipeline(pipeline, entries, is_online=is_online) for pipeline in accepted]
+    if accepted and not entries.predicts_pipelines:
+        summary += f" The effect of {count(len(accepted), 'pipeline')} on records is not predicted."
+    elif accepted and not any(change.is_indirect for change in found):
+        summary += " No effect on objects outside these files was found."
+    return Plan(found, notes, texts.marked(planned.domains), summary, changes_pipeline=bool(accepted))
+
+
+def _describe_pipeline(pipeline: PipelineChange, entries: SourcePlan, *, is_online: bool) -> str:
+    """Say what happens to a pipeline, and what the plan cannot know about it."""
+    if not is_online:
+        return f"{pipeline.describe()} {pipeline_effects.NEEDS_CLUSTER}"
+    if not entries.predicts_pipelines:
+        return f"{pipeline.describe()} {pipeline_effects.NEEDS_RIGHTS}"
+    if pipeline.discovers_zones:
+        return f"{pipeline.describe()} {pipeline_effects.DISCOVERS}"
+    return pipeline.describe()

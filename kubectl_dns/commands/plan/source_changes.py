@@ -3,8 +3,9 @@
 A plan shows only their difference. What both get wrong, because a flag or a pipeline is unknown, then cancels out.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Document
@@ -21,10 +22,13 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanV
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.sources.forecasts import Forecaster
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi._sources.forecast.hosts import Forecast
 from libdnsapi._sources.forecast.outcomes import OTHER_CONTROLLER, Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi._sources.records.published import contributors_of
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
@@ -34,6 +38,8 @@ NO_ZONE = "-"
 """The namespace of a Zone that only stands in for an unknown one."""
 _IF_ASSUMED = "If there is only the pipeline that `init` writes: "
 _KNOWN_WITHOUT_ADDRESS = {"zoneRef", "name", "type", "setIdentifier"}
+_WITHOUT_ZONE = {UNROUTED, "ZoneNotFound"}
+_LEFT_BEHIND = "The record stays, but no longer follows this object."
 
 
 class _Host(NamedTuple):
@@ -46,7 +52,7 @@ class _Host(NamedTuple):
 class Comparison:
     """The lines of a plan for some source objects."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — both forecasts share these
         self,
         before: Forecaster,
         after: Forecaster,
@@ -54,17 +60,24 @@ class Comparison:
         new: Manifests,
         record_sets: Sequence[models.RecordSet] | None,
         find_places: Callable[[str], KnownPlaces],
+        *,
+        is_indirect: bool = False,
     ) -> None:
-        """Make both forecasts. `record_sets` are those of the objects' namespaces, or None without a cluster."""
+        """Make both forecasts. `record_sets` are those of the objects' namespaces, or None without a cluster.
+
+        With `is_indirect`, the objects are outside the files. They are stored, so no address is assumed for them.
+        """
         self._forecaster = after
         self._new = new
         self._is_online = record_sets is not None
         self._find_places = find_places
         self._record_sets = reading.index_by_key(record_sets or ())
         self._sources = {str(source): source for source in sources}
-        self._today = before.predict(sources, assume_addresses=True)
+        # Before the first pipeline of a namespace, its objects get nothing. That needs no forecast.
+        served = [source for source in sources if not is_indirect or _is_served(before, source.namespace)]
+        self._today = before.predict(served, assume_addresses=not is_indirect)
         self._after = after.predict(
-            sources, () if self._is_online else self._today.after.values(), assume_addresses=True
+            sources, () if self._is_online else self._today.after.values(), assume_addresses=not is_indirect
         )
         self._stored = self._after.before
         self._by_host: dict[_Host, list[RecordSet]] = {}
@@ -83,8 +96,23 @@ class Comparison:
 
     def drafts(self) -> Iterator[Draft]:
         """Yield a line for each record set in each Zone, for each refused request, and for each removed record set."""
-        with_hosts = {outcome.source for outcome in self._after.outcomes if not outcome.is_tls_wildcard}
+        return self._draft_all(self._after.outcomes)
+
+    def draft_differences(self, *, discovers_zones: bool) -> Iterator[Draft]:
+        """Yield only the lines in which the forecasts differ. With `discovers_zones`, any name may yet get a Zone."""
+        today = {_identify_request(outcome): _sum_up(outcome, self._today) for outcome in self._today.outcomes}
+        differing = []
         for outcome in self._after.outcomes:
+            lacks_zone = outcome.cause is not None and outcome.cause.reason in _WITHOUT_ZONE
+            if discovers_zones and lacks_zone and not outcome.stored:
+                continue
+            if today.get(_identify_request(outcome), UNROUTED) != _sum_up(outcome, self._after):
+                differing.append(outcome)
+        return self._draft_all(differing)
+
+    def _draft_all(self, outcomes: Iterable[Outcome]) -> Iterator[Draft]:
+        with_hosts = {outcome.source for outcome in self._after.outcomes if not outcome.is_tls_wildcard}
+        for outcome in outcomes:
             is_entry = outcome.source.kind == DNS_ENDPOINT.name
             is_unsure = not is_entry and self._forecaster.is_assumed
             may_be_unread = is_unsure and not self._forecaster.serves(outcome.source.namespace)
@@ -100,6 +128,8 @@ class Comparison:
         for old in self._by_host.get(_Host(outcome.source.namespace, outcome.name), ()):
             if old.metadata.deleting or old.key not in self._record_sets:
                 continue
+            if not outcome.wanted and old.key not in self._after.after:
+                continue  # It goes whatever becomes of this request.
             are_addresses = old.spec.type in ADDRESS_TYPES and outcome.type in ("", *ADDRESS_TYPES)
             is_own = str(outcome.source) in contributors_of(old)
             if is_own and (are_addresses or old.spec.type == outcome.type):
@@ -129,6 +159,9 @@ class Comparison:
         cause = outcome.describe(outcome.cause) if outcome.cause else ""
         if outcome.fate is RequestOutcome.NO_ADDRESS:
             return Draft(replace(change, action=PlannedAction.NONE, lacks_address=True).warned(cause))
+        awaits_new_zone = outcome.cause is not None and outcome.cause.reason == "ZoneVisibilityUnknown"
+        if awaits_new_zone and self._forecaster.objects.after_grace:
+            return Draft(replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(cause))
         if outcome.fate is RequestOutcome.UNKNOWN:
             return Draft(self._judge_unknown(change, outcome, cause))
 
@@ -232,6 +265,8 @@ class Comparison:
         today = self._today.after.get(new.key)
         if before is not None and today is not None:
             after = _apply_edit(before, today.spec.to_json(), after)
+        if old is not None and is_preview(old.spec.adoption) and not is_preview(new.spec.adoption):
+            before = None  # a preview has no record
         shown = self._shown_spec(after, new)
         if change.lacks_address:
             shown = {name: shown[name] for name in shown.keys() & _KNOWN_WITHOUT_ADDRESS}
@@ -262,10 +297,27 @@ class Comparison:
             yield Draft(kept.warned(f"The record stays, because the pipeline's policy is {policy}."))
         elif source in self._doubts and self._was_asked_for(old):
             yield Draft(replace(change, verdict=PlanVerdict.UNKNOWN).with_notes(self._doubts[source]))
+        elif self._is_left_behind(old):
+            yield Draft(replace(change, action=PlannedAction.NONE, after=change.before).warned(_LEFT_BEHIND))
 
     def _was_asked_for(self, old: RecordSet) -> bool:
-        is_refused = any(old in outcome.stored for outcome in self._after.outcomes)
-        return not is_refused and any(old in outcome.stored for outcome in self._today.outcomes)
+        return old.key in self._requests_today and old.key not in self._requests_after
+
+    def _is_left_behind(self, old: RecordSet) -> bool:
+        """Return True if a change of pipelines ends the updates of a record, and no refusal says so."""
+        today = self._requests_today.get(old.key)
+        after = self._requests_after.get(old.key)
+        if not self._forecaster.objects.after_grace or today is None or not _wants(today, old):
+            return False
+        return after is None or not (_wants(after, old) or after.fate is RequestOutcome.REFUSED)
+
+    @cached_property
+    def _requests_today(self) -> dict[ObjectKey, Outcome]:
+        return _index_by_record_set(self._today)
+
+    @cached_property
+    def _requests_after(self) -> dict[ObjectKey, Outcome]:
+        return _index_by_record_set(self._after)
 
     def _shown_spec(self, spec: Document, record_set: RecordSet) -> Document:
         """Return a spec without what the pipeline adds to all of them. Without a Zone, it has the full name."""
@@ -276,6 +328,38 @@ class Comparison:
             return {field: value for field, value in shown.items() if field != "zoneRef"} | {"name": name}
         self.domains[zone] = name.removeprefix(f"{spec['name']}.")
         return shown
+
+
+def _is_served(forecaster: Forecaster, namespace: str) -> bool:
+    return forecaster.serves(namespace) or bool(forecaster.pipelines.table(namespace).candidates(namespace))
+
+
+def _identify_request(outcome: Outcome) -> tuple[object, ...]:
+    return outcome.source, outcome.name, outcome.type, outcome.identifier, outcome.entries
+
+
+def _sum_up(outcome: Outcome, forecast: Forecast) -> object:
+    """Return what a request gets, in a form that can be compared with the other forecast."""
+    if outcome.wanted:
+        results = [forecast.after.get(wanted.key) for wanted in outcome.wanted]
+        return [wanted.spec for wanted in outcome.wanted], [result and result.spec for result in results]
+    reason = outcome.cause.reason if outcome.cause else ""
+    # A name outside all pipelines stays a foreign one, also when the first pipeline appears.
+    return reason if reason == UNROUTED else (reason, outcome.fate)
+
+
+def _index_by_record_set(forecast: Forecast) -> dict[ObjectKey, Outcome]:
+    """Return a request for each stored RecordSet that has one. A request that still wants it comes first."""
+    requests: dict[ObjectKey, Outcome] = {}
+    for outcome in forecast.outcomes:
+        for old in outcome.stored:
+            if old.key not in requests or _wants(outcome, old):
+                requests[old.key] = outcome
+    return requests
+
+
+def _wants(outcome: Outcome, old: RecordSet) -> bool:
+    return any(wanted.key == old.key for wanted in outcome.wanted)
 
 
 def _draft_ignored(change: PlannedChange, outcome: Outcome, wanted: DesiredRecordSet) -> Iterator[Draft]:

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator
 from pydantic import ValidationError
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.objects.source_kinds import BY_NAME, GATEWAY_API, items
 from kubectl_dns.shared.plans import dry_run, forms, replies
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
@@ -21,9 +22,13 @@ _ACCEPTED = [{"type": "Accepted", "status": "True"}]
 
 
 def make_edits(
-    reader: ClusterReader, given: Manifests, gone: Collection[ManifestKey] = (), left_out: Collection[ManifestKey] = ()
+    reader: ClusterReader,
+    given: Manifests,
+    gone: Collection[ManifestKey] = (),
+    left_out: Collection[ManifestKey] = (),
+    pipelines: Collection[PipelineChange] = (),
 ) -> Edits:
-    """Return the manifests as stored objects, and the deleted source objects. `left_out` ones stay as they are."""
+    """Return the manifests as stored objects, and the deleted objects. `left_out` ones stay as they are."""
     edits = dict[tuple[str, str], dict[ObjectKey, Document | None]]()
     for resource, documents in given.inputs.items():
         for key, document in documents.items():
@@ -33,6 +38,9 @@ def make_edits(
     for deleted in gone:
         kind = BY_NAME[deleted.kind]
         edits.setdefault(InputResource(kind.group, kind.resource), {})[deleted.object_key] = None
+    for pipeline in pipelines:
+        if pipeline.after is None:
+            edits.setdefault(pipeline.resource, {})[pipeline.key.object_key] = None
     return edits
 
 

@@ -1,20 +1,23 @@
 """Plans source objects. The RecordSets that the sources would write are judged with the plan's other changes."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, cached_property
 
 from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.commands.plan import pipeline_effects
 from kubectl_dns.commands.plan.answers import FutureAnswers
 from kubectl_dns.commands.plan.drafts import Draft
 from kubectl_dns.commands.plan.old_answers import keep_old_answers
+from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.commands.plan.source_changes import NO_ZONE, Comparison
 from kubectl_dns.commands.plan.source_edits import check_endpoint, make_edits
 from kubectl_dns.objects import availability, reading
 from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.diagnosis.lookup import Origin
-from kubectl_dns.shared.plans import forms, manifests
+from kubectl_dns.shared.plans import differences, forms, manifests
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
@@ -33,6 +36,7 @@ NO_PIPELINES = (
     "Source objects: this plan cannot see the pipelines. It assumes that one publishes these names and types, with a "
     f"default TTL of {DEFAULT_TTL}."
 )
+_RECORD_SET = re.compile(r"RecordSet [a-z0-9-]+/[a-z0-9.-]*[a-z0-9]")
 
 
 class _NoCluster:
@@ -49,7 +53,14 @@ class _NoCluster:
 class SourcePlan:
     """The changes of all source objects in a plan."""
 
-    def __init__(self, cluster: Cluster | None, new: Manifests, old: Manifests, prune: str = "") -> None:
+    def __init__(
+        self,
+        cluster: Cluster | None,
+        new: Manifests,
+        old: Manifests,
+        prune: str = "",
+        pipelines: Sequence[PipelineChange] = (),
+    ) -> None:
         """Compare the source objects with the cluster or, without one, with the old manifests."""
         self._cluster = cluster
         self._new = new
@@ -57,12 +68,19 @@ class SourcePlan:
         self._drafts: list[Draft] = []
         self._domains: dict[ObjectKey, str] = {}
         self._is_assumed = False
+        self._pipelines = [pipeline for pipeline in pipelines if not pipeline.problems]
+        self._notes: list[str] = []
+        self.predicts_pipelines = False
+        """True if the lines show what the changed pipelines do to the cluster's objects."""
+        self.indirect: list[PlannedChange] = []
+        """The changes of the RecordSets of objects outside the files."""
         given = list(dict.fromkeys([*new.endpoints, *manifests.source_keys(new)]))
         earlier = [*manifests.source_keys(old), *(_list_labelled(cluster, prune) if cluster and prune else ())]
         gone = sorted(set(earlier).difference(given))
         left_out = self._check_endpoints([key for key in (*given, *gone) if key.kind == stored.KIND])
         keys = [key for key in (*given, *gone) if key not in left_out]
-        if keys and cluster is not None:
+        left_out.update(pipeline.key for pipeline in pipelines if pipeline.problems)
+        if cluster is not None and (keys or self._pipelines):
             self._compare_online(cluster, keys, gone, left_out)
         elif keys:
             self._compare_offline(keys, gone, left_out)
@@ -81,13 +99,17 @@ class SourcePlan:
 
     def with_record_sets(self, new: Manifests) -> Manifests:
         """Return the manifests with the RecordSets that the sources would write."""
-        written = {draft.record_set: draft.manifest for draft in self._drafts if draft.record_set and draft.manifest}
+        written = {draft.record_set: draft.manifest for draft in self._direct if draft.record_set and draft.manifest}
         return replace(new, objects={**new.objects, **written})
 
     @property
     def gone(self) -> list[ManifestKey]:
         """The RecordSets that the sources would delete."""
-        return [draft.record_set for draft in self._drafts if draft.record_set and not draft.manifest]
+        return [draft.record_set for draft in self._direct if draft.record_set and not draft.manifest]
+
+    @property
+    def _direct(self) -> list[Draft]:
+        return [draft for draft in self._drafts if not draft.change.is_indirect]
 
     def mark_record_sets(self, planned: Planned) -> Planned:
         """Mark the changes of the sources' RecordSets. Their authors need other advice, and may lack an address."""
@@ -108,7 +130,7 @@ class SourcePlan:
         lines = keep_old_answers(self._drafts, lines)
         lines = [replace(line, of_source=True, is_assumed=self._is_assumed) for line in lines]
 
-        notes = list(planned.notes)
+        notes = [*planned.notes, *self._notes]
         if self._is_assumed and any(line.action is not PlannedAction.NONE for line in lines):
             notes.append(NO_PIPELINES)
         replaced = {draft.record_set for draft in self._drafts}
@@ -117,15 +139,18 @@ class SourcePlan:
 
     def _name_sources(self, note: str) -> str:
         """Name the source object in place of a RecordSet that only this plan has."""
-        if "RecordSet " not in note:
-            return note
+        return _RECORD_SET.sub(lambda named: self._source_titles.get(named[0], named[0]), note)
+
+    @cached_property
+    def _source_titles(self) -> dict[str, str]:
+        titles = {}
         for draft in self._drafts:
             change = draft.change
-            if draft.record_set and change.before is None and draft.record_set.name in note:
+            if draft.record_set and change.before is None:
                 source = f"{change.key.kind} {change.key.object_key}"
                 entry = f"{change.entry} of {source}" if change.entry else source
-                note = note.replace(f"RecordSet {draft.record_set.object_key}", entry)
-        return note
+                titles[f"RecordSet {draft.record_set.object_key}"] = entry
+        return titles
 
     def _check_endpoints(self, keys: Sequence[ManifestKey]) -> set[ManifestKey]:
         """Add a line for each DNSEndpoint that cannot be read or stored, and return these."""
@@ -164,7 +189,10 @@ class SourcePlan:
     ) -> None:
         """Compare what the sources make of the stored objects with what they would make of the edited ones."""
         reader = SourceReader(cluster)
-        record_sets = reading.list_readable(cluster, RecordSet, sorted({key.namespace for key in keys}))
+        record_sets = pipeline_effects.read_record_sets(cluster) if self._pipelines else None
+        sees_all = record_sets is not None
+        if record_sets is None:
+            record_sets = reading.list_readable(cluster, RecordSet, sorted({key.namespace for key in keys}))
         new_places = _list_new_places(self._new)
         place_reader = availability.PlaceReader(cluster, record_sets)
 
@@ -172,10 +200,48 @@ class SourcePlan:
         def find_places(namespace: str) -> KnownPlaces:
             return _merge_places(new_places, place_reader.read(namespace))
 
-        edits = make_edits(reader, self._new, gone, left_out)
-        before = Forecaster(reader, record_sets, find_places)
-        after = Forecaster(reader, record_sets, find_places, edits)
-        self._add_drafts(before, after, keys, record_sets, find_places)
+        # What a pipeline no longer selects is deleted only after the grace time.
+        after_grace = bool(self._pipelines)
+        edits = make_edits(reader, self._new, gone, left_out, self._pipelines)
+        before = Forecaster(reader, record_sets, find_places, after_grace=after_grace)
+        after = Forecaster(reader, record_sets, find_places, edits, after_grace=after_grace)
+        self.predicts_pipelines = sees_all and not after.is_assumed
+        if keys:
+            self._add_drafts(before, after, keys, record_sets, find_places)
+        if self.predicts_pipelines:
+            self._add_indirect(before, after, {*keys, *left_out}, record_sets, find_places)
+
+    def _add_indirect(
+        self,
+        before: Forecaster,
+        after: Forecaster,
+        in_files: set[ManifestKey],
+        record_sets: Sequence[RecordSet],
+        find_places: Callable[[str], KnownPlaces],
+    ) -> None:
+        """Add what the changed pipelines do to the objects outside the files."""
+        namespaces = pipeline_effects.list_namespaces(self._pipelines)
+        sources = []
+        for source in pipeline_effects.list_concerned(after, namespaces, record_sets):
+            if ManifestKey(source.kind, source.namespace, source.name) not in in_files:
+                sources.append(source)
+        comparison = Comparison(before, after, sources, self._new, record_sets, find_places, is_indirect=True)
+
+        # Objects inside and outside the files can share a RecordSet, which gets one line.
+        shown = {draft.record_set for draft in self._drafts if draft.record_set}
+        stored_by_key = reading.index_by_key(record_sets)
+        discovers_zones = any(pipeline.discovers_zones for pipeline in self._pipelines)
+        kinds = set()
+        for draft in comparison.draft_differences(discovers_zones=discovers_zones):
+            if draft.record_set in shown:
+                continue
+            self._drafts.append(replace(draft, change=replace(draft.change, is_indirect=True)))
+            kinds.add(draft.change.key.kind)
+            if draft.record_set:
+                old = stored_by_key.get(draft.record_set.object_key)
+                self.indirect.append(_describe_write(draft.record_set, old, draft.manifest))
+        self._domains |= comparison.domains
+        self._notes += pipeline_effects.describe_gaps(after, namespaces, kinds)
 
     def _compare_offline(
         self, keys: Sequence[ManifestKey], gone: Sequence[ManifestKey], left_out: set[ManifestKey]
@@ -212,6 +278,14 @@ class SourcePlan:
         self._drafts += comparison.drafts()
         self._domains = comparison.domains
         self._is_assumed = bool(self._drafts) and after.is_assumed
+
+
+def _describe_write(key: ManifestKey, old: RecordSet | None, manifest: Document | None) -> PlannedChange:
+    """Return the change of a RecordSet that the sources write. Without a manifest, they delete it."""
+    before = None if old is None else old.document["spec"]
+    if manifest is None:
+        return PlannedChange(PlannedAction.DELETE, key, before, stored=old)
+    return PlannedChange(differences.action(before, manifest["spec"]), key, before, manifest["spec"], stored=old)
 
 
 def _list_new_places(new: Manifests) -> list[Place]:

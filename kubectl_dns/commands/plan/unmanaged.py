@@ -19,6 +19,7 @@ from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.commands import spell_dns
+from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -64,6 +65,15 @@ class ProviderRecords:
             else:
                 self._inventories[key] = inventory.read_inventory(self.cluster, zone, self._page_reader)
         return self._inventories[key]
+
+
+def may_have_records(new_zone: Zone) -> bool:
+    """Return True if a new Zone uses a zone that exists: it adopts one, or its provider cannot create any."""
+    from kubectl_dns.shared.accounts.providers.table import SETUPS  # noqa: PLC0415 — slow imports, rarely needed
+
+    if new_zone.spec.adoption is not None:
+        return True
+    return any(row.group == new_zone.spec.provider.name and SETUPS[row].zone_ids is None for row in BUILT_IN)
 
 
 def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
@@ -207,7 +217,7 @@ class _Zone:
         name = str(self._key)
         has_unchecked = any(change.adoption is Adoption.UNCHECKED for change in judged)
         if isinstance(self._stored, Absent) or self._inventory is None:
-            if not self.is_forbidden and self._zone and self._zone.spec.adoption is not None:
+            if not self.is_forbidden and self._zone and may_have_records(self._zone):
                 yield f"Not compared with the provider's records: Zone {name} does not exist yet. Apply it first."
         elif self._inventory.doubt and (has_unchecked or self._stored.status.unmanaged_record_sets):
             yield f"Not compared: {self._inventory.doubt}"

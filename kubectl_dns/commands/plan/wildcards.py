@@ -3,17 +3,19 @@
 from collections import defaultdict
 
 from kubectl_dns.commands.plan.answers import FutureAnswers
-from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
+from kubectl_dns.objects.claimed_record import UNMANAGED
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction
-from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, record
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import provider_field
+from kubectl_dns.shared.plans.texts import Domains
 from libdnsapi.api._domains import APEX
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
+from libdnsapi.dns.names import fqdn
 
 
 def warn_of_lost_hosts(planned: Planned) -> Planned:
@@ -54,19 +56,24 @@ def tell_of_taken_hosts(planned: Planned, answers: FutureAnswers) -> Planned:
     judged = []
     for change in planned.changes:
         is_new = change.action is PlannedAction.CREATE and not (change.is_refused or change.is_passive)
-        _, new_record = record(change, planned.domains) if is_new and change.place else (None, None)
-        judged.append(_compare_with_wildcard(change, new_record, answers) if new_record else change)
+        judged.append(_compare_with_wildcard(change, planned.domains, answers) if is_new else change)
     return planned._replace(changes=judged)
 
 
-def _compare_with_wildcard(change: PlannedChange, new: ClaimedRecord, answers: FutureAnswers) -> PlannedChange:
+def _compare_with_wildcard(change: PlannedChange, domains: Domains, answers: FutureAnswers) -> PlannedChange:
+    new = change.place
+    if new is None or not change.after or new.zone not in domains:
+        return change
     namespace = change.key.namespace
-    places = [place for place in answers.find_places(new.name, namespace) if place.zone == new.zone]
+    name = fqdn(new.name, domains[new.zone])
+    places = [place for place in answers.find_places(name, namespace) if place.zone == new.zone]
     if not places:
         return change
-    today = answers.predict_today(places[0], namespace, new.name)
-    future = answers.predict(places[0], namespace, new.name)
-    if today.origin is not Origin.WILDCARD or future.origin is Origin.WILDCARD:
+    today = answers.predict_today(places[0], namespace, name)
+    if today.origin is not Origin.WILDCARD:
+        return change
+    future = answers.predict(places[0], namespace, name)
+    if future.origin is Origin.WILDCARD:
         return change
 
     wildcard = today.records[0]

@@ -108,6 +108,8 @@ class PlannedChange:
     """The field path of the entry, if this is one record set of a DNSEndpoint."""
     of_source: bool = False
     """True if the specs are those of a source object's record set. In the finished plan, `key` is that object."""
+    is_indirect: bool = False
+    """True if the object is not in the files, and only a changed pipeline concerns it. It never fails the plan."""
     is_assumed: bool = False
     """True if it rests on an assumed pipeline."""
     may_lack_pipeline: bool = False

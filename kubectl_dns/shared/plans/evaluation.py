@@ -6,9 +6,11 @@ from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import claims, grants, reading, zone_facts
+from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.plans import (
     active_passive,
+    checks,
     children,
     delegations,
     dnssec,
@@ -24,7 +26,7 @@ from kubectl_dns.shared.plans import (
     targets,
     texts,
 )
-from kubectl_dns.shared.plans.changes import PlannedChange
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import NAME_LABEL, PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_made
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
@@ -33,6 +35,7 @@ from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import API_VERSION
 
 STEPS: tuple[Callable[[PlanDraft], None], ...] = (
     # Does core accept each Zone?
@@ -97,8 +100,12 @@ def online(
     *,
     ask: bool = False,
     by_others: bool = False,
+    indirect: Sequence[PlannedChange] = (),
 ) -> Planned:
-    """Judge changes against a cluster, and with `ask` against DNS. With `by_others`, the user need not make them."""
+    """Judge changes against a cluster, and with `ask` against DNS. With `by_others`, the user need not make them.
+
+    `indirect` are changes of RecordSets that the sources will make. They can be thousands, so they get no dry run.
+    """
     zones = reading.list_readable(cluster, Zone, [""])
     context = PlanContext(new, old, cluster)
     providers = ProviderContracts(context.provider)
@@ -108,6 +115,7 @@ def online(
     if by_others:
         changes = [change.untried() if change.is_forbidden else change for change in changes]
     changes = rechecked(changes, new, providers, context, webhook=has_webhook)
+    changes += [_check_admission(change, providers) for change in indirect]
     stored_zones = reading.index_by_key(zones or _read_nearby_zones(cluster, changes))
     changes = followers.drop_pruned_copies(changes)
 
@@ -124,6 +132,15 @@ def online(
         servers = {zone.key: zone_facts.name_servers(zone) for zone in zones}
         changes = existing_records.add_answer_notes(changes, domains, servers, context)
     return Planned([*changes, *active_passive.warn_of_pipelines(new, context)], draft.zone_notes, domains)
+
+
+def _check_admission(change: PlannedChange, providers: ProviderContracts) -> PlannedChange:
+    """Apply the webhook's rules to the change of a RecordSet that has no manifest."""
+    if change.after is None or change.action is PlannedAction.NONE:
+        return change
+    head = {"apiVersion": API_VERSION, "kind": change.key.kind, "metadata": as_reference(change.key.object_key)}
+    problems = checks.problems(change.key.kind, head | {"spec": change.after}, change.before, providers)
+    return change.refused(*problems) if problems else change
 
 
 def _read_nearby_zones(cluster: Cluster, changes: Sequence[PlannedChange]) -> Iterator[Zone]:

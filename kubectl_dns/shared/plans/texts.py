@@ -30,7 +30,14 @@ def marked(domains: Domains) -> Domains:
 
 
 def summary(changes: Sequence[PlannedChange]) -> str:
-    """Return the plan in one sentence, or in two if it only adopts equal records."""
+    """Return the sums for the objects in the files, and then for those that a changed pipeline concerns."""
+    indirect = [change for change in changes if change.is_indirect]
+    own = _sum_up([change for change in changes if not change.is_indirect], "unchanged")
+    return f"{own} Outside these files: {_sum_up(indirect, 'with a note')}" if indirect else own
+
+
+def _sum_up(changes: Sequence[PlannedChange], unchanged: str) -> str:
+    """Return one sentence, or two if the changes only adopt equal records. `unchanged` is the word for the rest."""
     actions = _count_actions(changes)
     parts = [f"{actions[action]} to {action}" for action in _COUNTED if actions[action]]
     adoptions = [change.adoption for change in changes if change.shown_action == ADOPT]
@@ -45,7 +52,7 @@ def summary(changes: Sequence[PlannedChange]) -> str:
             parts.append(f"{number} {word}")
     if doubtful := sum(change.may_be_refused for change in changes):
         parts.append(f"{doubtful} may be refused")
-    parts.append(f"{actions[PlannedAction.NONE] - doubtful} unchanged")
+    parts.append(f"{actions[PlannedAction.NONE] - doubtful} {unchanged}")
     return f"{head}{', '.join(parts)}."
 
 
@@ -116,6 +123,8 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         fields["notCopied"] = change.not_copied
     if change.shown_action == ADOPT and change.adoption:
         fields["adoption"] = change.adoption.name.lower()
+    if change.is_indirect:
+        fields["indirect"] = True
     if change.is_passive:
         fields["passive"] = True
     fields["file"] = change.file or None

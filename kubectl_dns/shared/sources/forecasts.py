@@ -34,12 +34,13 @@ class Forecaster:
         edits: Edits | None = None,
         *,
         allows_routing: bool = False,
+        after_grace: bool = False,
     ) -> None:
         """`record_sets` are all that the user may read.
 
         `places` returns the Zones that a namespace knows, and for "" those that are known without any grant.
         """
-        self.objects = SourceObjects(reader, edits)
+        self.objects = SourceObjects(reader, edits, after_grace=after_grace)
         self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing)
         self._places = cache(places)
         self._spellers = cache(self._make_speller)

@@ -1,6 +1,6 @@
 """Evaluates source objects for a command, which reads only what it needs and may be refused."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, Generic, Protocol, TypeVar
 
@@ -10,7 +10,7 @@ from libdnsapi._sources.kinds.table import KINDS, adapters_of
 from libdnsapi._sources.objects.adapters import Adapter, Claimants
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Rules
-from libdnsapi._sources.objects.endpoints import UNREADABLE, SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.endpoints import UNREADABLE, SourceEvaluation, SourceHold, SourceKey
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.installed import BUILT_IN
 from libdnsapi._sources.objects.sources import SourceWatches
@@ -125,11 +125,18 @@ def key_of(document: Mapping[str, Any]) -> ObjectKey:
     return ObjectKey(document["metadata"].get("namespace", ""), document["metadata"]["name"])
 
 
+class _AllHolds:
+    def __contains__(self, hold: object) -> bool:
+        return True
+
+
 class SourceObjects:
     """The source objects that a user may read, with some edits."""
 
-    def __init__(self, reader: ClusterReader, edits: Edits | None = None) -> None:
-        """Read nothing yet."""
+    def __init__(self, reader: ClusterReader, edits: Edits | None = None, *, after_grace: bool = False) -> None:
+        """Read nothing yet. With `after_grace`, all is as it will be when every grace time is over."""
+        self.after_grace = after_grace
+        self._lapsed: Container[SourceHold] = _AllHolds() if after_grace else ()
         self._reader = reader
         self._edits = edits or {}
         self._stores: dict[tuple[str, str], ReadObjects[Any]] = {}
@@ -178,6 +185,10 @@ class SourceObjects:
         is_known_kind = any(adapter.kind == source.kind for adapter in self._all_adapters())
         return not is_known_kind or (source.kind, source.namespace) in self._unlisted
 
+    def find_unlisted_kinds(self, namespace: str) -> set[str]:
+        """Return the kinds that may not be listed in an evaluated namespace, or in all for ""."""
+        return {kind for kind, refused_in in self._unlisted if refused_in == namespace}
+
     def _has_all(self, kind: str) -> bool:
         return (kind, "") in self._evaluated and (kind, "") not in self._unlisted
 
@@ -216,7 +227,7 @@ class SourceObjects:
             if found is not None and not Annotations(found.metadata.annotations).is_for_us:
                 with store.as_ours(found):
                     self.dismissed[source] = adapter.evaluate(key, lapsed=()) or SourceEvaluation(source)
-            evaluation = adapter.evaluate(key, lapsed=())
+            evaluation = adapter.evaluate(key, lapsed=self._lapsed)
         except ValidationError:
             evaluation = SourceEvaluation(source, hold=UNREADABLE)
         if evaluation is not None:
