@@ -21,6 +21,8 @@ from libdnsapi.dns import _shown_values
 DELETIONS_AT_ONCE = 100
 """With default settings, the provider controller may hold deletions in one Zone from this number on."""
 ADOPT = "adopt"
+_ANY_PROVIDER = {"name": "any.example", "version": "v1"}
+"""A spec that has all required fields is read many times faster."""
 
 
 class Place(NamedTuple):
@@ -255,6 +257,7 @@ def _describe_spec(key: ManifestKey, spec: Document, domains: Mapping[ObjectKey,
     """Return a record without the TTL or the values if they have the wrong form. The refusal names the field."""
     place = place_of(key, spec)
     placing = {"zoneRef": as_reference(place.zone), "name": place.name, "type": place.type}
+    placing["provider"] = _ANY_PROVIDER
     placed = claims.describe_record(RecordSet.read(_make_document(key, placing)), domains)
 
     ttl = None

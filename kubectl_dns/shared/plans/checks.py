@@ -36,7 +36,7 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
     spec, namespace = document["spec"], document["metadata"]["namespace"]
     return (
         [*_edited(kind, spec, before, namespace), *_misspelt_provider(spec["provider"]["name"], providers)]
-        or list(map(str, _admission(kind, document, before, providers)))
+        or list(map(str, find_admission_problems(kind, document, before, providers)))
         or list(schema_rules.problems(forms.SPECS[kind], spec, before))
     )
 
@@ -68,7 +68,7 @@ def _misspelt_provider(name: str, providers: ProviderContracts) -> Iterator[str]
             yield f'spec.provider.name: Provider "{name}" does not exist; write {meant}'
 
 
-def _admission(
+def find_admission_problems(
     kind: str, document: Document, before: Document | None, providers: ProviderContracts
 ) -> Iterable[Problem]:
     """Apply the webhook's rules to a manifest of the right form."""

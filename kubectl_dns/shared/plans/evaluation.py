@@ -135,11 +135,12 @@ def online(
 
 
 def _check_admission(change: PlannedChange, providers: ProviderContracts) -> PlannedChange:
-    """Apply the webhook's rules to the change of a RecordSet that has no manifest."""
+    """Apply the webhook's rules to the change of a RecordSet. The sources' planner has given it the right form."""
     if change.after is None or change.action is PlannedAction.NONE:
         return change
     head = {"apiVersion": API_VERSION, "kind": change.key.kind, "metadata": as_reference(change.key.object_key)}
-    problems = checks.problems(change.key.kind, head | {"spec": change.after}, change.before, providers)
+    found = checks.find_admission_problems(change.key.kind, head | {"spec": change.after}, change.before, providers)
+    problems = [str(problem) for problem in found]
     return change.refused(*problems) if problems else change
 
 

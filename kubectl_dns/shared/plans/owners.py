@@ -107,6 +107,8 @@ def _read_deleted_record(old: RecordSet, zone: Zone | None, now: datetime) -> Cl
 def _judge_others(contest: Contest, planned: Sequence[PlannedChange], draft: PlanDraft) -> list[PlannedChange]:
     """Return the stored RecordSets at a name that the plan does not write, with their verdicts after the plan."""
     others = _list_others(contest, planned, draft.context)
+    if not others:
+        return []
     zone = draft.by_key.get(ManifestKey("Zone", *contest.zone))
     local = PlanDraft(index_changes([zone, *others] if zone else others), draft.context)
     rules.check_zones(local)

@@ -32,12 +32,12 @@ def marked(domains: Domains) -> Domains:
 def summary(changes: Sequence[PlannedChange]) -> str:
     """Return the sums for the objects in the files, and then for those that a changed pipeline concerns."""
     indirect = [change for change in changes if change.is_indirect]
-    own = _sum_up([change for change in changes if not change.is_indirect], "unchanged")
-    return f"{own} Outside these files: {_sum_up(indirect, 'with a note')}" if indirect else own
+    own = _sum_up([change for change in changes if not change.is_indirect])
+    return f"{own} Outside these files: {_sum_up(indirect, are_indirect=True)}" if indirect else own
 
 
-def _sum_up(changes: Sequence[PlannedChange], unchanged: str) -> str:
-    """Return one sentence, or two if the changes only adopt equal records. `unchanged` is the word for the rest."""
+def _sum_up(changes: Sequence[PlannedChange], *, are_indirect: bool = False) -> str:
+    """Return one sentence, or two if the changes only adopt equal records."""
     actions = _count_actions(changes)
     parts = [f"{actions[action]} to {action}" for action in _COUNTED if actions[action]]
     adoptions = [change.adoption for change in changes if change.shown_action == ADOPT]
@@ -52,7 +52,11 @@ def _sum_up(changes: Sequence[PlannedChange], unchanged: str) -> str:
             parts.append(f"{number} {word}")
     if doubtful := sum(change.may_be_refused for change in changes):
         parts.append(f"{doubtful} may be refused")
-    parts.append(f"{actions[PlannedAction.NONE] - doubtful} {unchanged}")
+    rest = actions[PlannedAction.NONE] - doubtful
+    if not are_indirect:
+        parts.append(f"{rest} unchanged")
+    elif rest:  # the unchanged objects of the cluster have no line
+        parts.append(f"{rest} with a note")
     return f"{head}{', '.join(parts)}."
 
 
