@@ -22,7 +22,7 @@ from e2e.stack import Stack, sources
 from e2e.stack.bringup import run_services
 from e2e.suite.sources import Implementer, hosted_zone
 from e2e.toolchain.helm import find_helm, find_oldest_helm
-from tests.apiserver.documented import REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
+from tests.apiserver.documented import FIRST_PLAN, REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
 from tests.package.installed import install
 from tools.release import dist
 
@@ -165,6 +165,9 @@ def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that
     assert "--pipeline" in typed(chart, plane, desk)
     with replace_pods(plane, desk) as stack, closing(stack.kube()) as kube:
         zone_id = hosted_zone(stack.emulator.http, "example.com")
+        planned = typed(FIRST_PLAN.replace("Z0123456789ABCDEFGHIJ", zone_id), plane, desk).splitlines()
+        assert "ClusterDNSProvider dns-platform.example.com is new." in planned
+        assert set(planned) <= set((ROOT / "docs/how-to/install.md").read_text().splitlines())
         for line in (init.replace("Z0123456789ABCDEFGHIJ", zone_id), namespace, ingress):
             typed(line, plane, desk)
         Implementer(kube, ("192.0.2.80",)).implement(kube.get("networking.k8s.io/v1", "Ingress", "team-a", "app"))

@@ -23,7 +23,7 @@ from e2e.kube import MERGE, Document, Kube
 from e2e.pages import commands, manifests, pasted, words
 from e2e.stack import installation
 from tests.apiserver.definitions import THEIRS, install
-from tests.apiserver.documented import FIRST_INGRESS, REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
+from tests.apiserver.documented import FIRST_INGRESS, FIRST_PLAN, REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
 
 ROOT = Path(__file__).parents[2]
 HOW_TO = ROOT / "docs" / "how-to"
@@ -48,7 +48,7 @@ LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
 
 def runnable(page: Path) -> list[str]:
     """Return the commands of a page that can be run here."""
-    typed_elsewhere = {*ON_THE_STACK, *FIRST_INGRESS, *WITHOUT_HELM, REFUSED_NAME}
+    typed_elsewhere = {*ON_THE_STACK, *FIRST_INGRESS, FIRST_PLAN, *WITHOUT_HELM, REFUSED_NAME}
     lines = (line for line in dict.fromkeys(pasted(page)) if line not in typed_elsewhere)
     mine = [line for line in lines if words(line)[0] in SHOWN and not NOT_HERE.search(line)]
     return [line for line in mine if words(line)[0] == "jq" or not runs_on_an_api_server(line) or "www" in line]

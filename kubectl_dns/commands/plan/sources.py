@@ -190,7 +190,7 @@ class SourcePlan:
         """Compare what the sources make of the stored objects with what they would make of the edited ones."""
         reader = SourceReader(cluster)
         record_sets = pipeline_effects.read_record_sets(cluster) if self._pipelines else None
-        sees_all = record_sets is not None
+        may_predict = record_sets is not None
         if record_sets is None:
             record_sets = reading.list_readable(cluster, RecordSet, sorted({key.namespace for key in keys}))
         new_places = _list_new_places(self._new)
@@ -201,11 +201,11 @@ class SourcePlan:
             return _merge_places(new_places, place_reader.read(namespace))
 
         # What a pipeline no longer selects is deleted only after the grace time.
-        after_grace = bool(self._pipelines)
+        after_grace = may_predict
         edits = make_edits(reader, self._new, gone, left_out, self._pipelines)
         before = Forecaster(reader, record_sets, find_places, after_grace=after_grace)
         after = Forecaster(reader, record_sets, find_places, edits, after_grace=after_grace)
-        self.predicts_pipelines = sees_all and not after.is_assumed
+        self.predicts_pipelines = may_predict and not after.is_assumed
         if keys:
             self._add_drafts(before, after, keys, record_sets, find_places)
         if self.predicts_pipelines:

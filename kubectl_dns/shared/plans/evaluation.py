@@ -92,7 +92,7 @@ def _find_provider(files: Manifests, name: str) -> Document | None:
     return None if document is None or other_kinds.problems(document) else document
 
 
-def online(
+def online(  # noqa: PLR0913 — the last three are options
     cluster: Cluster,
     new: Manifests,
     old: Manifests,

@@ -41,7 +41,7 @@ class BeforeFirstApply(Publishing):
         self.manifests.write_text(printed.out)
 
     def apply_manifests(self) -> None:
-        """Store the Zone and the pipeline. No controller of identities runs, so the Zone gets the class that is ready."""
+        """Store the Zone and the pipeline. No controller of identities runs, so the Zone gets a ready class."""
         *_, zone, pipeline = yaml.safe_load_all(self.manifests.read_text())
         zone["spec"]["zoneClassRef"] = self.api.read(ZONES, ZONE)["spec"]["zoneClassRef"]
         Process(

@@ -1,4 +1,4 @@
-"""A plan says what a new, changed or deleted pipeline does to the cluster's objects. The real controllers then do it."""
+"""A plan says what a new, changed or deleted pipeline does to the cluster's objects. The controllers then do it."""
 
 import json
 from collections.abc import Callable, Iterator
@@ -209,6 +209,17 @@ def test_a_deleted_pipeline_leaves_its_records(published: Publishing, tmp_path: 
     assert ended.out.count("The record stays, but no longer follows this object.") == 2
     assert replaced.err == "0 unchanged. No effect on objects outside these files was found.\n"
     assert read_records(published, published.zone_id) == before
+
+
+def test_the_pipeline_of_a_namespace_concerns_only_its_objects(publish: Publish) -> None:
+    running = publish()
+    running.put(ingress("team-a", "shop", OLD), ingress("team-b", "blog", NEW))
+    own = pipeline() | {"kind": "DNSProvider", "metadata": {"namespace": "team-a", "name": "own"}}
+
+    assert running.plan(own).out.splitlines() == [
+        f"  + shop.example.com A  300 {OLD}  (Ingress team-a/shop)",
+        "DNSProvider team-a/own is new.",
+    ]
 
 
 def test_a_plan_says_what_it_cannot_know(published: Publishing, tmp_path: Path) -> None:
