@@ -37,7 +37,8 @@ class PipelineChange:
     @property
     def title(self) -> str:
         """Its kind and name."""
-        return f"{self.key.kind} {self.key.object_key}"
+        name = str(self.key.object_key) if self.key.name else self.key.namespace
+        return f"{self.key.kind} {name}"
 
     @property
     def discovers_zones(self) -> bool:

@@ -198,7 +198,7 @@ class _Run:
         for planned.table, existing in self._pipelines.tables(host, endpoints, stored, samples):
             unseen = frozenset(self._find_unseen(host, existing, planned.table))
             snapshot = HostSnapshot(host, endpoints, planned.table, tuple(existing), unseen, keeps_addresses=True)
-            after = _settle(snapshot, planned)
+            after = _settle(snapshot, planned, after_grace=self._objects.after_grace)
             for record_set in existing:
                 del self.result.after[record_set.key]
             self.result.after |= after
@@ -236,7 +236,7 @@ def _find_remarks(evaluation: SourceEvaluation, table: PipelineTable) -> Iterato
             yield finding
 
 
-def _settle(snapshot: HostSnapshot, planned: PlannedHost) -> dict[ObjectKey, RecordSet]:
+def _settle(snapshot: HostSnapshot, planned: PlannedHost, *, after_grace: bool) -> dict[ObjectKey, RecordSet]:
     """Plan a name until nothing changes, and return its RecordSets. `planned` gets the last plan's results."""
     record_sets = {record_set.key: record_set for record_set in snapshot.existing}
     plan = plan_host(snapshot)
@@ -244,7 +244,10 @@ def _settle(snapshot: HostSnapshot, planned: PlannedHost) -> dict[ObjectKey, Rec
         before = dict(record_sets)
         for action in plan.actions:
             _apply(action, record_sets)
-        if record_sets == before:
+        is_waiting = after_grace and not (plan.held <= snapshot.lapsed and plan.waits <= snapshot.waited)
+        if is_waiting:
+            snapshot = replace(snapshot, lapsed=snapshot.lapsed | plan.held, waited=snapshot.waited | plan.waits)
+        elif record_sets == before:
             break
         plan = plan_host(replace(snapshot, existing=tuple(record_sets.values())))
     planned.wanted += plan.wanted

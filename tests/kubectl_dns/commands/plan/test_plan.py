@@ -172,9 +172,9 @@ def test_the_note_of_a_pipeline_without_a_name_has_only_its_namespace(tmp_path: 
     pipeline = {"apiVersion": manifests.OTHER_KINDS["DNSProvider"], "kind": "DNSProvider", "spec": {}}
     new = manifests.read([written(tmp_path, pipeline)], "team-a")
 
-    (note,) = pipelines.find_changes(None, new, Manifests()).values()
+    (change,) = pipelines.find_changes(None, new, Manifests())
 
-    assert note.startswith("DNSProvider team-a may be new or changed.")
+    assert change.describe() == "DNSProvider team-a may be new or changed."
 
 
 def test_a_zone_is_checked_too(tmp_path: Path) -> None:
