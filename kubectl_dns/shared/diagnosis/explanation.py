@@ -77,7 +77,7 @@ class Explanation:
     own_action: Action | None = None
     """The advice for the RecordSet's reason, if there is better than the general one."""
     handover: Action | None = None
-    """The advice for giving the name of a live record set to a team that waits for it."""
+    """The advice for giving the name of this record set to a team that waits for it."""
     excuse: Result | None = None
     """Why the RecordSet needs nobody although it is not live, or UNKNOWN."""
     is_asked_for: bool = False
@@ -116,14 +116,17 @@ class Explanation:
 
         Faults of the RecordSet itself follow, because they remain after that step is fixed.
         """
+        actions = self._list_own_actions()
+        if self.handover is not None and self.handover not in actions:
+            actions.append(self.handover)
+        return actions
+
+    def _list_own_actions(self) -> list[Action]:
         with omit_identity(when=self.zone_unread):
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record
             remedies = self._remedies()
-        actions = [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
-        if self.handover is not None and self.handover not in actions:
-            actions.append(self.handover)
-        return actions
+        return [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
 
     def _advise_waiting_record(self) -> list[Action]:
         """Return the advice if the record has lost its RecordSet, or the RecordSet waits for such a record."""

@@ -55,7 +55,8 @@ def advise_holder(holder: ClaimedRecord, view: View) -> Action | None:
         if waiting.record.summary.reason != Reason.RECORD_SET_CONFLICT:
             continue
         is_in_the_way = any(other.owner == holder.owner for _, other in _list_obstacles(waiting, view))
-        if is_in_the_way and (action := advise_waiting(waiting, view)):
+        # Beside a deleted record, the step names those who would get it first.
+        if (is_in_the_way or holder.deleted) and (action := advise_waiting(waiting, view)):
             return action
     return None
 

@@ -95,6 +95,17 @@ def test_the_step_also_names_a_team_that_waits_before_the_chosen_one(install: In
     assert cluster.answer(HOST) == [ADDRESS]
 
 
+def test_the_owner_can_still_choose_while_the_deleted_record_waits(install: Install) -> None:
+    cluster = start(install, OPEN, GRANTED)
+    cluster.put(ingress(HOST, OLD_ADDRESS, NEIGHBOUR), ingress(HOST, THIRD_ADDRESS, THIRD), ingress(HOST))
+    cluster.run(cluster.api.delete(INGRESSES, ObjectKey(NEIGHBOUR, "app")))
+
+    (step,) = re.findall("To give Ingress team-a/app the name.+", explain_as_owner())
+    take(cluster, step)
+
+    assert cluster.answer(HOST) == [ADDRESS]
+
+
 def test_the_owner_is_not_told_to_admit_the_holder_again(install: Install) -> None:
     cluster = start(install, OPEN)
     cluster.put(ingress(HOST, OLD_ADDRESS, NEIGHBOUR), ingress(HOST))
