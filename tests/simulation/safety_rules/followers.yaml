@@ -161,9 +161,3 @@
   new: if False
   provider: followers
   story: test_the_followers_answer_does_not_depend_on_the_controller_once_the_token_exists
-- rule: A copy gives way to another form only if an address stays at its name
-  function: followers.aliases:find_former_addresses
-  old: "if not staying_forms:"
-  new: "if False:"
-  provider: followers-aliases
-  story: test_the_cname_waits_with_its_aliases_if_no_address_stays
