@@ -4,6 +4,7 @@ source object ─► SourceReconciler ─► Evaluations ─► HostReconciler �
 pipelines, Zones ─► PipelineReconciler ─► table of pipelines ──┘
 """
 
+from functools import partial
 from typing import Any
 
 from libdnsapi._acme.caches import PolicyCaches
@@ -39,6 +40,7 @@ from libdnsapi.runtime.settings import pod_namespace
 from libdnsapi.runtime.store import Change
 from libdnsapi.runtime.workqueue import WorkQueue
 from sources_controller.events import SourceEvents
+from sources_controller.faults import Faults
 from sources_controller.filter_warning import FilterWarning
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.objects.cluster_domain import cluster_domain
@@ -56,10 +58,12 @@ from sources_controller.records.indexes import RECORD_SET_INDEXES, by_zone
 from sources_controller.records.kept_names import KeptNames
 from sources_controller.records.mappers import PublicationMappers
 from sources_controller.records.outages import Outages
+from sources_controller.records.problems import RecordSetProblems
 from sources_controller.records.publication import Publication
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, HostReconciler
 from sources_controller.records.waiting import WaitingHosts
 from sources_controller.remarks import Remarks
+from sources_controller.reminders import Reminders
 from sources_controller.settings import SourcesSettings
 
 SOURCES = "sources-objects"
@@ -98,6 +102,7 @@ class Assembly:
             in_order=lambda hosts: by_zone(self._record_sets, hosts),
             clock=manager.clock,
         )
+        self._problems = RecordSetProblems(self._record_sets, self._zones, lambda: self._tables.current)
         self._publications = PublicationMappers(
             evaluations=self.evaluations,
             record_sets=self._record_sets,
@@ -106,6 +111,7 @@ class Assembly:
             bulks=self._bulks,
             pipelines=self._pipeline_queue,
             recorder=manager.recorder,
+            problems=self._problems,
         )
         self._references = References(
             manager,
@@ -142,12 +148,15 @@ class Assembly:
         self._waiting = WaitingHosts(self.complete, self._host_queue.add, manager.clock)
         self._withheld = Grace[HostKey, Held](manager.clock, settings.gateway_address_grace)
         self._frozen: dict[HostKey, set[SourceKey]] = {}
+        self._reminders = Reminders(manager.clock, self._bulks.has_backlog)
         self._events = SourceEvents(
             manager.recorder,
             self._reference,
             self._metrics,
             self._publications.findings_changed,
             self.evaluations.entries,
+            reminders=self._reminders,
+            names=self._list_names,
         )
         self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
 
@@ -179,7 +188,20 @@ class Assembly:
         warning = FilterWarning(self.complete, self._withheld, self._manager.clock)
         self._manager.runnable("sources-filters", warning.run)
         self._manager.runnable("sources-selectable", self._selectable.run)
+        self._add_reminders()
         self._add_controllers()
+
+    def _add_reminders(self) -> None:
+        faults = Faults(
+            evaluations=self.evaluations,
+            events=self._events,
+            record_sets=self._record_sets,
+            zones=self._zones,
+            problems=self._problems,
+            table=self._tables.table,
+        )
+        run = partial(self._reminders.run, faults.list_suspects, faults.find, self._events.remind)
+        self._manager.runnable("sources-reminders", run, leading=True)
 
     def _listen(self) -> None:
         publications = self._publications
@@ -253,6 +275,7 @@ class Assembly:
             frozen=self._frozen,
             deleted=DeletedMembers(manager.clock, self._zones),
             kept_names=kept_names,
+            is_problem=self._problems.is_problem,
             naming=settings.naming,
             keeps_addresses=settings.keeps_addresses,
         )
@@ -297,6 +320,15 @@ class Assembly:
 
     def _publishes(self, source: SourceKey) -> bool:
         return self._record_sets.count(BY_CONTRIBUTOR, str(source)) > 0
+
+    def _list_names(self, source: SourceKey) -> set[str]:
+        """Return the host names that an object asks for or has published, as far as they are known."""
+        names = {host.hostname for host in self._publications.published(source)}
+        evaluation = self.evaluations.get(source)
+        if evaluation is not None:
+            names |= evaluation.names
+            names.update(finding.subject.name for finding in evaluation.findings if finding.subject.name)
+        return names
 
     def _reference(self, source: SourceKey) -> ObjectReference | None:
         """Return the reference to a source object for Events."""

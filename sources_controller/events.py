@@ -1,18 +1,20 @@
-"""Emits Events on source objects. Each finding is reported once, when it first appears."""
+"""Emits Events on source objects. A finding is reported when it appears, and `reminders` repeats the Warnings."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Literal
 
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import LIVE, SourceKey, concerned_entries
+from libdnsapi._sources.objects.warnings import word_warning
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.api.reasons import Reason
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
+from sources_controller.reminders import Fault, Reminders
 
 EVALUATION = "evaluation"
 ENTRIES_SHOWN = 5
@@ -23,15 +25,23 @@ Lookup = Callable[[SourceKey], ObjectReference | None]
 class SourceEvents:
     """The findings already reported for each object, by origin: its evaluation or one of its host names."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the parts of the controller
         self,
         recorder: EventRecorder,
         lookup: Lookup,
         metrics: SourcesMetrics,
         changed: Callable[[], None] = lambda: None,
         entries: Callable[[SourceKey], Sequence[Subject]] = lambda _: (),
+        *,
+        reminders: Reminders,
+        names: Callable[[SourceKey], Iterable[str]] = lambda _: (),
     ) -> None:
-        """Start with no reported findings. `entries` returns what each entry of a DNSEndpoint asks for."""
+        """Start with no reported findings.
+
+        `entries` returns what each entry of a DNSEndpoint asks for, and `names` the host names of an object.
+        """
+        self._reminders = reminders
+        self._names = names
         self._entries = entries
         self._recorder = recorder
         self._lookup = lookup
@@ -59,12 +69,43 @@ class SourceEvents:
         self._count(before, now)
         if before != now or origin == EVALUATION:
             self._changed()
-        for finding in sorted(now - before, key=lambda finding: (finding.reason, finding.note)):
-            if not finding.quiet:
-                subject = finding.subject._replace(name="" if origin == EVALUATION else origin)
-                stands = partial(self._confirm, source, origin, finding)
-                applies = partial(self._says, source, origin, finding)
-                self.emit(source, replace(finding, subject=subject), action, stands, applies)
+        new = [finding for finding in now - before if not finding.quiet]
+        hosts = self._list_hosts(source) if new and origin == EVALUATION else ()
+        for finding in sorted(new, key=lambda finding: (finding.reason, finding.note)):
+            stands = partial(self._confirm, source, origin, finding)
+            applies = partial(self._says, source, origin, finding)
+            self.emit(source, _with_origin(finding, origin), action, stands, applies, hosts=hosts)
+
+    def list_reported(self) -> Iterator[SourceKey]:
+        """Yield the objects that have a finding which is not only counted."""
+        for source in self._reported:
+            if next(self.list_findings(source), None) is not None:
+                yield source
+
+    def list_findings(self, source: SourceKey) -> Iterator[SourceFinding]:
+        """Yield the current findings of an object that have an Event."""
+        for origin, findings in self._reported.get(source, {}).items():
+            for finding in findings:
+                if not finding.quiet:
+                    yield _with_origin(finding, origin)
+
+    def remind(self, source: SourceKey, fault: Fault) -> None:
+        """Emit the Warning of a fault that lasts."""
+        regarding = self._lookup(source)
+        if regarding is None:
+            return
+        finding = fault.finding
+        hosts = () if finding.subject.name else self._list_hosts(source)
+        action = "Publish" if finding.subject.name else "Evaluate"
+        if fault.record_set is not None:
+            action = "Program"
+            self._not_live.setdefault(source, set()).add(fault.record_set)
+        event = self._build_event(source, regarding, finding, action, hosts)
+        self._recorder.emit(replace(event, is_paced=True))
+
+    def _list_hosts(self, source: SourceKey) -> Collection[str]:
+        """Return the sorted names of an object, in a collection that finds one of thousands at once."""
+        return dict.fromkeys(sorted(self._names(source)))
 
     def of_names(self, source: SourceKey) -> list[tuple[str, SourceFinding]]:
         """Return the current findings for an object's host names."""
@@ -106,23 +147,45 @@ class SourceEvents:
         action: str,
         stands: Callable[[], bool] = lambda: True,
         applies: Callable[[], bool] | None = None,
+        *,
+        hosts: Collection[str] = (),
     ) -> None:
         """Emit an Event, even a repeated one, if `stands` returns True.
 
         With `finding.report_after_delay`, wait before checking. After long in the queue, `applies` decides.
+        `hosts` are the names of the object, for a finding that is not about one name.
         """
         regarding = self._lookup(source)
         if regarding is None:
             return
-        type_: Literal["Normal", "Warning"] = "Warning" if finding.warning else "Normal"
-        note = finding.note
-        if paths := [entry_path(index) for index in concerned_entries(finding, self._entries(source))[:ENTRIES_SHOWN]]:
-            regarding, note = regarding.model_copy(update={"field_path": paths[0]}), f"{', '.join(paths)}: {note}"
-        event = Event(regarding, type_, finding.reason, note, action, applies=applies)
+
+        def is_admitted() -> bool:
+            return stands() and (not finding.warning or self._reminders.admit(source, finding))
+
+        def build() -> Event:
+            return replace(self._build_event(source, regarding, finding, action, hosts), applies=applies)
+
         if finding.report_after_delay:
-            self._recorder.emit_if_it_stays(event, stands)
-        elif stands():
-            self._recorder.emit(event)
+            self._recorder.emit_if_it_stays(build(), is_admitted)
+        elif is_admitted():
+            self._recorder.emit(build())
+
+    def _build_event(
+        self, source: SourceKey, regarding: ObjectReference, finding: SourceFinding, action: str, hosts: Collection[str]
+    ) -> Event:
+        note = finding.note
+        entries = self._entries(source)
+        if finding.warning:
+            if finding.subject.name:
+                hosts = (finding.subject.name,)
+            elif finding.entry is not None:
+                hosts = [entry.name for entry in entries[finding.entry : finding.entry + 1] if entry.name]
+            note = word_warning(finding, hosts)
+        if paths := [entry_path(index) for index in concerned_entries(finding, entries)[:ENTRIES_SHOWN]]:
+            regarding = regarding.model_copy(update={"field_path": paths[0]})
+            note = f"{', '.join(paths)}: {note}"
+        type_: Literal["Normal", "Warning"] = "Warning" if finding.warning else "Normal"
+        return Event(regarding, type_, finding.reason, note, action)
 
     def _confirm(self, source: SourceKey, origin: str, finding: SourceFinding) -> bool:
         """Return True if a finding still applies when its Event is due, and remember a warning."""
@@ -137,6 +200,7 @@ class SourceEvents:
     def forget(self, source: SourceKey) -> None:
         """Forget an object that is gone."""
         self._changed()
+        self._reminders.forget(source)
         self._last_warnings.pop(source, None)
         self._not_live.pop(source, None)
         for findings in self._reported.pop(source, {}).values():
@@ -147,3 +211,8 @@ class SourceEvents:
         self._counts.update((finding.reason, finding.pipelines) for finding in now)
         for labels in {(finding.reason, finding.pipelines) for finding in before | now}:
             self._metrics.findings.labels(*labels).set(self._counts[labels])
+
+
+def _with_origin(finding: SourceFinding, origin: str) -> SourceFinding:
+    """Return a finding whose subject has the host name that it comes from, or none if it is about the whole object."""
+    return replace(finding, subject=finding.subject._replace(name="" if origin == EVALUATION else origin))

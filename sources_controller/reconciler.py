@@ -21,6 +21,7 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi.api._source_advice import find_step
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
@@ -166,7 +167,7 @@ class SourceReconciler:
         """
         hold = evaluation.hold
         if hold is None:
-            return [*evaluation.findings]
+            return [_with_cause(finding, ends) for finding in evaluation.findings]
         threatens_records = hold.expires and published
         if hold.quiet and not threatens_records:
             return [*evaluation.findings]
@@ -186,6 +187,17 @@ class SourceReconciler:
         ):
             return [*evaluation.findings]  # told by the names that it keeps from being published
         return [*evaluation.findings, finding]
+
+
+def _with_cause(finding: SourceFinding, ends: Mapping[SourceHold, End]) -> SourceFinding:
+    """Add why an object has no address. After the grace time, its evaluation only says that it has none."""
+    if not finding.lacks_targets:
+        return finding
+    for hold, end in ends.items():
+        if end.is_over and hold.lack is not None:
+            step = find_step(hold.reason).removesuffix(".")
+            return replace(finding, note=f"{finding.note}: {hold.note}. {step}", step=step)
+    return finding
 
 
 def _expiring(evaluation: SourceEvaluation | None, known: Collection[SourceHold]) -> SourceHold | None:

@@ -54,8 +54,9 @@ FURTHER: tuple[tuple[str, str, dict[str, Advice]], ...] = (
     ),
     (
         "Events of the sources",
-        "The sources controller writes these Events on routes, Services, Ingresses and DNSEndpoints. Some causes give "
-        "an Event only after a delay, or none. `kubectl dns explain` shows them, and the metric "
+        "The sources controller writes these Events on routes, Services, Ingresses and DNSEndpoints. A Warning is "
+        "repeated while its cause lasts. Some causes give an Event only after a delay, or none. `kubectl dns explain` "
+        "shows them, and the metric "
         "`dnsapi_sources_findings` counts them.",
         _source_advice.SOURCES,
     ),

@@ -6,6 +6,7 @@ from dataclasses import replace
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
+from libdnsapi.api import _problem_warnings
 from libdnsapi.api._waits import UNMANAGED_CAUSES, WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
@@ -17,17 +18,7 @@ from libdnsapi.api.states import State, Summary, summarise
 from libdnsapi.dns._mail_texts import read_version
 from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
 
-MISLEADING = {
-    WarningReason.ANSWERS_DIFFER,
-    WarningReason.DANGLING_TARGET,
-    WarningReason.DELEGATION_OUTDATED,
-    WarningReason.DS_MISMATCH,
-    WarningReason.ENDS_WILDCARD,
-    WarningReason.KEPT_WITHOUT_ADDRESS,
-    WarningReason.ONLY_STANDBYS,
-    WarningReason.SHARED_NAME,
-}
-"""Warnings of record sets that resolvers get, but that may send clients to the wrong place, or nowhere."""
+MISLEADING = _problem_warnings.MISLEADING
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 NOT_AT_PROVIDER = {
@@ -84,9 +75,8 @@ def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
 
 
 def hides(reason: str, zone: Zone | None) -> bool:
-    """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
-    is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and zone_facts.is_private(zone)
-    return is_covered or reason in (WarningReason.HIDDEN_BY_DELEGATION, WarningReason.ANSWERS_DIFFER)
+    """Return True if a warning means that resolvers do not see a record set."""
+    return _problem_warnings.hides_record(reason, in_private_zone=zone_facts.is_private(zone))
 
 
 def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, zones: Iterable[Zone] = ()) -> str:
@@ -127,7 +117,7 @@ def _find_zone_problem(zone: Zone, zones: Iterable[Zone]) -> str:
 
 def _find_misleading_warning(claim: RecordSet, zone: Zone | None) -> str:
     for warning in claim.status.warnings or ():
-        if hides(warning.reason, zone) or warning.reason in MISLEADING:
+        if _problem_warnings.is_problem(warning.reason, in_private_zone=zone_facts.is_private(zone)):
             return warning.reason
     if claim.spec.txt is None:
         return ""

@@ -3,9 +3,27 @@
 `kubectl dns explain` shows it, and the reference of conditions is generated from it.
 """
 
+import re
+
 from libdnsapi.api.advice import NOTHING, Advice
 
+MORE_HOSTS = " and more hosts"
+"""Ends the list of host names in a Warning that is about all names of a large object."""
 _KEPT = "Existing records stay."
+_LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
+_WITH_OWN_STEP = frozenset(
+    {
+        *("AliasZoneUnknown", "AmbiguousPipeline", "AnnotationsDisagree", "HostNegated", "KeptByPolicy"),
+        *(
+            "LeftInFormerZone",
+            "NotUpdatedInPreview",
+            "OutsidePinnedZone",
+            "PinnedZoneNotFound",
+            "UnevenAddressFamilies",
+        ),
+    }
+)
+"""The reasons whose messages always end with the next step."""
 
 REMARKS = frozenset(
     {
@@ -208,7 +226,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "NoTarget": Advice(
         "The object has a name but no address.",
-        "Wait for its load balancer or Gateway, or set a target. For a Service of type ClusterIP, read the message.",
+        "Check the load balancer or Gateway that should give it one, or set the annotation `target`.",
     ),
     "NameNotServed": Advice("No listener of the route's Gateways has this name.", "Correct the name or the listener."),
     "NotAdmitted": Advice(
@@ -258,3 +276,15 @@ SOURCES: dict[str, Advice] = {
     "EvaluationFailed": Advice("The sources have a bug.", "Report it with the log lines that have the object's name."),
 }
 """On source objects, by the sources; some are only in the metric `dnsapi_sources_findings`."""
+
+
+def find_step(reason: str) -> str:
+    """Return the next step for a reason as plain text, or "" if it has none."""
+    if reason not in SOURCES or SOURCES[reason].action == NOTHING:
+        return ""
+    return _LINK.sub(r"\1", SOURCES[reason].action)
+
+
+def find_event_step(reason: str) -> str:
+    """Return the sentences that the sources add to a Warning with this reason, or ""."""
+    return "" if reason in _WITH_OWN_STEP else find_step(reason)

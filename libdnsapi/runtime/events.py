@@ -56,6 +56,8 @@ class Event:
     related: ObjectReference | None = None
     applies: Callable[[], bool] | None = field(default=None, compare=False, repr=False)
     """Says whether the Event is still true. It is asked only if the Event has waited in the queue for `PATIENCE`."""
+    is_paced: bool = field(default=False, compare=False, repr=False, kw_only=True)
+    """True if its sender limits how often it comes. The limit for each object then does not apply."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -183,7 +185,7 @@ class EventRecorder:
             known.count, known.last, known.seen_at = known.count + 1, moment, now
             if known.count == 2 or self._is_due(known):  # noqa: PLR2004 — the first repetition
                 await self._repeat(event, known)
-        elif self._spam_filter(event).try_take(now):
+        elif event.is_paced or self._spam_filter(event).try_take(now):
             await self._write_new(event, moment)
         else:
             self._count("dropped-rate")

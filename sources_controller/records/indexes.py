@@ -12,7 +12,7 @@ from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 from sources_controller.pipelines.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 from sources_controller.records.finalizers import BY_OWNER_NAME, REFUSED_BY_NAMESPACE
-from sources_controller.records.outcomes import is_refused, shares_record
+from sources_controller.records.outcomes import is_refused, may_have_faults, shares_record
 from sources_controller.records.reconciler import (
     BY_CONTRIBUTOR,
     BY_GROUP,
@@ -20,6 +20,9 @@ from sources_controller.records.reconciler import (
     KEPT_BY_HOSTNAME,
     PREVIEW_OWNERS,
 )
+
+TROUBLED_BY_CONTRIBUTOR = "troubled-contributor"
+"""The RecordSets with a warning, or with a condition that needs help."""
 
 
 def by_zone(record_sets: Store[RecordSet], hosts: Iterable[HostKey]) -> list[HostKey]:
@@ -62,6 +65,7 @@ RECORD_SET_INDEXES: Indexers[RecordSet] = {
     KEPT_BY_HOSTNAME: _kept,
     PREVIEW_OWNERS: _preview_owner,
     BY_CONTRIBUTOR: _contributors,
+    TROUBLED_BY_CONTRIBUTOR: lambda record_set: _contributors(record_set) if may_have_faults(record_set) else (),
     BY_GROUP: group_of,
     BY_OWNER_NAME: lambda record_set: (f"{record_set.zone_key}/{record_set.spec.name}",),
     REFUSED_BY_NAMESPACE: lambda record_set: (record_set.key.namespace,) if is_refused(record_set) else (),

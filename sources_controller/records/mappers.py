@@ -36,7 +36,8 @@ from sources_controller.pipelines.deletion_notice import deletion_notice
 from sources_controller.pipelines.differences import changed_domains
 from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.records.bulks import Bulks
-from sources_controller.records.outcomes import is_progress, is_refused, outcome_findings, shares_record, still_stands
+from sources_controller.records.outcomes import is_progress, is_refused, shares_record, still_stands
+from sources_controller.records.problems import RecordSetProblems
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_GROUP, BY_HOST, KEPT_BY_HOSTNAME
 
 STATUS_DELAY = timedelta(seconds=2)
@@ -56,6 +57,7 @@ class PublicationMappers:
         bulks: Bulks,
         pipelines: WorkQueue[ObjectKey],
         recorder: EventRecorder,
+        problems: RecordSetProblems,
     ) -> None:
         """Store the caches, and the queues of host names and pipelines."""
         self._evaluations = evaluations
@@ -65,6 +67,7 @@ class PublicationMappers:
         self._pipelines = pipelines
         self._recorder = recorder
         self._bulks = bulks
+        self._problems = problems
 
     def published(self, source: SourceKey) -> dict[HostKey, str]:
         """Return the host names of RecordSets that come from an object, with the settings that decided about them."""
@@ -137,18 +140,12 @@ class PublicationMappers:
             if created <= (record_set.metadata.creation_timestamp or created):
                 continue
             without_status = record_set.model_copy(update={"status": RecordSetStatus()})
-            for finding in self._find_outcomes(without_status, record_set):
+            for finding in self._problems.list_news(without_status, record_set):
                 if finding.warning:
                     events.tell_outcome(source, key, finding, partial(self._still_stands, finding, key))
 
-    def _find_outcomes(self, old: RecordSet, new: RecordSet) -> list[SourceFinding]:
-        if not is_ours(new):
-            return []
-        pipeline = self._tables.current.get(key) if (key := pipeline_key(new)) is not None else None
-        return outcome_findings(old, new, hands_over=pipeline is not None and pipeline.hands_over)
-
     def _tell_outcome(self, old: RecordSet, new: RecordSet, events: SourceEvents) -> None:
-        for finding in self._find_outcomes(old, new):
+        for finding in self._problems.list_news(old, new):
             is_admitted = not is_progress(finding, old) or self._bulks.admit_event(host_of(new), finding.reason)
             stands = partial(self._still_stands, finding, new.key)
             for source in map(SourceKey.parse, contributors_of(new)):

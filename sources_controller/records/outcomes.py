@@ -1,11 +1,17 @@
 """Findings for the objects of a RecordSet when its status changes: refused, failed or live. Pure."""
 
+from collections.abc import Callable
+from dataclasses import replace
+
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import LIVE
 from libdnsapi._sources.pipelines.status import PASSING
 from libdnsapi._sources.records.published import is_passive, set_key
+from libdnsapi.api import _problem_warnings
 from libdnsapi.api._comparisons import COMPARED_REASONS
+from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
+from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
@@ -14,26 +20,77 @@ _HANDOVER = (
     "If this pipeline made that RecordSet and its objects are gone, the name moves here by itself after the grace time"
     " (5m by default)"
 )
+_ACTORS = {str(reason): actor for reason, actor in ACTORS.items()}
+_OWN_STEPS = {
+    Reason.PROVIDER_CONFLICT.value: "",  # its message has the step that fits the other record
+    Reason.RECORD_SET_CONFLICT.value: "If another team has the name, ask it to give the name up, or use another host.",
+}
+"""For the authors of source objects, who cannot follow the advice to edit a RecordSet."""
+
+IsProblem = Callable[[RecordSet, str], bool]
+"""Says whether a RecordSet's warning with this reason is a problem."""
 
 
-def outcome_findings(old: RecordSet, new: RecordSet, *, hands_over: bool = False) -> list[SourceFinding]:
+def _is_problem_anywhere(_: RecordSet, reason: str) -> bool:
+    return _problem_warnings.is_problem(reason, in_private_zone=False)
+
+
+def outcome_findings(
+    old: RecordSet, new: RecordSet, *, hands_over: bool = False, is_problem: IsProblem = _is_problem_anywhere
+) -> list[SourceFinding]:
     """Return the findings to report after a change of status: refused, failed at the provider, or live."""
     findings = []
     for condition in _find_news(old, new):
         if condition.is_false:
             findings.append(_report_failure(new, condition, hands_over=hands_over))
         elif condition.is_true and condition.type == ConditionType.PROGRAMMED:
-            findings.append(live_finding(new))
+            findings.append(live_finding(new, is_problem))
     if findings:
         return findings
 
     # A warning can begin or end while the conditions stay the same.
     is_shared = WarningReason.SAME_VALUES in _read_warnings(new)
     if is_settled(new) or is_shared:
-        finding = live_finding(new)
-        if finding != live_finding(old):
+        finding = live_finding(new, is_problem)
+        if finding != live_finding(old, is_problem):
             return [finding]
     return []
+
+
+def list_faults(record_set: RecordSet, *, hands_over: bool, is_problem: IsProblem) -> list[SourceFinding]:
+    """Return what a RecordSet needs a person for. A finding that is no warning needs one only if it lasts."""
+    if record_set.metadata.deleting or is_passive(record_set):
+        return []
+    condition = _find_obstacle(record_set)
+    if condition is not None:
+        finding = _report_failure(record_set, condition, hands_over=hands_over)
+        return [finding if condition.is_false else replace(finding, warning=False)]
+    if is_settled(record_set) or shares_record(record_set):
+        return _report_warnings(record_set, is_problem)
+    return []
+
+
+def may_have_faults(record_set: RecordSet) -> bool:
+    """Return False if `list_faults` finds nothing, whatever is around the RecordSet."""
+    return bool(record_set.status.warnings) or _find_obstacle(record_set) is not None
+
+
+def _find_obstacle(record_set: RecordSet) -> Condition | None:
+    """Return the first condition that does not become True without help."""
+    if shares_record(record_set):
+        return None
+    for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
+        condition = find_condition(record_set.status.conditions, type_)
+        if condition is None or condition.is_true or condition.reason in COMPARED_REASONS:
+            continue
+        if condition.reason not in PASSING or _waits_for_person(record_set):
+            return condition
+    return None
+
+
+def _waits_for_person(record_set: RecordSet) -> bool:
+    waits_for = record_set.status.waits_for
+    return waits_for is not None and waits_for.needs_person
 
 
 def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
@@ -53,7 +110,7 @@ def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
 
 
 def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: bool) -> SourceFinding:
-    """Return the finding for a condition that is False."""
+    """Return the finding for a condition that is not True."""
     spec = record_set.spec
     is_conflict = condition.reason == Reason.RECORD_SET_CONFLICT
     note = f"{_shown(record_set)} is not {condition.type}: {condition.message}"
@@ -61,30 +118,64 @@ def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: 
         note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
     if is_conflict and hands_over:
         note = f"{note.removesuffix('.')}. {_HANDOVER}"
-    hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION, "")
+    if step := _choose_step(record_set, condition.reason):
+        note = f"{note.removesuffix('.')}. {step}"
     return SourceFinding(
         condition.reason,
         note,
         warning=condition.reason not in PASSING | COMPARED_REASONS,
         report_after_delay=is_conflict,  # a change of type causes a conflict for a moment
-        subject=Subject(hostname, spec.type, spec.set_identifier or ""),
+        subject=_name_subject(record_set),
     )
 
 
-def live_finding(record_set: RecordSet) -> SourceFinding:
+def _choose_step(record_set: RecordSet, reason: str) -> str:
+    """Return what the author of a source object does about a condition's reason, or ""."""
+    zone_owner = f"owner of Zone {record_set.zone_key}"
+    if reason in PASSING:
+        return f"If this lasts, ask the {zone_owner}." if _waits_for_person(record_set) else ""
+    if reason in _OWN_STEPS:
+        return _OWN_STEPS[reason]
+    if reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(record_set.spec.adoption):
+        return f"Use another host, or ask the {zone_owner} to add a rule for it to spec.allowedRecordSets."
+
+    actor = _ACTORS.get(reason, NOBODY)
+    if actor == NOBODY or reason in COMPARED_REASONS:
+        return ""
+    if actor == AUTHOR and reason != Reason.ZONE_NOT_RESOLVED:  # the pipeline has chosen the Zone
+        return ADVICE[Reason(reason)].action
+    return f"Send this message to the {zone_owner if actor in (AUTHOR, ZONE_OWNER) else actor}."
+
+
+def _name_subject(record_set: RecordSet) -> Subject:
+    hostname = record_set.metadata.annotations.get(HOSTNAME_ANNOTATION, "")
+    return Subject(hostname, record_set.spec.type, record_set.spec.set_identifier or "")
+
+
+def live_finding(record_set: RecordSet, is_problem: IsProblem = _is_problem_anywhere) -> SourceFinding:
     """Return the finding that a RecordSet is live, shared or passive, or the warning that its clients may fail."""
     if is_passive(record_set):
         note = f"{_shown(record_set)} is accepted. This cluster is passive, so it does not publish the record"
         return SourceFinding(Reason.PASSIVE.value, note, warning=False)
-    warnings = _read_warnings(record_set)
-    if differs := warnings.get(WarningReason.ANSWERS_DIFFER):
-        note = f"{_shown(record_set)} is published only at the leader. {differs}"
-        return SourceFinding(WarningReason.ANSWERS_DIFFER.value, note, warning=True)
-    if dangles := warnings.get(WarningReason.DANGLING_TARGET):
-        return SourceFinding(WarningReason.DANGLING_TARGET.value, f"{_shown(record_set)}: {dangles}", warning=True)
-    if shared := warnings.get(WarningReason.SAME_VALUES):
+    if problems := _report_warnings(record_set, is_problem):
+        return problems[0]
+    if shared := _read_warnings(record_set).get(WarningReason.SAME_VALUES):
         return SourceFinding(WarningReason.SAME_VALUES.value, f"{_shown(record_set)}: {shared}", warning=False)
     return SourceFinding(LIVE, f"{_shown(record_set)} is live", warning=False)
+
+
+def _report_warnings(record_set: RecordSet, is_problem: IsProblem) -> list[SourceFinding]:
+    """Return a finding for each warning that is a problem. Their messages have the next step."""
+    findings = []
+    for reason, message in sorted(_read_warnings(record_set).items()):
+        # The sources cause KeptWithoutAddress, and their planner reports it.
+        if reason == WarningReason.KEPT_WITHOUT_ADDRESS or not is_problem(record_set, reason):
+            continue
+        note = f"{_shown(record_set)}: {message}"
+        if reason == WarningReason.ANSWERS_DIFFER:
+            note = f"{_shown(record_set)} is published only at the leader. {message}"
+        findings.append(SourceFinding(reason, note, subject=_name_subject(record_set)))
+    return findings
 
 
 def shares_record(record_set: RecordSet) -> bool:

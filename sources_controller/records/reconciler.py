@@ -34,7 +34,7 @@ from sources_controller.events import SourceEvents
 from sources_controller.objects.grace import End, Grace
 from sources_controller.records.deleted_members import DeletedMembers
 from sources_controller.records.kept_names import KeptNames
-from sources_controller.records.outcomes import is_settled, live_finding
+from sources_controller.records.outcomes import IsProblem, is_settled, live_finding
 from sources_controller.records.publication import Publication
 from sources_controller.records.spent_grace import with_spent_grace
 
@@ -72,6 +72,7 @@ class HostReconciler:
         frozen: dict[HostKey, set[SourceKey]],
         deleted: DeletedMembers,
         kept_names: KeptNames,
+        is_problem: IsProblem,
         naming: str = "",
         keeps_addresses: bool = False,
     ) -> None:
@@ -94,6 +95,7 @@ class HostReconciler:
         self._frozen = frozen
         self._deleted = deleted
         self._kept_names = kept_names
+        self._is_problem = is_problem
         self._naming = naming
         self._keeps_addresses = keeps_addresses
         self._reported: dict[HostKey, frozenset[SourceKey]] = {}
@@ -313,4 +315,4 @@ class HostReconciler:
             if not all(is_settled(record_set) or is_passive(record_set) for record_set in own):
                 continue
             for record_set in own:
-                self._events.tell_outcome(source, record_set.key, live_finding(record_set))
+                self._events.tell_outcome(source, record_set.key, live_finding(record_set, self._is_problem))

@@ -34,6 +34,7 @@ from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.remarks import Remarks
+from sources_controller.reminders import Reminders
 from tests.libdnsapi._sources.pipelines.accounts.managed import SPEC as MANAGED
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
@@ -73,7 +74,9 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
     clock, evaluations, metrics = FakeClock(), Evaluations(), Metrics()
     evaluations.expect(WEB)
     recorder = EventRecorder(FakeKubernetes(clock), Reporter("dns.appthrust.io/test", "test"), clock)
-    events = SourceEvents(recorder, lambda _: None, SourcesMetrics(metrics.registry))
+    events = SourceEvents(
+        recorder, lambda _: None, SourcesMetrics(metrics.registry), reminders=Reminders(clock, lambda: False)
+    )
     reconciler = SourceReconciler(
         adapters={"HTTPRoute": Broken()},
         evaluations=evaluations,

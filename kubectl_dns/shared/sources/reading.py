@@ -101,6 +101,11 @@ class SourceReader:
             return None
         return [] if found is None else [found]
 
+    @property
+    def event_lookups_left(self) -> int:
+        """How many more requests for Events may be made."""
+        return MAX_LOOKUPS - len(self._events)
+
     def events(self, namespace: str, selector: str) -> list[Event]:
         """Return the Events that a field selector matches, or none if they may not be read."""
         query = urlencode({"fieldSelector": selector, "limit": _EVENTS})

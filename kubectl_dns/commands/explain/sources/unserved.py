@@ -169,7 +169,7 @@ def _explain_pipeline(
         return Finding(Step("pipeline", _UNKNOWN, "you may not list RecordSets, so it may have one"))
     outcome = request.outcome
     if outcome is not None and outcome.lacks_pipeline:
-        return setup.explain_lack(request.source.kind, outcome, _find_place(request, context))
+        return setup.explain_lack(request.source.kind, outcome, _find_place(request, context), context.forecaster)
     cause = _find_pipeline_cause(request)
     if cause is not None and not context.forecaster.is_assumed:
         return Finding(Step("pipeline", _FAIL, cause.note, cause.reason), advice(cause.reason, cause.step))
@@ -188,18 +188,15 @@ def _explain_unwritten(request: Request, context: ExplainContext, verdict: "Verd
     """Return the step for a request against which nothing is known for certain."""
     forecaster = context.forecaster
     message = "no pipeline has made a RecordSet for it"
-    if cause := _find_pipeline_cause(request):
-        if request.outcome is not None and request.outcome.source in forecaster.objects.unread_inputs:
-            message += f", and {cause.note}"
-        else:
-            message += f". If there is only the pipeline that `init` writes: {cause.note}"
+    cause = _find_pipeline_cause(request)
+    # Any other cause rests on an assumed pipeline. If it were true, the object would have an Event.
+    if cause is not None and request.outcome is not None and request.outcome.source in forecaster.objects.unread_inputs:
+        message += f", and {cause.note}"
     step = Step("pipeline", ExplanationResult.WAIT, message)
 
     if verdict is not None and verdict.result is Result.ON_ITS_WAY:
         return Finding(step, Action(NOBODY, "Wait some seconds: the object is new."))
-    if forecaster.is_assumed:
-        return Finding(step, setup.advise_unread_pipelines(request.source.kind, _find_place(request, context)))
-    return Finding(step, setup.advise_chart(request.source.kind))
+    return Finding(step, setup.advise_unwritten(request.source.kind, _find_place(request, context), forecaster))
 
 
 def _find_pipeline_cause(request: Request) -> "SourceFinding | None":

@@ -5,11 +5,11 @@ from datetime import datetime
 
 from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.objects.kubernetes import Event
-from kubectl_dns.objects.source_kinds import Request, SourceName
+from kubectl_dns.objects.source_kinds import Request, Source, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi.api._source_advice import REMARKS, SOURCES
+from libdnsapi.api._source_advice import MORE_HOSTS, REMARKS, SOURCES, find_event_step
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")
 """The sources run alone, or in the process of core."""
@@ -54,7 +54,7 @@ def find_cause(
     names = {request.name, *request.siblings}
 
     relevant = []
-    for event in reader.events(source.key.namespace, f"involvedObject.uid={source.uid}"):
+    for event in _list_events(source, reader):
         is_ours = event.reason in reasons and event.reporting_component in _REPORTERS
         if is_ours and _concerns(event.message, request, names):
             relevant.append(event)
@@ -62,6 +62,21 @@ def find_cause(
     if last is None or last.reason in _PROGRESS:
         return None
     return _describe_event(last, reader)
+
+
+def _list_events(source: Source, reader: SourceReader) -> list[Event]:
+    """Return the Events of an object. The last requests are kept for its namespace, which may have many faults."""
+    namespace = source.key.namespace
+    if reader.event_lookups_left > 2 * len(_REPORTERS):
+        return reader.events(namespace, f"involvedObject.uid={source.uid}")
+    return [event for event in _list_namespace(namespace, reader) if event.involved_object.uid == source.uid]
+
+
+def _list_namespace(namespace: str, reader: SourceReader) -> list[Event]:
+    events: list[Event] = []
+    for reporter in _REPORTERS:
+        events += reader.events(namespace, f"reportingComponent={reporter}")
+    return events
 
 
 def find_unforeseen_cause(request: Request, reader: SourceReader) -> Finding | None:
@@ -88,12 +103,8 @@ def find_causes_of_unread_kinds(name: str, namespace: str, reader: SourceReader)
     unread = {kind.name for kind in reader.unread}
     if not unread:
         return {}
-    events: list[Event] = []
-    for reporter in _REPORTERS:
-        events += reader.events(namespace, f"reportingComponent={reporter}")
-
     last: dict[SourceName, Event] = {}
-    for event in sorted(events, key=_read_time):
+    for event in sorted(_list_namespace(namespace, reader), key=_read_time):
         about = event.involved_object
         if about.kind in unread and name in _WORD.findall(event.message.lower()):
             last[SourceName(about.kind, namespace, about.name)] = event
@@ -104,7 +115,10 @@ def find_causes_of_unread_kinds(name: str, namespace: str, reader: SourceReader)
 def _describe_event(event: Event, reader: SourceReader) -> Finding:
     age = reader.now() - _read_time(event)
     minutes = max(0, int(age.total_seconds() // 60))
-    message = f"{event.message} (Event, {minutes}m ago)"
+    cause = event.message
+    if step := find_event_step(event.reason):
+        cause = cause.removesuffix(f". {step}")  # it is shown as the action
+    message = f"{cause} (Event, {minutes}m ago)"
     return Finding(Step("pipeline", ExplanationResult.FAIL, message, event.reason), advice(event.reason))
 
 
@@ -113,6 +127,8 @@ def _concerns(message: str, request: Request, names: set[str]) -> bool:
     indexes = set(request.outcome.entries if request.outcome else ())
     if entries := _ENTRY.findall(message):
         return not indexes.isdisjoint(map(int, entries))
+    if MORE_HOSTS in message:
+        return True
     words = set(_WORD.findall(message.lower()))
     if full := words & names:
         return request.name in full

@@ -1,11 +1,10 @@
 """A step about a source object, with the advice for its reason."""
 
-import re
 from typing import NamedTuple
 
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from libdnsapi.api._source_advice import SOURCES
-from libdnsapi.api.advice import AUTHOR, NOTHING, OPERATOR
+from libdnsapi.api._source_advice import find_step
+from libdnsapi.api.advice import AUTHOR, OPERATOR
 
 GATEWAY_OWNER = "owner of the Gateway"
 NOT_WRITTEN = "RecordSetNotWritten"
@@ -29,7 +28,6 @@ _FOR_THE_OPERATOR = {
 }
 """The reasons that lie in a pipeline or in the settings of the sources."""
 _FOR_THE_GATEWAYS_OWNER = {"GatewayWithoutAddress"}
-_LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 
 
 class Finding(NamedTuple):
@@ -59,9 +57,8 @@ def advice(reason: str, own_step: str = "") -> Action | None:
     """Return the advice for a reason of the sources, if it has any. The step of the single case goes first."""
     if own_step:
         return Action(AUTHOR, f"{own_step}.")
-    if reason not in SOURCES or SOURCES[reason].action == NOTHING:
-        return None
-    return Action(_find_actor(reason), _LINK.sub(r"\1", SOURCES[reason].action))
+    step = find_step(reason)
+    return Action(_find_actor(reason), step) if step else None
 
 
 def _find_actor(reason: str) -> str:

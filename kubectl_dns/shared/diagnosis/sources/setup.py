@@ -4,7 +4,7 @@ import json
 from typing import TYPE_CHECKING
 
 from kubectl_dns.objects.availability import Place
-from kubectl_dns.objects.source_kinds import CHART_KINDS, DNS_ENDPOINT, Kind
+from kubectl_dns.objects.source_kinds import BY_NAME, CHART_KINDS, DNS_ENDPOINT, Kind
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
@@ -12,6 +12,7 @@ from libdnsapi.api.advice import AUTHOR, OPERATOR
 from libdnsapi.api.selectors import LabelSelector
 
 if TYPE_CHECKING:
+    from kubectl_dns.shared.sources.forecasts import Forecaster
     from libdnsapi._sources.forecast.outcomes import Outcome
     from libdnsapi._sources.pipelines.model import Pipeline
 
@@ -28,35 +29,49 @@ def name_chart_values(kind: Kind) -> str:
     return f"the chart value sources.enabled=true, with {kind.flag} in sources.settings.source"
 
 
-def advise_chart(kind: Kind) -> Action:
-    """Return the step for an object that a pipeline selects, and that the sources have not read."""
-    run = f"Run the sources for this kind: set {name_chart_values(kind)}."
-    return Action(OPERATOR, f"{run} If they run, check their rights and the filters in sources.settings.")
+def _name_missing_values(kind: Kind, forecaster: "Forecaster | None") -> str:
+    """Return the chart values that may be missing for a kind, or "". RecordSets of the sources show what is set."""
+    if forecaster is None:
+        return name_chart_values(kind)
+    if forecaster.reads(kind.name):
+        return ""
+    is_enabled = any(forecaster.reads(name) for name in BY_NAME if name != DNS_ENDPOINT.name)
+    if is_enabled and kind is not DNS_ENDPOINT:
+        return f"{kind.flag} in the chart value sources.settings.source"
+    return name_chart_values(kind)
 
 
-def advise_unread_pipelines(kind: Kind, place: Place | None) -> Action:
-    """Return the step for a user who cannot see whether the chart value or the pipeline is missing."""
-    return Action(
-        OPERATOR,
-        f"It needs {name_chart_values(kind)}, and a pipeline that selects it, as from `{_spell_init(place)}`.",
-    )
+def advise_unwritten(kind: Kind, place: Place | None, forecaster: "Forecaster") -> Action:
+    """Return the step for an object that has neither a RecordSet nor an Event that says why."""
+    missing = _name_missing_values(kind, forecaster)
+    checks = "check their rights and the filters in sources.settings"
+    if missing and forecaster.is_assumed:
+        return Action(OPERATOR, f"It needs {missing}, and a pipeline that selects it, as from `{_spell_init(place)}`.")
+    if missing:
+        return Action(OPERATOR, f"Run the sources for this kind: set {missing}. If they run, {checks}.")
+    if forecaster.is_assumed:
+        checks = "check their rights, the filters in sources.settings, and that a pipeline selects this one"
+    return Action(OPERATOR, f"The sources have published other objects of this kind. If they still run, {checks}.")
 
 
-def explain_lack(kind: Kind, outcome: "Outcome", place: Place | None) -> Finding:
+def explain_lack(kind: Kind, outcome: "Outcome", place: Place | None, forecaster: "Forecaster") -> Finding:
     """Return the failed step for a name that no pipeline takes."""
     step = Step("pipeline", ExplanationResult.FAIL, "no pipeline covers this name", "NoPipeline")
     if outcome.passed_by:
         pipeline = outcome.passed_by[0]
         message = f"{pipeline.kind} {pipeline.key.name} does not select this {kind.name}"
         step = Step("pipeline", ExplanationResult.FAIL, message, "NotSelected")
-    return Finding(step, advise_pipeline(kind, outcome, place))
+    return Finding(step, advise_pipeline(kind, outcome, place, forecaster))
 
 
-def advise_pipeline(kind: Kind, outcome: "Outcome", place: Place | None) -> Action:
+def advise_pipeline(
+    kind: Kind, outcome: "Outcome", place: Place | None, forecaster: "Forecaster | None" = None
+) -> Action:
     """Return the step for a name that no pipeline takes."""
+    missing = _name_missing_values(kind, forecaster)
     if not outcome.passed_by:
         run = f"Run `{_spell_init(place)}` with your provider's options, and apply its ClusterDNSProvider."
-        return Action(OPERATOR, f"{run} It needs {name_chart_values(kind)}.")
+        return Action(OPERATOR, f"{run} It needs {missing}." if missing else run)
     pipeline = outcome.passed_by[0]
     objects = pipeline.selection.objects
     source = outcome.source
@@ -68,8 +83,8 @@ def advise_pipeline(kind: Kind, outcome: "Outcome", place: Place | None) -> Acti
     if not additions:
         return _advise_marks(kind, pipeline)
     goal = "Add it to the pipeline"
-    if kind not in CHART_KINDS:
-        goal = f"Set {name_chart_values(kind)}, and add it to the pipeline"
+    if missing and kind not in CHART_KINDS:
+        goal = f"Set {missing}, and add it to the pipeline"
     return Action(OPERATOR, f"{goal}: {_spell_patch(pipeline, additions)}")
 
 

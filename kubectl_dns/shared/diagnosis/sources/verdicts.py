@@ -82,7 +82,9 @@ class RequestCheck:
         if outcome.has_same_target and self._is_answered(outcome):
             return Verdict(request, Result.OTHER_RECORD)
         if outcome.lacks_pipeline:
-            lack = setup.explain_lack(request.source.kind, outcome, self._find_place(request))
+            lack = setup.explain_lack(
+                request.source.kind, outcome, self._find_place(request), self._view.context.forecaster
+            )
             return self._judge_overlooked(request, outcome, lack)
         if not is_ours:
             return self._judge_foreign(request, outcome)
@@ -226,12 +228,12 @@ class RequestCheck:
 
     def _explain_unwritten(self, request: Request) -> Finding:
         step = Step("pipeline", ExplanationResult.FAIL, "the sources have made no RecordSet for it", NOT_WRITTEN)
-        if self._view.context.forecaster.is_assumed:
-            return Finding(step, setup.advise_unread_pipelines(request.source.kind, self._find_place(request)))
-        if reported := events.find_unforeseen_cause(request, self._reader):
+        forecaster = self._view.context.forecaster
+        reported = None if forecaster.is_assumed else events.find_unforeseen_cause(request, self._reader)
+        if reported is not None:
             # The Event may be older than its remedy, so the reason stays one that may pass.
             return Finding(replace(step, message=f"{step.message}: {reported.step.message}"), reported.action)
-        return Finding(step, setup.advise_chart(request.source.kind))
+        return Finding(step, setup.advise_unwritten(request.source.kind, self._find_place(request), forecaster))
 
     def _has_troubled_record_set(self, outcome: Outcome) -> bool:
         """Return True if a RecordSet of a request is among the problems already."""

@@ -148,7 +148,8 @@ def test_a_name_that_no_pipeline_covers_is_not_live_unless_another_record_answer
     assert (done.status, explain("try.labs.test").status) == (1, 2)
     assert "Ingress web/lab has the target 192.0.2.1" in steps
     assert "no pipeline has made a RecordSet for it" in steps
-    assert "sources.enabled=true, with ingress in sources.settings.source, and a pipeline that selects it" in advice
+    assert "that a pipeline selects this one" in advice
+    assert "sources.enabled" not in advice  # the team has RecordSets of other Ingresses
 
 
 def test_a_misspelt_pipeline_is_known_from_its_event_and_its_absence_is_no_cause(
@@ -162,7 +163,7 @@ def test_a_misspelt_pipeline_is_known_from_its_event_and_its_absence_is_no_cause
     assert "names ClusterDNSProvider mian, which does not exist" in told.out
     assert "author. Correct the annotation." in told.out
     assert "no pipeline has made a RecordSet for it" in later.out
-    assert "`init` writes: pinned.web.shop.test: an annotation names ClusterDNSProvider mian" in later.out
+    assert "mian" not in later.out  # a team cannot know whether that pipeline exists
     assert "Event" not in later.out
 
 

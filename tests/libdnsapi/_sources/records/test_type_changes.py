@@ -135,14 +135,14 @@ async def test_going_back_and_forth_faster_than_core_follows_leaves_no_gap(name:
     assert (name.types(), name.types(deleting=True), name.gaps) == (["A"], [], 0)
 
 
-async def test_a_blocked_change_costs_no_request_for_an_hour_and_its_object_is_told_why(name: OneName) -> None:
+async def test_a_blocked_change_costs_only_its_warnings_for_an_hour(name: OneName) -> None:
     await block(name)
     (successor,) = (one.key.name for one in name.record_sets() if not one.metadata.deleting)
     note = (
         "CNAME a.example.com is not published, so the old A record stays."
         f" RecordSet {successor}: The cause is ProviderConflict."
     )
-    assert await warnings(name.world) == [("ProviderConflict", note)]
+    assert await warnings(name.world) == [("ProviderConflict", f"a.example.com: {note}")]
     await name.world.settle(30)
     sent = len(name.world.api.requests)
 
@@ -150,7 +150,9 @@ async def test_a_blocked_change_costs_no_request_for_an_hour_and_its_object_is_t
         await name.world.clock.advance(timedelta(minutes=10))
         await name.world.settle()
 
-    assert [one for one in name.world.api.requests[sent:] if one.verb not in ("watch", "list", "newest_version")] == []
+    requests = [one for one in name.world.api.requests[sent:] if one.verb not in ("watch", "list", "newest_version")]
+    # One Warning is about the old record that stays, and one about its refused successor.
+    assert [(request.verb, request.resource.kind) for request in requests] == [("create", "Event")] * 2
 
 
 async def test_a_new_process_leaves_a_blocked_change_alone_and_says_why_it_is_blocked(name: OneName) -> None:

@@ -142,7 +142,7 @@ async def test_no_event_calls_a_refused_name_published_and_the_refusal_names_its
     notes = dict(warnings(world))
     assert "publishes" not in world.notes()
     assert notes.keys() == {f"spec.endpoints[{index}]" for index in (1, 2, 3)}
-    assert notes["spec.endpoints[1]"].endswith("is not Accepted: MX is not allowed")
+    assert "is not Accepted: MX is not allowed. Use another host" in notes["spec.endpoints[1]"]
 
 
 async def test_a_pipeline_that_lists_crd_in_vain_is_ready_and_names_the_chart_value() -> None:

@@ -1,0 +1,64 @@
+"""Judges the status of a RecordSet for its source objects, with what the caches know of its surroundings."""
+
+from collections.abc import Callable
+
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi._sources.records.published import host_of, is_ours, pipeline_key
+from libdnsapi.api._problem_warnings import is_problem
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.runtime.store import Store
+from sources_controller.records import outcomes
+from sources_controller.records.reconciler import BY_HOST
+
+_OF_PARENTS = (WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE)
+
+
+class RecordSetProblems:
+    """Reads the caches, and changes nothing."""
+
+    def __init__(self, record_sets: Store[RecordSet], zones: Store[Zone], table: Callable[[], PipelineTable]) -> None:
+        """Store the caches."""
+        self._record_sets = record_sets
+        self._zones = zones
+        self._table = table
+
+    def list_news(self, old: RecordSet, new: RecordSet) -> list[SourceFinding]:
+        """Return the findings to report after a change of status."""
+        if not is_ours(new):
+            return []
+        return outcomes.outcome_findings(old, new, hands_over=self._hands_over(new), is_problem=self.is_problem)
+
+    def list_faults(self, record_set: RecordSet) -> list[SourceFinding]:
+        """Return the findings that need a person now."""
+        return outcomes.list_faults(record_set, hands_over=self._hands_over(record_set), is_problem=self.is_problem)
+
+    def is_problem(self, record_set: RecordSet, reason: str) -> bool:
+        """Return True if a warning of a RecordSet is a problem for its objects."""
+        if reason in _OF_PARENTS and self._is_in_child_zone_too(record_set):
+            return False
+        zone = self._zones.fitting(record_set.zone_key)
+        is_private = zone is not None and visibility_of(zone) is ZoneVisibility.PRIVATE
+        return is_problem(reason, in_private_zone=is_private)
+
+    def _is_in_child_zone_too(self, record_set: RecordSet) -> bool:
+        """Return True if the sources also publish the name in a Zone further down, which resolvers ask instead."""
+        keys = self._record_sets.by_index(BY_HOST, str(host_of(record_set)))
+        for other in filter(None, map(self._record_sets.fitting, keys)):
+            if _count_labels(other) < _count_labels(record_set) and not other.metadata.deleting:
+                return True
+        return False
+
+    def _hands_over(self, record_set: RecordSet) -> bool:
+        key = pipeline_key(record_set)
+        pipeline = self._table().get(key) if key is not None else None
+        return pipeline is not None and pipeline.hands_over
+
+
+def _count_labels(record_set: RecordSet) -> int:
+    """Return how far below its Zone's domain a RecordSet is."""
+    name = record_set.spec.name
+    return 0 if name == "@" else name.count(".") + 1
