@@ -57,8 +57,8 @@ class Hearing:
 
         _, zones = self.user.run("zones", self.user.scope)
         self._check_problems("zones", zones)
-        in_zone = [problem for problem in zones["problems"] if problem["zone"]]
         for zone in zones["items"]:
+            in_zone = [problem for problem in zones["problems"] if problem["zone"] == zone["zone"]]
             if zone["problems"] != len(in_zone):
                 self.score.add_fault(self._name("zones"), f"{len(in_zone)} problems are miscounted", zone)
 

@@ -2,7 +2,7 @@
 
 import json
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,7 +12,7 @@ from e2e.followers.internet import lookup
 from e2e.judge.manifests import API_VERSIONS, PLATFORM, apply_asker, apply_gateway, write_manifest
 from e2e.judge.providers import Account
 from e2e.judge.scenes import Features
-from e2e.judge.world import ADDRESSES, DOMAIN, MISSING_HOST, NEIGHBOUR, NETWORK, TEAM, Asker, Kind, Round, World
+from e2e.judge.world import ADDRESSES, CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, NETWORK, TEAM, Asker, Kind, Round, World
 from e2e.kube import Document, Kube, load_documents
 from e2e.plugin import called
 from e2e.polling import eventually
@@ -25,6 +25,8 @@ TENANT = "tenant"
 RBAC = "rbac.authorization.k8s.io"
 QUIET_SECONDS = 11
 """The commands give the sources ten seconds for a new object, and a missing target gets its warning after six."""
+FIRST_LOOK_SECONDS = 17
+"""New sources look for lasting faults after 15 seconds."""
 WITHIN_SECONDS = 600
 
 
@@ -74,15 +76,38 @@ def admit_teams(kube: Kube, features: Features) -> None:
         kube.apply({"apiVersion": f"{RBAC}/v1", "kind": "RoleBinding", "metadata": metadata, **binding})
 
 
-def apply_init(kube: Kube, account: Account) -> Document:
-    """Apply what `init` prints, and return the Zone when it is ready."""
-    owners = [f"--owner={TEAM}=@,*.apps", f"--owner={NEIGHBOUR}=*.apps"]
-    printed = called("init", DOMAIN, *account.init_options, *owners, "--pipeline")
+def apply_init(kube: Kube, account: Account, features: Features) -> Document:
+    """Apply what `init` prints, also for a child, and return the Zone when it is ready."""
+    teams = ["--all-namespaces"] if features.is_grown else [f"--owner={TEAM}=@,*.apps", f"--owner={NEIGHBOUR}=*.apps"]
+    zone = _apply_zone(kube, DOMAIN, [*account.init_options, *teams])
+    if account.child_options:
+        _apply_zone(kube, CHILD, [*account.child_options, *teams])
+        _delegate_child(kube, zone)
+    return zone
+
+
+def _apply_zone(kube: Kube, domain: str, options: Sequence[str]) -> Document:
+    printed = called("init", domain, *options, "--pipeline")
     assert printed.status == 0, printed.err
     kube.apply_all(load_documents(printed.out))
     # The usual five minutes could end in the middle of a long hearing. The trial ends the delays itself.
-    kube.merge_patch(DNS, "Zone", PLATFORM, DOMAIN, {"spec": {"protection": {"deletionDelay": "1h"}}})
-    return eventually(lambda: kube.get(DNS, "Zone", PLATFORM, DOMAIN), lambda zone: is_true(zone, "Programmed"))
+    kube.merge_patch(DNS, "Zone", PLATFORM, domain, {"spec": {"protection": {"deletionDelay": "1h"}}})
+    return eventually(lambda: kube.get(DNS, "Zone", PLATFORM, domain), lambda zone: is_true(zone, "Programmed"))
+
+
+def _delegate_child(kube: Kube, parent: Document) -> None:
+    spec = {
+        "zoneRef": {"name": DOMAIN},
+        "provider": parent["spec"]["provider"],
+        "name": CHILD.removesuffix(f".{DOMAIN}"),
+        "type": "NS",
+        "ttl": 300,
+        "ns": {"fromZone": {"name": CHILD}},
+    }
+    kube.apply(
+        {"apiVersion": DNS, "kind": "RecordSet", "metadata": {"namespace": PLATFORM, "name": "ns"}, "spec": spec}
+    )
+    eventually(lambda: kube.get(DNS, "RecordSet", PLATFORM, "ns"), lambda stored: is_true(stored, "Programmed"))
 
 
 @dataclass
@@ -92,6 +117,7 @@ class Installation:
     kube: Kube
     zone: Document
     account: Account
+    stack: Stack
     _markers: int = 0
 
     def write_file(self, file: Path, askers: list[Asker]) -> Path:
@@ -127,6 +153,31 @@ class Installation:
             return time.monotonic() >= changed_at + quiet_seconds
 
         eventually(is_quiet, within=WITHIN_SECONDS, pause=1, what="RecordSets that no longer change")
+
+    def list_events(self) -> list[Document]:
+        """Return the Events of the tenant's namespace."""
+        return self.kube.list("v1", "Event", TEAM)
+
+    def expire_events(self) -> None:
+        """Delete the tenant's Events, as the API server does after an hour, and wait for those that come back.
+
+        Running sources repeat a Warning only after 35 minutes. New ones do it at their first look.
+        """
+        for event in self.list_events():
+            self.kube.delete("v1", "Event", TEAM, event["metadata"]["name"])
+        sources.start_from_values(self.stack)
+        self._pass_marker()
+        count = 0
+        changed_at = time.monotonic()
+
+        def is_quiet() -> bool:
+            nonlocal count, changed_at
+            if (newest := len(self.list_events())) != count:
+                count = newest
+                changed_at = time.monotonic()
+            return time.monotonic() >= changed_at + FIRST_LOOK_SECONDS
+
+        eventually(is_quiet, within=WITHIN_SECONDS, pause=1, what="Events that no longer change")
 
     def _pass_marker(self) -> None:
         """Send one more edit through all controllers, behind the others."""

@@ -1,13 +1,13 @@
 """The emulated clouds. Each has the zone that exists, and the zones of the load balancers' host names."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.followers.internet import HOUR, Internet
 from e2e.judge.manifests import PLATFORM
 from e2e.judge.scenes import Features
-from e2e.judge.world import DOMAIN, ExistingRecord
+from e2e.judge.world import CHILD, DOMAIN, ExistingRecord
 from e2e.kube import Kube
 from e2e.stack import Stack
 from e2e.stack.layout import ACCOUNT_ID
@@ -29,6 +29,8 @@ class Account:
 
     init_options: Sequence[str]
     dns_port: int
+    child_options: Sequence[str] = ()
+    """Those of `init` for the child's zone, if the cloud has one."""
 
 
 @dataclass(frozen=True)
@@ -54,8 +56,20 @@ def open_route53(stack: Stack, _: Kube, internet: Internet, existing: Sequence[E
     for zone in emulator.zones():
         name_servers = zone["nameServers"]
         assert isinstance(name_servers, list)
-        _delegate(internet, str(zone["name"]), [str(server) for server in name_servers], emulator.dns_port)
+        servers = [str(server) for server in name_servers]
+        if str(zone["name"]).removesuffix(".") == CHILD:
+            internet.connect(emulator.dns_port, servers)  # its parent Zone delegates it
+        else:
+            _delegate(internet, str(zone["name"]), servers, emulator.dns_port)
     return Account(["--provider=route53", f"--aws-account-id={ACCOUNT_ID}", f"--zone-id={zone_id}"], emulator.dns_port)
+
+
+def open_nested_route53(stack: Stack, kube: Kube, internet: Internet, existing: Sequence[ExistingRecord]) -> Account:
+    """Also add an empty zone for the child."""
+    child_id = hosted_zone(stack.emulator.http, CHILD)
+    account = open_route53(stack, kube, internet, existing)
+    options = ["--provider=route53", f"--aws-account-id={ACCOUNT_ID}", f"--zone-id={child_id}"]
+    return replace(account, child_options=options)
 
 
 def open_cloudflare(stack: Stack, kube: Kube, internet: Internet, existing: Sequence[ExistingRecord]) -> Account:
@@ -100,3 +114,4 @@ PROVIDERS = {
         open_cloudflare,
     ),
 }
+PROVIDERS["route53-grown"] = Provider(replace(PROVIDERS["route53"].features, is_grown=True), open_nested_route53)

@@ -22,6 +22,8 @@ class Features:
     has_aliases: bool
     reads_endpoints: bool
     """True if the chart's values let the sources read DNSEndpoints."""
+    is_grown: bool = False
+    """True for an older cluster: all namespaces may publish, a child Zone and previews exist, and Events expire."""
 
 
 @dataclass
@@ -32,12 +34,13 @@ class Scene:
     features: Features
     chance: random.Random
     label: str
+    domain: str = DOMAIN
     askers: list[Asker] = field(default_factory=list)
     has_existing_records: bool = False
 
     def host(self, label: str = "www") -> str:
         """Return a name that both teams may use, and that no other scene has."""
-        return f"{label}.{self.label}.apps.{DOMAIN}"
+        return f"{label}.{self.label}.apps.{self.domain}"
 
     def pick_targets(self) -> list[str]:
         """Return two different load balancers."""
@@ -66,7 +69,11 @@ class Scene:
             kind = Kind.INGRESS
         asker = Asker(kind, TEAM, f"{self.label}-{len(self.askers)}", (host,), target)
         asker = replace(asker, has_target_annotation=bool(target) and self.chance.random() < 0.5)
-        return self._apply(replace(asker, **fields), when)
+        asker = replace(asker, **fields)
+        is_special = asker.type != "A" or host == DOMAIN or host.startswith("*")
+        if self.features.is_grown and is_special:
+            asker = replace(asker, must_be_met=False)  # `init --all-namespaces` does not allow it
+        return self._apply(asker, when)
 
     def edit(self, asker: Asker, **fields: Any) -> None:  # noqa: ANN401 — those of Asker
         """Change an object in the round of edits."""

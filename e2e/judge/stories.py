@@ -7,7 +7,7 @@ from functools import partial
 from itertools import count, cycle
 
 from e2e.judge.scenes import Features, Scene
-from e2e.judge.world import DOMAIN, MISSING_HOST, NEIGHBOUR, Kind, Round, World
+from e2e.judge.world import CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, Kind, Round, World
 
 
 def change_address(scene: Scene, kind: Kind) -> None:
@@ -122,7 +122,7 @@ def point_to_existing_record(scene: Scene) -> None:
 def rely_on_wildcard(scene: Scene) -> None:
     """A wildcard answers for an Ingress without an address. Another host below it has its own."""
     usual, special = scene.pick_targets()
-    if scene.chance.random() < 0.5:
+    if scene.chance.random() < 0.5 or scene.features.is_grown:
         scene.add_existing(scene.host("*"), usual)
     else:
         scene.add(scene.host("*"), usual, must_be_met=True)
@@ -175,6 +175,16 @@ def publish_apex_beside_mail(scene: Scene) -> None:
     scene.add(DOMAIN, "10 mx.mail.example.", scene.pick_record_kind(), type="MX", must_be_met=True)
 
 
+def replace_previews(scene: Scene) -> None:
+    """Each pull request has a host. Some are merged, and others are opened."""
+    target = scene.pick_targets()[0]
+    for number in range(3):
+        host = scene.host(f"merged{number}")
+        scene.delete(scene.add(host, target, must_be_met=True))
+        scene.world.passing_hosts.add(host)
+        scene.add(scene.host(f"opened{number}"), target, when=Round.EDITS, must_be_met=True)
+
+
 STORIES: tuple[Callable[[Scene], None], ...] = (
     partial(change_address, kind=Kind.INGRESS),
     partial(change_address, kind=Kind.SERVICE),
@@ -202,6 +212,14 @@ STORIES: tuple[Callable[[Scene], None], ...] = (
     opt_out,
     meet_equal_cname,
 )
+WHEN_GROWN: tuple[tuple[Callable[[Scene], None], str], ...] = (
+    (replace_previews, DOMAIN),
+    (replace_previews, CHILD),
+    (partial(change_address, kind=Kind.INGRESS), CHILD),
+    (contest_host, CHILD),
+    (wait_for_address, CHILD),
+)
+"""Further stories, each with the domain of its names."""
 
 
 def generate_world(seed: int, least_names: int, features: Features) -> World:
@@ -225,4 +243,15 @@ def generate_world(seed: int, least_names: int, features: Features) -> World:
         names += len(hosts)
         if number >= len(STORIES) and names >= least_names:
             break
+    if features.is_grown:
+        _add_later_stories(world, features, chance)
     return world
+
+
+def _add_later_stories(world: World, features: Features, chance: random.Random) -> None:
+    for number, (story, domain) in enumerate(WHEN_GROWN):
+        scene = Scene(world, features, chance, f"later{number}", domain)
+        story(scene)
+        world.sampled_hosts |= scene.list_hosts()
+        if scene.has_hidden_parts():
+            world.hidden_hosts |= scene.list_hosts()

@@ -37,11 +37,13 @@ def test_the_resolver_agrees_with_all_that_is_said(name: str, tmp_path: Path) ->
 
         account = provider.open_account(stack, kube, internet, world.existing)
         admit_teams(kube, provider.features)
-        installation = Installation(kube, apply_init(kube, account), account)
+        installation = Installation(kube, apply_init(kube, account, provider.features), account, stack)
         owner = started.enter_context(sign_in(kube.kubeconfig, is_owner=True))
         tenant = started.enter_context(sign_in(kube.kubeconfig, is_owner=False))
         trial = Trial(world, installation, unbound, owner, tenant, tmp_path)
         trial.run()
+        if provider.features.is_grown:
+            trial.judge_an_hour_later()
 
     print(f"\nWhat was said at {name}:\n{trial.score.summarise()}")
     if trial.score.faults:

@@ -8,12 +8,13 @@ from pathlib import Path
 from e2e.dns_client import asking
 from e2e.followers.resolvers import Resolver
 from e2e.judge.answers import Answers
+from e2e.judge.events import check_events
 from e2e.judge.hearing import IN_TEAM, Hearing
 from e2e.judge.installation import Installation
 from e2e.judge.manifests import PLATFORM
 from e2e.judge.users import User
 from e2e.judge.verdicts import Score
-from e2e.judge.world import DOMAIN, TEAM, Asker, Round, World
+from e2e.judge.world import CHILD, DOMAIN, TEAM, Asker, Round, World
 
 
 @dataclass
@@ -39,6 +40,16 @@ class Trial:
             self.installation.settle()
         for hearing in self._open_hearings(Round.EDITS, "after the deletion delay"):
             self._hear(hearing, self._find_scenes_hosts(ended))
+        answers = Answers(self.resolver)
+        for host in sorted(self.world.passing_hosts):
+            if heard := answers.look_up(host, "A"):
+                self.score.add_fault("DNS", f"{host} has outlived its object", heard)
+
+    def judge_an_hour_later(self) -> None:
+        """Hear the tenant again when all earlier Events have expired."""
+        self.installation.expire_events()
+        _, of_tenant = self._open_hearings(Round.EDITS, "after the Events have expired")
+        self._hear(of_tenant, self.world.sampled_hosts)
 
     def _judge_round(self, round_: Round) -> None:
         planned = self._list_planned(round_)
@@ -72,7 +83,7 @@ class Trial:
         return planned
 
     def _open_hearings(self, round_: Round, moment: str) -> list[Hearing]:
-        """Ask the resolver anew. Expect that it gives all that nothing stands in the way of."""
+        """Ask the resolver anew. Expect that it gives all that nothing stands in the way of, as Events say."""
         answers = Answers(self.resolver)
         askers = self.world.list_askers(round_)
         for asker in askers:
@@ -80,6 +91,7 @@ class Trial:
                 heard = answers.look_up(asker.hosts[0], asker.type)
                 self.score.add_fault("DNS", f"{asker} is not published {moment}", heard)
         hidden = self.world.hidden_hosts
+        check_events(self.installation.list_events(), askers, hidden, answers, self.score)
         return [Hearing(user, moment, askers, hidden, answers, self.score) for user in (self.owner, self.tenant)]
 
     def _hear(self, hearing: Hearing, hosts: set[str]) -> None:
@@ -98,7 +110,8 @@ class Trial:
         _, listed = self.owner.run("records", "--all-namespaces")
         names = sorted({record["name"] for record in listed["items"] if record.get("unclaimed") == "waiting"})
         for name in names:
-            status, confirmed = self.owner.run("confirm", f"{PLATFORM}/{DOMAIN}", name, "--yes")
+            zone = CHILD if name.endswith(f".{CHILD}") else DOMAIN
+            status, confirmed = self.owner.run("confirm", f"{PLATFORM}/{zone}", name, "--yes")
             assert status == 0, confirmed
         return names
 

@@ -4,6 +4,8 @@ from dataclasses import dataclass, field
 from enum import IntEnum, StrEnum
 
 DOMAIN = "judged.example"
+CHILD = f"inner.{DOMAIN}"
+"""The domain of the nested Zone, in a set-up that has one."""
 TEAM = "shop"
 """The namespace of the tenant."""
 NEIGHBOUR = "blog"
@@ -93,6 +95,8 @@ class World:
     """They go in the round of edits."""
     hidden_hosts: set[str] = field(default_factory=set)
     """The names whose answers depend on something that the tenant may not read."""
+    passing_hosts: set[str] = field(default_factory=set)
+    """The names that must have no answer in the end."""
     sampled_hosts: set[str] = field(default_factory=set)
     """The names that also get the commands for one name or object, and are watched during edits."""
 
