@@ -30,7 +30,7 @@ _OF_THE_OBJECT = {
 """The reasons that repeat a fault which the object shows, or are older than it."""
 _UNFORESEEN = {
     *("RecordSetRefused", "RecordSetExists", "WebhookUnreachable", "NotUpdatedInPreview"),
-    *("LeftOutByFilter", "ListenerSetsNotRead", "PodsNotRead"),
+    *("LeftOutByFilter", "ListenerSetsNotRead", "PodsNotRead", "TargetFromUnresolved"),
 }
 """The reasons that no forecast shows, even to a user who may read everything."""
 _LOSSES = {"SeveralHostnameTargets", "TargetOfAnotherObject"}
