@@ -158,7 +158,7 @@ class Assembly:
             reminders=self._reminders,
             names=self._list_names,
         )
-        self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1])
+        self._remarks = Remarks(self._events, self._tables.table, settings.objects()[1], self.evaluations)
 
     def _caches(self) -> None:
         """Create the caches that every deployment needs."""

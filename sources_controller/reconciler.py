@@ -97,6 +97,7 @@ class SourceReconciler:
             self._remarks.forget(key)
             for lost in self._lost.values():
                 lost.forget(key)
+        self._remarks.hosts_changed(hosts)
         delay = WITHDRAWAL_DELAY if evaluation is None else timedelta()
         for host in sorted(hosts, key=str):
             self._enqueue(key, host, delay)

@@ -4,11 +4,14 @@ An object that no pipeline reads gets no such Event, and an annotation that a fi
 mistake.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.endpoints import TARGET_TYPES, HostKey, MissingValue, SourceEvaluation, SourceKey
+from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.shared_names import note_address_of_others
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.selectors import LabelSelector
 from sources_controller.events import EVALUATION, SourceEvents
@@ -20,10 +23,18 @@ Findings = Callable[[SourceEvaluation], Sequence[SourceFinding]]
 class Remarks:
     """The findings of evaluations; used from one event loop."""
 
-    def __init__(self, events: SourceEvents, table: Callable[[], PipelineTable], annotations: LabelSelector) -> None:
+    def __init__(
+        self,
+        events: SourceEvents,
+        table: Callable[[], PipelineTable],
+        annotations: LabelSelector,
+        evaluations: Evaluations,
+    ) -> None:
         """Start with no findings about source objects. `annotations` is the controller's own annotation filter."""
         self._events = events
         self._table = table
+        self._evaluations = evaluations
+        self._without_target: dict[HostKey, set[SourceKey]] = {}
         self._selected_by = frozenset(part.key for part in annotations.match_expressions)
         self._found: dict[SourceKey, tuple[SourceEvaluation, Findings]] = {}
 
@@ -45,12 +56,34 @@ class Remarks:
         for evaluation, findings in self._found.values():
             self._tell(evaluation, findings)
 
+    def hosts_changed(self, hosts: Iterable[HostKey]) -> None:
+        """Report again to the objects that have no address for these names. Another one may give it, or no longer."""
+        for host in hosts:
+            for source in self._without_target.pop(host, ()):
+                if source in self._found:
+                    self._tell(*self._found[source])
+
+    def _judge_missing_target(self, source: SourceKey, finding: SourceFinding) -> SourceFinding:
+        """Turn the warning that a name has no target into a remark if another object gives the name an address."""
+        if finding.reason != "NoTarget" or finding.quiet or finding.entry is not None or not finding.subject.name:
+            return finding
+        host = HostKey(source.namespace, finding.subject.name)
+        self._without_target.setdefault(host, set()).add(source)
+        for endpoint in self._evaluations.endpoints(host, self._table().readings(host.namespace, host.hostname)):
+            has_address = bool(endpoint.values) and endpoint.withheld is None and endpoint.type in TARGET_TYPES
+            # An object that waits for its load balancer gets a warning of its own.
+            if endpoint.source != source and (has_address or endpoint.lack is MissingValue.ADDRESS):
+                return note_address_of_others(finding)
+        # A chart creates its Service before its Ingress, and a restart may read them in that order too.
+        return replace(finding, report_after_delay=True)
+
     def _tell(self, evaluation: SourceEvaluation, find: Findings) -> None:
         source, metadata = evaluation.source, evaluation.metadata
         used = self._table().in_use(evaluation) if evaluation.variants else [evaluation]
         findings = tuple(finding for version in used for finding in self._with_defaults(version, find(version)))
         if findings and metadata is not None:
             findings = self._relevant(source, metadata, findings)
+        findings = tuple(self._judge_missing_target(source, finding) for finding in findings)
         self._events.tell(source, origin=EVALUATION, findings=findings, action="Evaluate")
 
     def _with_defaults(

@@ -80,7 +80,7 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
     reconciler = SourceReconciler(
         adapters={"HTTPRoute": Broken()},
         evaluations=evaluations,
-        remarks=Remarks(events, PipelineTable, LabelSelector()),
+        remarks=Remarks(events, PipelineTable, LabelSelector(), evaluations),
         published=lambda _: {},
         enqueue=lambda _source, _host, _delay: None,
         appeared=lambda _source, _created: None,

@@ -12,7 +12,7 @@ from kubectl_dns.shared.plans import dry_run
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import NAMESPACES
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.name_server import serving
 from tests.kubectl_dns.shared.problems.installation import (
@@ -26,7 +26,7 @@ from tests.kubectl_dns.shared.problems.installation import (
 )
 from tests.kubectl_dns.shared.problems.other_zones import InPrivateZone
 from tests.kubectl_dns.whole_zone.running import ZONE, read_json, stranger
-from tests.sources_controller.world import SERVICES
+from tests.sources_controller.world import INGRESSES, SERVICES
 
 pytestmark = pytest.mark.slow
 Install = Callable[..., Installation]
@@ -81,7 +81,14 @@ def test_a_service_behind_an_ingress_needs_no_address(install: Install, judge: J
     cluster.put(ingress(HOST), BEHIND_INGRESS)
     cluster.tenant = tenant
 
-    assert judge(cluster, BEHIND_INGRESS) == FINE
+    assert (judge(cluster, BEHIND_INGRESS), list_warnings(cluster)) == (FINE, [])
+
+
+def test_a_service_is_warned_when_its_ingress_goes(install: Install) -> None:
+    cluster = start(install())
+    cluster.put(ingress(HOST), BEHIND_INGRESS)
+    cluster.run(cluster.api.delete(INGRESSES, ObjectKey(TEAM, "app")), seconds=60)
+    assert "NoTarget" in list_warnings(cluster)
 
 
 def test_a_service_without_an_address_is_a_problem_until_an_ingress_has_its_name(
@@ -93,7 +100,8 @@ def test_a_service_without_an_address_is_a_problem_until_an_ingress_has_its_name
     assert list_warnings(cluster) == ["NoTarget"]
 
     cluster.put(ingress(HOST))
-    assert judge(cluster, BEHIND_INGRESS) == FINE
+    cluster.run(seconds=3600)
+    assert (judge(cluster, BEHIND_INGRESS), list_warnings(cluster)) == (FINE, ["NoTarget"])
 
 
 @pytest.mark.parametrize("host_name", ["nb-1.balancer.example", "web-123.eu-central-1.elb.amazonaws.com", HOST])
