@@ -371,7 +371,8 @@ class Objects:
 
         def shows(text: str, content: Content) -> bool:
             """Options are described in words, and a long text is cut."""
-            are_shown = (all(part in text for part in re.split(r" \w+=", value)) for _, value in content)
+            values = [value.replace("proxied=True", "proxied=proxied") for _, value in content]
+            are_shown = (all(part in text for part in re.split(r" \w+=", value)) for value in values)
             return any(are_shown) if "…" in text else all(are_shown)
 
         tokens = _annotation(self.zone, "confirm-adoptions").split(",") if self.zone and claim.offers else ()
