@@ -13,12 +13,12 @@ from libdnsapi.api.dns.references import LocalRef, ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta
+from libdnsapi.contract._content import read_content
 from libdnsapi.contract._specs.payloads import payload_problems
 from libdnsapi.contract.cel.engine import unlimited
 from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._content import read_content
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.names import fqdn, fqdn_problem
 

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.contract._content import read_content
 from libdnsapi.contract._follower_copies import HOST_TYPES, Original, ZonePair
-from libdnsapi.dns._content import read_content
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.records import canonical_values
 

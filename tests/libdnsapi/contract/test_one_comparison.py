@@ -23,8 +23,8 @@ from kubectl_dns.shared.diagnosis.answers import is_right
 from kubectl_dns.shared.diagnosis.dns_queries import _text
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.contract._content import has_same_values, read_content
 from libdnsapi.dns import _rdata, presentation
-from libdnsapi.dns._content import has_same_values, read_content
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 from libdnsapi.testing.conformance._types import examples
