@@ -43,7 +43,7 @@ def oldest() -> str:
 def list_suitable() -> list[str]:
     """Return the minor versions on which the environment installs without a compiler, oldest first.
 
-    google-re2 decides, because its source needs a C++ compiler and the headers of RE2 and Abseil.
+    google-re2 decides, because its source needs a compiler and the headers of RE2 and Abseil.
     """
     wheels = re.findall(r"/google_re2-[^/]*?-cp3(\d+)-", (_ROOT / "uv.lock").read_text())
     minors = sorted({int(minor) for minor in wheels})
