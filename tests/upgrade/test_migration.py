@@ -102,7 +102,7 @@ def migration(tmp_path: Path) -> Iterator[Migration]:
             zone.put(marked | {("nas", "A"): Record(OLD, 300)})
         kube.apply_all(make_objects(zones[1]))
         (tmp_path / "desk").mkdir()
-        own_words = {"ZONE --namespace NAMESPACE": f"named --namespace {HOME}"}
+        own_words = {"example.com --namespace dns-platform": f"named --namespace {HOME}"}
         reader = Reader(kube.kubeconfig, tmp_path / "desk", own_words, ROOT / "docs" / "how-to" / "rollback.md")
         yield Migration(stack, kube, zones, reader)
 
