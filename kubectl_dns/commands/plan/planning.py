@@ -78,8 +78,10 @@ def _complete_plan(
         change = PlannedChange(PlannedAction.CREATE, manifest.key, after=after, file=manifest.file)
         found.append(change.refused(manifest.problem))
     notes = [*planned.notes, *changes.warn_of_mass_deletions(found)]
+    about_rules: list[str] = []
     if is_online:
-        notes += targets.dangling(found)
+        about_rules += pipeline_effects.describe_changed_rules(found)
+        notes += [*targets.dangling(found), *about_rules]
 
     summary = texts.summary(found)
     skipped = new.others - entries.previewed
@@ -97,7 +99,7 @@ def _complete_plan(
     notes += [_describe_pipeline(pipeline, entries, is_online=is_online) for pipeline in accepted]
     if accepted and not entries.predicts_pipelines:
         summary += f" The effect of {count(len(accepted), 'pipeline')} on records is not predicted."
-    elif accepted and not any(change.is_indirect for change in found):
+    elif accepted and not about_rules and not any(change.is_indirect for change in found):
         summary += " No effect on objects outside these files was found."
     return Plan(found, notes, texts.marked(planned.domains), summary, changes_pipeline=bool(accepted))
 

@@ -9,14 +9,15 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.plan.pipeline_effects import DISCOVERS, NEEDS_CLUSTER, NEEDS_RIGHTS
+from kubectl_dns.commands.plan.pipeline_effects import DISCOVERS, NEEDS_CLUSTER, NEEDS_RIGHTS, RULES_NOT_PREDICTED
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import ADMIN, Right
 from tests.kubectl_dns.whole_zone.pipeline_preview import DOMAIN, BeforeFirstApply
 from tests.kubectl_dns.whole_zone.publishing import PIPELINE, Publishing, ingress
-from tests.kubectl_dns.whole_zone.running import NEW, OLD, read_json, record_set, stranger
+from tests.kubectl_dns.whole_zone.running import NEW, OLD, ZONE, read_json, record_set, stranger
 from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES
 
 Publish = Callable[..., Publishing]
@@ -241,6 +242,18 @@ def test_a_plan_says_what_it_cannot_know(published: Publishing, tmp_path: Path) 
     assert published.plan(edited).out == f"ClusterDNSProvider main may be new or changed. {NEEDS_RIGHTS}\n"
     published.rights = ADMIN
     assert "Outside these files: 1 to delete" in published.plan(edited, options=("-omarkdown",)).out
+
+
+def test_a_plan_says_that_it_does_not_predict_the_effect_of_a_zones_rules(published: Publishing) -> None:
+    spec = published.api.read(ZONES, ZONE)["spec"]
+    zone = {"apiVersion": ZONES.api_version, "kind": "Zone", "metadata": ZONE._asdict(), "spec": spec}
+    closed = zone | {"spec": {key: value for key, value in spec.items() if key != "allowedRecordSets"}}
+
+    ended = published.plan(closed, pipeline(), pipeline("second", namespaces=["nobody"]))
+
+    assert RULES_NOT_PREDICTED in " ".join(ended.out.split())
+    assert "No effect" not in ended.err
+    assert "rules" not in published.plan(zone, pipeline()).out
 
 
 def test_the_zone_of_a_dns_server_may_have_records_without_an_adoption(published: Publishing) -> None:
