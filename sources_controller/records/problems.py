@@ -6,6 +6,7 @@ from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.published import host_of, is_ours, pipeline_key
 from libdnsapi.api._problem_warnings import is_problem
+from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import WarningReason
@@ -13,8 +14,6 @@ from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.runtime.store import Store
 from sources_controller.records import outcomes
 from sources_controller.records.reconciler import BY_HOST
-
-_OF_PARENTS = (WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE)
 
 
 class RecordSetProblems:
@@ -38,17 +37,21 @@ class RecordSetProblems:
 
     def is_problem(self, record_set: RecordSet, reason: str) -> bool:
         """Return True if a warning of a RecordSet is a problem for its objects."""
-        if reason in _OF_PARENTS and self._is_in_child_zone_too(record_set):
+        if _is_left_to_child(record_set, reason) and self._is_in_child_zone_too(record_set):
             return False
+        return is_problem(reason, in_private_zone=self._is_private(record_set))
+
+    def _is_private(self, record_set: RecordSet) -> bool:
         zone = self._zones.fitting(record_set.zone_key)
-        is_private = zone is not None and visibility_of(zone) is ZoneVisibility.PRIVATE
-        return is_problem(reason, in_private_zone=is_private)
+        return zone is not None and visibility_of(zone) is ZoneVisibility.PRIVATE
 
     def _is_in_child_zone_too(self, record_set: RecordSet) -> bool:
         """Return True if the sources also publish the name in a Zone further down, which resolvers ask instead."""
         keys = self._record_sets.by_index(BY_HOST, str(host_of(record_set)))
         for other in filter(None, map(self._record_sets.fitting, keys)):
-            if _count_labels(other) < _count_labels(record_set) and not other.metadata.deleting:
+            is_below = _count_labels(other) < _count_labels(record_set)
+            has_same_resolvers = self._is_private(other) == self._is_private(record_set)
+            if is_below and has_same_resolvers and not other.metadata.deleting:
                 return True
         return False
 
@@ -56,6 +59,13 @@ class RecordSetProblems:
         key = pipeline_key(record_set)
         pipeline = self._table().get(key) if key is not None else None
         return pipeline is not None and pipeline.hands_over
+
+
+def _is_left_to_child(record_set: RecordSet, reason: str) -> bool:
+    """Return True if a warning only means that resolvers ask a Zone further down. A delegation may lead elsewhere."""
+    if reason == WarningReason.HIDDEN_BY_DELEGATION:
+        return record_set.status.delegation is Delegation.SERVED
+    return reason == WarningReason.BELONGS_TO_OTHER_ZONE
 
 
 def _count_labels(record_set: RecordSet) -> int:

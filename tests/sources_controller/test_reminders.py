@@ -157,7 +157,10 @@ def test_another_zone_hides_a_record_only_from_private_resolvers(
     assert {reason for reason, _ in published.describe()} == reasons
 
 
-def test_a_hidden_record_is_no_fault_if_the_child_zone_has_the_name_too(cluster: Cluster) -> None:
+@pytest.mark.parametrize(("delegation", "reasons"), [("Served", set()), (None, {"HiddenByDelegation"})])
+def test_a_hidden_record_is_no_fault_if_it_is_delegated_to_a_zone_that_has_the_name_too(
+    cluster: Cluster, delegation: str | None, reasons: set[str]
+) -> None:
     cluster.zone(HOST)
     cluster.cluster_provider("child", "www-example-com")
     cluster.add_ingress("web", HOST, **{"cluster-provider": "main,child"})
@@ -166,11 +169,12 @@ def test_a_hidden_record_is_no_fault_if_the_child_zone_has_the_name_too(cluster:
     cluster.report(LIVE)
     (in_parent,) = (stored for stored in cluster.record_sets() if stored["spec"]["name"] == "www")
     in_parent["status"]["warnings"] = [{"reason": "HiddenByDelegation", "message": "Do this."}]
+    in_parent["status"]["delegation"] = delegation
     cluster.api.seed(RECORD_SETS, in_parent)
     cluster.wait(minutes=10)
 
     assert len(cluster.record_sets()) == 2
-    assert cluster.describe() == set()
+    assert {reason for reason, _ in cluster.describe()} == reasons
 
 
 @pytest.mark.parametrize(

@@ -467,7 +467,11 @@ spec:
                 type: object
               delegation:
                 description: 'For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned
-                  once its zone is gone.'
+                  once its zone is gone.
+
+
+                  For other types: Served if a delegation hides the name, and is known to lead to the Zone that
+                  it belongs to.'
                 enum:
                 - Served
                 - Abandoned

@@ -54,6 +54,10 @@ class Neighbours:
     def zone(self, change: Change[Zone]) -> None:
         """Queue the affected names in parent Zones when a child Zone is created, deleted or gets new name servers."""
         old, new = change.old, change.new
+        if new is not None:
+            # The provider reports the delegations that no RecordSet manages.
+            for domain in sorted({cut.domain for cut in _list_cuts(old) ^ _list_cuts(new)}):
+                self._below(new.key, relative_name(domain, new.spec.domain_name))
         if _shown(old) == _shown(new):
             return
         for domain in {zone.spec.domain_name for zone in (old, new) if zone is not None}:
@@ -78,6 +82,20 @@ def _published(claim: RecordSet | None) -> _PublishedName | None:
     if claim is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return None
     return _PublishedName(claim.zone_key, claim.spec.name, PublishedClaim(claim).servers)
+
+
+@dataclass(frozen=True, slots=True)
+class _Cut:
+    """Where a zone sends resolvers for the domain of a Zone below it."""
+
+    domain: str
+    delegated_at: str | None
+    servers: tuple[str, ...] | None
+
+
+def _list_cuts(zone: Zone | None) -> set[_Cut]:
+    reports = zone.status.child_zones if zone is not None else None
+    return {_Cut(report.domain_name, report.delegated_at, report.name_servers) for report in reports or ()}
 
 
 def _shown(zone: Zone | None) -> tuple[object, ...]:

@@ -26,6 +26,7 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
 
 if TYPE_CHECKING:
@@ -127,6 +128,8 @@ def command(  # noqa: PLR0913 — one argument an option
         if problems:
             home = namespace or namespace_of(connection)
             answer = _keep_problems(answer, _read_problems(cluster, home, namespace, servers if ask else None), query)
+        elif any(record.problem == WarningReason.HIDDEN_BY_DELEGATION for record in answer.found.items):
+            answer = _excuse_delegated(answer, cluster, namespace or namespace_of(connection))
         has_chosen_namespace = all_namespaces or bool(connection.namespace)
         may_look_further = shape != "json" and answer.is_empty and not has_chosen_namespace
         has_others = may_look_further and listing.has_others(cluster, namespace)
@@ -158,6 +161,17 @@ def _count_unmanaged(zones: Iterable[Zone | None]) -> list[str]:
     if not number:
         return []
     return [f"Not shown: {output.count(number, 'unmanaged record set')}. To list them, add --unmanaged."]
+
+
+def _excuse_delegated(answer: report.Answer, cluster: Cluster, home: str) -> report.Answer:
+    """Show no problem for a hidden record whose name answers from a child Zone."""
+    from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for hidden records only
+    from kubectl_dns.shared.diagnosis.view import read_view  # noqa: PLC0415 — the same
+
+    view = read_view(cluster, home, None)
+    excused = {pair.record.owner for pair in view.pairs if excuses.is_answered_by_child(pair, view)}
+    items = [replace(record, problem="") if record.owner in excused else record for record in answer.found.items]
+    return replace(answer, found=replace(answer.found, items=items))
 
 
 def _keep_problems(answer: report.Answer, every: "ProblemList", query: Query) -> report.Answer:

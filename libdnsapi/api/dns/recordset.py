@@ -112,7 +112,10 @@ class RecordSetStatus(WireModel):
     provider: ProviderPublic | None = None
     """Provider-specific public data."""
     delegation: Delegation | None = None
-    """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once its zone is gone."""
+    """For type NS: Served if the name servers belong to a Zone in this cluster, Abandoned once its zone is gone.
+
+    For other types: Served if a delegation hides the name, and is known to lead to the Zone that it belongs to.
+    """
     name_servers: tuple[DomainName, ...] | None = Field(default=None, max_length=MAX_VALUES)
     """With ns.fromZone: the name servers that were accepted last. Programmed says whether they are published."""
     ds: tuple[Text, ...] | None = Field(default=None, max_length=MAX_ENTRIES)

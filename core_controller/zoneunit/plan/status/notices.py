@@ -20,7 +20,7 @@ from core_controller.zoneunit.plan.status.names_in_use import names_in_use_advic
 from core_controller.zoneunit.plan.status.projection import zone_result
 from core_controller.zoneunit.plan.status.protection_advice import kept_advice, takeover_advice
 from core_controller.zoneunit.plan.status.same_values import SharedRecord, shared_record_advice
-from core_controller.zoneunit.plan.status.undelegated import delegation_advice
+from core_controller.zoneunit.plan.status.undelegated import delegation_advice, is_delegated_to_its_zone
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.api._held_deletions import FOR_PREVIEWS, advise_choice, deleted_before
@@ -80,7 +80,13 @@ def with_notices(
     if claim.metadata.deleting:
         name, delegation, warnings = was.fqdn, was.delegation, _as_warnings(_deletion_advice(facts))
     else:
-        name, delegation = _full_name(snapshot, status.conditions, claim), _delegation(facts)
+        name = _full_name(snapshot, status.conditions, claim)
+        if claim.spec.ns is not None:
+            delegation = _delegation(facts)
+        else:
+            # A team may not read Zones, so only this tells it that a hidden name answers from the Zone below.
+            has_record = bool(facts.placed) or shared is not None
+            delegation = Delegation.SERVED if has_record and is_delegated_to_its_zone(snapshot, facts) else None
         takeover = () if decision.is_behind else takeover_advice(snapshot, group, facts, status.conditions)
         about_shared = _shared_advice(snapshot, group, facts, shared) if shared is not None else ()
         about_own = _record_set_advice(snapshot, group, facts, name, delegation)

@@ -3,7 +3,8 @@
 from collections.abc import Iterable, Iterator
 
 from core_controller.zoneunit.plan.acceptance.follower_serving import allowed_signing
-from core_controller.zoneunit.snapshot import UnitSnapshot
+from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
+from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
@@ -12,6 +13,7 @@ from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns._child_zones import is_gone, name_servers, with_vanity_servers
 from libdnsapi.dns._other_zones import has_condition
 from libdnsapi.dns.advice import Advice
+from libdnsapi.dns.names import fqdn
 
 
 def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:
@@ -29,6 +31,29 @@ def list_reports_about(domain: str, above: Iterable[Zone]) -> list[tuple[Zone, C
             if report.domain_name == domain:
                 reports.append((parent, report))
     return reports
+
+
+def is_delegated_to_its_zone(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if it is known that this zone sends resolvers to the Zone that a claim's name belongs to."""
+    child = facts.visibility.belongs_to
+    status = snapshot.unit.status.zone if snapshot.unit is not None else None
+    if child is None or status is None or snapshot.zone is None:
+        return False
+
+    # With several Zones below, the name also depends on delegations that this zone does not have.
+    domain = snapshot.zone.spec.domain_name
+    name = fqdn(facts.claim.spec.name, domain)
+    reports = [report for report in status.child_zones or () if is_subdomain(name, report.domain_name)]
+    if [report.domain_name for report in reports] != [child.domain]:
+        return False
+
+    # An NS RecordSet hides names before the provider has its record. A record that the provider has outranks it.
+    (report,) = reports
+    coming = facts.visibility.hidden_by
+    if report.delegated_at is None and coming is not None:
+        cut = fqdn(coming.name, domain)
+        report = report.model_copy(update={"delegated_at": cut, "name_servers": coming.servers})
+    return report.leads_to((*child.name_servers, *child.twin_servers))
 
 
 def delegation_advice(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) -> Iterator[Advice]:

@@ -25,7 +25,7 @@ from tests.kubectl_dns.shared.problems.installation import (
     route,
 )
 from tests.kubectl_dns.shared.problems.other_zones import InPrivateZone
-from tests.kubectl_dns.whole_zone.running import ZONE, read_json, stranger
+from tests.kubectl_dns.whole_zone.running import ZONE, read_json, record_set, stranger
 from tests.sources_controller.world import INGRESSES, SERVICES
 
 pytestmark = pytest.mark.slow
@@ -33,6 +33,8 @@ Install = Callable[..., Installation]
 Judge = Callable[..., dict[str, int]]
 HOST = "app.example.com"
 IN_CHILD = "app.dev.example.com"
+HIDDEN = "HiddenByDelegation"
+ELSEWHERE = stranger("dev", "NS", "ns1.example.net")
 EDGE = "edge"
 """A namespace that the Zone does not admit."""
 FINE = {"problems": 0, "wait": 0, "wait for the name": 0, "explain": 0, "explain the name": 0, "plan": 0}
@@ -175,6 +177,69 @@ def test_a_host_of_a_delegated_child_is_no_problem(
     cluster.tenant = tenant
 
     assert len(cluster.api.keys(RECORD_SETS)) == record_sets
+    assert (judge(cluster, ingress(IN_CHILD), IN_CHILD), list_warnings(cluster)) == (FINE, [])
+    assert HIDDEN not in called("records", f"--namespace={TEAM}").out
+
+
+@pytest.mark.parametrize("tenant", [TEAM, pytest.param("", marks=pytest.mark.repetition)])
+@pytest.mark.parametrize("is_removed", [False, True], ids=["corrected", "removed"])
+def test_a_host_is_a_problem_while_its_delegation_leads_past_the_child(
+    install: Install, judge: Judge, tenant: str, *, is_removed: bool
+) -> None:
+    cluster = start(install(ELSEWHERE))
+    delegate = add_child(cluster)
+    cluster.put(ingress(IN_CHILD))
+    cluster.tenant = tenant
+    namespace = f"--namespace={TEAM}"
+
+    assert HIDDEN in list_warnings(cluster)
+    assert HIDDEN in [problem["reason"] for problem in read_json("records", "--problems", namespace)["problems"]]
+    assert HIDDEN in called("records", namespace).out
+    assert f"needs attention. {HIDDEN}" in called("wait", "ingress/app", namespace, "--timeout=0s").out
+    explained = called("explain", "ingress/app", namespace, "--no-dns")
+    assert "is delegated to other name servers" in " ".join(explained.out.split())
+
+    if is_removed:
+        cluster.route53.remove(cluster.zone_id, ELSEWHERE.key)
+        cluster.compare()
+        assert cluster.answer(IN_CHILD) == [ADDRESS]
+    else:
+        delegate()
+        assert judge(cluster, ingress(IN_CHILD), IN_CHILD) == FINE
+    assert HIDDEN not in called("records", namespace).out
+
+
+@pytest.mark.parametrize("is_in_the_way", [False, True])
+def test_the_record_set_of_a_delegation_counts_unless_another_delegation_is_in_its_way(
+    install: Install, *, is_in_the_way: bool
+) -> None:
+    cluster = start(install(ELSEWHERE) if is_in_the_way else install())
+    add_child(cluster)
+    cluster.put(ingress(IN_CHILD))
+    delegation = record_set(ZONE.namespace, "dev", "A", ADDRESS)
+    del delegation["spec"]["a"]
+    delegation["spec"] |= {"type": "NS", "ns": {"fromZone": {"name": "child"}}}
+    cluster.apply(delegation)
+    cluster.tenant = TEAM
+
+    assert (HIDDEN in list_warnings(cluster)) == is_in_the_way
+    assert (HIDDEN in called("records", f"--namespace={TEAM}").out) == is_in_the_way
+
+
+@pytest.mark.parametrize("spec", [{}, {"protection": {}}], ids=["unprotected", "protected"])
+def test_the_owner_may_delete_the_parents_record_set_of_a_delegated_name(
+    install: Install, judge: Judge, spec: Document
+) -> None:
+    cluster = start(install(**spec))
+    delegate = add_child(cluster)
+    cluster.put(ingress(IN_CHILD))
+    delegate()
+    keys = cluster.api.keys(RECORD_SETS)
+    (in_parent,) = (key for key in keys if cluster.api.read(RECORD_SETS, key)["spec"]["name"] == "app.dev")
+
+    cluster.run(cluster.api.delete(RECORD_SETS, in_parent), seconds=600)
+
+    assert len(cluster.api.keys(RECORD_SETS)) == 1
     assert (judge(cluster, ingress(IN_CHILD), IN_CHILD), list_warnings(cluster)) == (FINE, [])
 
 
