@@ -22,10 +22,7 @@ NEEDS_RIGHTS = (
     "Its effect on records is not predicted, because you may not list all pipelines, Zones and RecordSets. "
     "A cluster administrator can run this plan."
 )
-RULES_NOT_PREDICTED = (
-    "This plan does not predict which objects outside these files get or lose records by that. "
-    "After you apply it, run `kubectl dns records --problems --all-namespaces`."
-)
+RULES_NOT_PREDICTED = "This plan does not predict which objects outside these files get records by them."
 DISCOVERS = (
     "It finds its zones at the DNS provider, so this plan knows only the Zones that exist today, with today's rules. "
     "A new pipeline with `preview: true` finds the others, and publishes nothing."
@@ -33,12 +30,14 @@ DISCOVERS = (
 
 
 def describe_changed_rules(changes: Iterable[PlannedChange]) -> Iterator[str]:
-    """Yield a note for each Zone whose rules change. Core then judges all its RecordSets again, but a plan does not."""
+    """Yield a note for each Zone with new or edited rules. The webhook names only the RecordSets that lose a rule."""
     for change in changes:
         if change.key.kind != "Zone" or change.is_refused or change.before is None or change.after is None:
             continue
-        if change.before.get("allowedRecordSets", []) != change.after.get("allowedRecordSets", []):
-            yield f"The rules of Zone {change.key.object_key} change. {RULES_NOT_PREDICTED}"
+        old_rules = change.before.get("allowedRecordSets") or ()
+        new_rules = change.after.get("allowedRecordSets") or ()
+        if any(rule not in old_rules for rule in new_rules):
+            yield f"Zone {change.key.object_key} has new rules. {RULES_NOT_PREDICTED}"
 
 
 def list_namespaces(pipelines: Iterable[PipelineChange]) -> list[str]:

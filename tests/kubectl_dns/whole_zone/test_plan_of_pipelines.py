@@ -247,9 +247,10 @@ def test_a_plan_says_what_it_cannot_know(published: Publishing, tmp_path: Path) 
 def test_a_plan_says_that_it_does_not_predict_the_effect_of_a_zones_rules(published: Publishing) -> None:
     spec = published.api.read(ZONES, ZONE)["spec"]
     zone = {"apiVersion": ZONES.api_version, "kind": "Zone", "metadata": ZONE._asdict(), "spec": spec}
-    closed = zone | {"spec": {key: value for key, value in spec.items() if key != "allowedRecordSets"}}
+    rule = spec["allowedRecordSets"][0] | {"namespaces": {"selector": {"matchLabels": {"team": "new"}}}}
+    opened = zone | {"spec": spec | {"allowedRecordSets": [*spec["allowedRecordSets"], rule]}}
 
-    ended = published.plan(closed, pipeline(), pipeline("second", namespaces=["nobody"]))
+    ended = published.plan(opened, pipeline(), pipeline("second", namespaces=["nobody"]))
 
     assert RULES_NOT_PREDICTED in " ".join(ended.out.split())
     assert "No effect" not in ended.err
