@@ -21,7 +21,6 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
-from libdnsapi.api._source_advice import find_step
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
@@ -34,6 +33,9 @@ WITHDRAWAL_DELAY = timedelta(seconds=1)
 """How long the names of a deleted object wait. The news that its whole kind was removed may arrive later."""
 
 FAULT = SourceHold("EvaluationFailed", "the object could not be evaluated; published records are kept", quiet=True)
+
+_WITHOUT_MEMBERS = ("NodesWithoutAddress", "PodsWithoutAddress")
+"""These holds have no `lack`, but they too leave a Service without an address."""
 
 log = structlog.get_logger(__name__)
 
@@ -191,13 +193,13 @@ class SourceReconciler:
 
 
 def _with_cause(finding: SourceFinding, ends: Mapping[SourceHold, End]) -> SourceFinding:
-    """Add why an object has no address. After the grace time, its evaluation only says that it has none."""
+    """Say why an object has no address. After the grace time, its evaluation only says that it has none."""
     if not finding.lacks_targets:
         return finding
     for hold, end in ends.items():
-        if end.is_over and hold.lack is not None:
-            step = find_step(hold.reason).removesuffix(".")
-            return replace(finding, note=f"{finding.note}: {hold.note}. {step}", step=step)
+        explains_lack = hold.lack is not None or hold.reason in _WITHOUT_MEMBERS
+        if end.is_over and explains_lack:
+            return replace(finding, reason=hold.reason, note=f"{finding.note}: {hold.note}", step="")
     return finding
 
 

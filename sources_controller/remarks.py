@@ -65,7 +65,7 @@ class Remarks:
 
     def _judge_missing_target(self, source: SourceKey, finding: SourceFinding) -> SourceFinding:
         """Turn the warning that a name has no target into a remark if another object gives the name an address."""
-        if finding.reason != "NoTarget" or finding.quiet or finding.entry is not None or not finding.subject.name:
+        if not finding.lacks_targets or finding.quiet or finding.entry is not None or not finding.subject.name:
             return finding
         host = HostKey(source.namespace, finding.subject.name)
         self._without_target.setdefault(host, set()).add(source)

@@ -134,6 +134,8 @@ def _choose_step(record_set: RecordSet, reason: str) -> str:
     zone_owner = f"owner of Zone {record_set.zone_key}"
     if reason in PASSING:
         return f"If this lasts, ask the {zone_owner}." if _waits_for_person(record_set) else ""
+    if reason == Reason.RECORD_SET_CONFLICT and WarningReason.TAKEOVER_PENDING in _read_warnings(record_set):
+        return ""  # the name is given up already, and the message says when it is free
     if reason in _OWN_STEPS:
         return _OWN_STEPS[reason]
     if reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(record_set.spec.adoption):

@@ -87,7 +87,14 @@ async def test_addresses_that_vanish_are_waited_for_and_what_stays_without_is_to
     await world.settle(LONG)
 
     assert world.records() == {}
-    assert {"NoTarget", "GatewayWithoutAddress"} & {reason for _, reason in world.events()}
+    causes = {
+        INGRESSES: "IngressWithoutAddress",
+        SERVICES: "LoadBalancerWithoutAddress",
+        GATEWAYS: "GatewayWithoutAddress",
+    }
+    reasons = {reason for _, reason in world.events()}
+    assert causes[kind] in reasons
+    assert "NoTarget" not in reasons
 
 
 async def replaced(world: World) -> None:

@@ -17,11 +17,11 @@ from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
 from kubectl_dns.shared.diagnosis.view import View
-from kubectl_dns.shared.sources.forecasts import DomainSpeller
 from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
 from libdnsapi._sources.objects.targets import INVALID_TARGET
 from libdnsapi._sources.pipelines.routing import UNROUTED
+from libdnsapi._sources.pipelines.spelling import DomainSpeller
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 

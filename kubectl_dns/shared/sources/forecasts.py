@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
-from difflib import get_close_matches
 from functools import cache, cached_property
 
 from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
@@ -15,12 +14,12 @@ from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObje
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.model import TargetZone
 from libdnsapi._sources.pipelines.routing import UNROUTED
+from libdnsapi._sources.pipelines.spelling import DomainSpeller
 from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi.api.dns import recordset
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 
 NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this namespace may use it"
-_NEARLY_EQUAL = 0.85
 
 
 class Forecaster:
@@ -118,7 +117,7 @@ class Forecaster:
         """Return whose Zones count for a namespace. Whoever reads the pipelines reads all Zones, and needs no grant."""
         return namespace if self.is_assumed else ""
 
-    def _make_speller(self, viewer: str) -> "DomainSpeller":
+    def _make_speller(self, viewer: str) -> DomainSpeller:
         return DomainSpeller(self._places(viewer).domains)
 
     def _within_zones(self, outcome: Outcome) -> Outcome:
@@ -131,26 +130,20 @@ class Forecaster:
 
     def _with_zones(self, outcome: Outcome) -> Outcome:
         """Say more of a name that no pipeline covers. A team's grants tell whether any pipeline could."""
-        if outcome.cause is None or outcome.cause.reason != UNROUTED:
+        if not self.is_assumed or outcome.cause is None or outcome.cause.reason != UNROUTED:
             return outcome
         namespace = outcome.source.namespace
-        viewer = self._choose_viewer(namespace)
-        places = self._places(viewer)
-        meant = self._spellers(viewer).find_meant_name(outcome.name)
-        advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(places.domains[:SHOWN])}."
+        places = self._places(namespace)
 
-        if self.is_assumed and places.has_grants:
+        if places.has_grants:
+            meant = self._spellers(namespace).find_meant_name(outcome.name)
+            advice = f"Do you mean {meant}?" if meant else f"Write a full name in {', '.join(places.domains[:SHOWN])}."
             note = f"{outcome.name} is in no Zone that this namespace may use. {advice}"
             is_ours = bool(meant) or self._seems_meant_for_us(outcome)
             fate = RequestOutcome.REFUSED if is_ours else RequestOutcome.NOT_OURS
-        elif self.is_assumed:
+        else:
             note = NO_ZONE
             fate = RequestOutcome.UNKNOWN if outcome.entries else RequestOutcome.NOT_OURS
-        elif meant and self.pipelines.table(namespace).candidates(namespace):
-            note = f"{outcome.cause.note}. {advice}"
-            fate = RequestOutcome.REFUSED
-        else:
-            return outcome
         return replace(outcome, fate=fate, cause=replace(outcome.cause, note=note))
 
     def _seems_meant_for_us(self, outcome: Outcome) -> bool:
@@ -169,26 +162,3 @@ def _as_target(place: Place) -> TargetZone:
     visibility = Visibility.PRIVATE if place.private else Visibility.PUBLIC
     # A team cannot see the hosted zone's id. An alias to a name of the Zone needs one in the right form.
     return TargetZone(place.zone, place.domain, place.provider, "ZUNKNOWN", visibility)
-
-
-class DomainSpeller:
-    """Finds typing mistakes in the last two labels of names."""
-
-    def __init__(self, domains: Iterable[str]) -> None:
-        """Take the known domains."""
-        self._ends = {_cut_end(domain) for domain in domains}
-        # Each search compares with all domains, and a cluster's foreign hosts have few different ends.
-        self._find_close_ends = cache(self._search_close_ends)
-
-    def find_meant_name(self, name: str) -> str:
-        """Return a name in the known domain whose last two labels are nearly its own, or ""."""
-        own = _cut_end(name)
-        close = [] if own in self._ends else self._find_close_ends(own)
-        return name.removesuffix(own) + close[0] if close else ""
-
-    def _search_close_ends(self, end: str) -> list[str]:
-        return get_close_matches(end, self._ends, 1, _NEARLY_EQUAL)
-
-
-def _cut_end(name: str) -> str:
-    return ".".join(name.split(".")[-2:])

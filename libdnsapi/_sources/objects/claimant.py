@@ -235,16 +235,18 @@ class Claimant:
             made += endpoints_of(like, targets or Targets()) or (replace(like, lack=lack),)
         return tuple(made)
 
-    def without_target(self, wanted: Mapping[str, Targets], rules: Rules, hint: str = "") -> tuple[SourceFinding, ...]:
+    def without_target(self, wanted: Mapping[str, Targets], rules: Rules, step: str = "") -> tuple[SourceFinding, ...]:
         """Report names without a target if the object requests DNS. Exclusion by a network filter is not reported."""
         options, _ = self.options()
+        ending = f". {step}" if step else ""
         return tuple(
             SourceFinding(
                 "NoTarget",
-                f"{name} is not published, because this object has no address for it{hint}",
+                f"{name} is not published, because this object has no address for it{ending}",
                 quiet=bool(targets) or not options.asked,
                 lacks_targets=True,
                 subject=Subject(name),
+                step=step,
             )
             for name, targets in wanted.items()
             if not rules.nets.only(targets)

@@ -19,6 +19,7 @@ from libdnsapi._sources.objects.readings import DEFAULT, WITHOUT_PIPELINE, Readi
 from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.pipelines.regex_filter import RegexFilter
 from libdnsapi._sources.pipelines.selection import PipelineSelection
+from libdnsapi._sources.pipelines.spelling import DomainSpeller
 from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi._sources.pipelines.zone_ids import ZoneIDFilter
 from libdnsapi.api._providers import BUILT_IN
@@ -257,15 +258,23 @@ class PipelineTable:
     """The domains of all Zones, also of those that no pipeline uses."""
     _by_namespace: dict[str, list[Pipeline]] = field(init=False, repr=False, compare=False, default_factory=dict)
     """The pipelines in the order of their keys. Those of the cluster are under the empty name."""
+    _speller: DomainSpeller = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
         """Index the pipelines, because each of a thousand namespaces can have its own."""
         for key in sorted(self.pipelines):
             self._by_namespace.setdefault(key.namespace, []).append(self.pipelines[key])
+        object.__setattr__(self, "_speller", DomainSpeller(self.domains))
 
     def has_zone_for(self, name: str) -> bool:
         """Return True if any Zone of the cluster contains a name."""
         return not self.domains.isdisjoint(domains_around(name.removeprefix(WILDCARD)))
+
+    def find_meant_name(self, namespace: str, name: str) -> str:
+        """Return the name that a mistyped one stands for, or "". The domains of other teams' pipelines stay hidden."""
+        meant = self._speller.find_meant_name(name)
+        is_usable = bool(meant) and any(pipeline.covers(meant) for pipeline in self.candidates(namespace))
+        return meant if is_usable else ""
 
     def get(self, key: ObjectKey) -> Pipeline | None:
         """Return a pipeline by the key of its object."""

@@ -136,8 +136,7 @@ def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Ro
     pipeline = table.get(key)
     shown = f"{pipeline_resource(key).kind} {key.name}"
     if pipeline is None:
-        note = f"{name}: an annotation names {shown}, which does not exist"
-        return Routing(kept=True, findings=(SourceFinding("PipelineNotFound", note),))
+        return Routing(kept=True, findings=(_report_missing_pipeline(endpoint, key, table),))
     if pipeline.problem is not None:
         note = f"{name}: an annotation names {shown}, whose spec is not valid; see its status"
         return Routing(kept=True, findings=(SourceFinding("PipelineNotValid", note),))
@@ -147,6 +146,22 @@ def _named(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> Ro
     if _taken(endpoint, pipeline) is None:
         return Routing(unselected=(pipeline,))
     return _placed(endpoint, pipeline)
+
+
+def _report_missing_pipeline(endpoint: SourceEndpoint, key: ObjectKey, table: PipelineTable) -> SourceFinding:
+    """Name the annotation that is wrong. Each kind of pipeline has its own, and they are easy to confuse."""
+    shown = f"{pipeline_resource(key).kind} {key.name}"
+    note = f"{endpoint.name}: the annotation {_name_annotation(key)} names {shown}, which does not exist"
+    other_key = ObjectKey("" if key.namespace else endpoint.source.namespace, key.name)
+    other = table.get(other_key)
+    if other is None:
+        return SourceFinding("PipelineNotFound", note)
+    step = f"For {other.kind} {key.name}, rename the annotation to {_name_annotation(other_key)}"
+    return SourceFinding("PipelineNotFound", f"{note}. {step}", step=step)
+
+
+def _name_annotation(pipeline: ObjectKey) -> str:
+    return "provider" if pipeline.namespace else "cluster-provider"
 
 
 def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
@@ -189,6 +204,10 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     source, options = endpoint.source, endpoint.options
     is_expected = table.ignores(source, options.metadata) or any(map(_may_cover, table.candidates(source.namespace)))
     note = f"no ClusterDNSProvider, and no DNSProvider of this namespace, covers {endpoint.name}"
+    may_be_mistyped = not is_expected and not endpoint.is_new_tls_wildcard
+    if may_be_mistyped and (meant := table.find_meant_name(source.namespace, endpoint.name)):
+        step = f"Do you mean {meant}?"
+        return Routing(findings=(SourceFinding(UNROUTED, f"{note}. {step}", step=step),))
     if is_expected or options.asked:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=is_expected),))
     if not table.has_zone_for(endpoint.name) or endpoint.is_new_tls_wildcard:

@@ -31,11 +31,11 @@ def diagnose_object(request: Request, reader: SourceReader) -> Finding:
         return _explain_route(source, message, reader)
     if reason.endswith(("WithoutAddress", "Outdated")):
         return waits(reason, message + "".join(f" (class {name})" for name in source.at("spec", "ingressClassName")))
-    if outcome.fault.step:
-        return Finding(fails(reason, message).step, advice(reason, outcome.fault.step))
     is_internal = source.kind is SERVICE and source.at("spec", "type") in ([], ["ClusterIP"])
     if reason == "NoTarget" and is_internal:
         return fails(reason, message, "Change its type or its annotations.")
+    if outcome.fault.step:
+        return Finding(fails(reason, message).step, advice(reason, outcome.fault.step))
     return fails(reason, message, _ACTIONS.get(reason, ""))
 
 

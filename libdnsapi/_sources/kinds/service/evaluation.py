@@ -73,7 +73,7 @@ def _hint(service: KubernetesService) -> str:
     if service.spec.type != "ClusterIP" or service.spec.cluster_ip == HEADLESS:
         return ""
     return (
-        ". A ClusterIP Service is reached only inside the cluster: change its type, set the annotation target, or"
+        "A ClusterIP Service is reached only inside the cluster: change its type, set the annotation target, or"
         " publish its cluster address with internal-hostname"
     )
 

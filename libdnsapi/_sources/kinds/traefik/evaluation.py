@@ -21,7 +21,7 @@ NEGATED = WithheldCause(
     "HostNegated", "the rule excludes it with !. To publish it, add it to the annotation hostname", over=True
 )
 """The note for a negated host. ExternalDNS publishes it, but here it would override the object that serves it."""
-_NEEDS_TARGET = ". Set the annotation target or target-from"
+_NEEDS_TARGET = "Set the annotation target or target-from"
 _KEPT = "published records stay until it is corrected"
 
 

@@ -209,6 +209,12 @@ RARE = {
         "Correct the annotation",
         [ingress(HOST, **{"cluster-provider": "main"})],
     ),
+    "the annotation for a DNSProvider names a ClusterDNSProvider": Fault(
+        "PipelineNotFound",
+        [ingress(HOST, provider="main")],
+        "For ClusterDNSProvider main, rename the annotation to cluster-provider",
+        [ingress(HOST, **{"cluster-provider": "main"})],
+    ),
     "two pipelines match": Fault(
         "AmbiguousPipeline",
         [pipeline("second"), APP],

@@ -510,10 +510,7 @@ def read_warnings_a_day_later(cluster: Installation) -> list[Event]:
 
 TOLD_AS = {
     "GatewayNotFound": "RouteNotAccepted",
-    "LoadBalancerWithoutAddress": "NoTarget",
-    "NodesWithoutAddress": "NoTarget",
     "PipelineDeleted": "NoPipeline",
-    "PodsWithoutAddress": "NoTarget",
 }
 """The reasons of the commands for which the lasting Event has another."""
 NOT_REPEATED = {
