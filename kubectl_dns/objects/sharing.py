@@ -4,8 +4,7 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Zone, ZoneClass
 from kubectl_dns.objects.zone_facts import is_protected
-from libdnsapi.api.dns._permitted_markers import permits_adoption
-from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.annotations import is_true, permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
 from libdnsapi.dns._adoption_rule import may_adopt_in_protected_zone

@@ -10,7 +10,7 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
-from libdnsapi.api.dns._permitted_markers import permits_adoption
+from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record

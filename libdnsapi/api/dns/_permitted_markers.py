@@ -15,9 +15,7 @@ from pydantic import ValidationError
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._marker_report import marker_settings
-from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,13 +55,6 @@ def read_permitted_markers(annotations: Mapping[str, str]) -> PermittedMarkers:
     """Return what the annotations of a Zone or ZoneUnit permit. A value with any mistake permits nothing."""
     text = annotations.get(ALLOW_MARKER_ADOPTION_ANNOTATION)
     return NO_MARKERS if text is None else _parse_value(text)
-
-
-def permits_adoption(annotations: Mapping[str, str], adoption: JsonObject | None) -> bool:
-    """Return True if a Zone's annotations permit every adoption, or those by this one's marker settings."""
-    if is_true(annotations.get(ALLOW_ADOPTION_ANNOTATION)):
-        return True
-    return read_permitted_markers(annotations).covers_adoption(adoption)
 
 
 @lru_cache(maxsize=64)  # planners ask for each RecordSet

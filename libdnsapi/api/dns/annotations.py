@@ -16,6 +16,7 @@ from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._marker_report import marker_settings
+from libdnsapi.api.dns._permitted_markers import read_permitted_markers
 from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns.names import (
@@ -38,6 +39,7 @@ from libdnsapi.api.externaldns.names import (
     TAKES_KEPT_ANNOTATION,
     YIELDS_TO_ANNOTATION,
 )
+from libdnsapi.api.meta import JsonObject
 
 PREFIXES = (f"{names.GROUP}/", *(f"{row.group}/" for row in BUILT_IN), f"{SOURCES_GROUP}/")
 SHOWN = 64
@@ -120,6 +122,13 @@ def is_true(value: str | None) -> bool:
     return value is not None and value.strip().lower() == "true"
 
 
+def permits_adoption(annotations: Mapping[str, str], adoption: JsonObject | None) -> bool:
+    """Return True if a Zone's annotations permit every adoption, or those by this one's marker settings."""
+    if is_true(annotations.get(names.ALLOW_ADOPTION_ANNOTATION)):
+        return True
+    return read_permitted_markers(annotations).covers_adoption(adoption)
+
+
 @lru_cache(maxsize=16)
 def listed_uids(value: str) -> frozenset[str]:
     """Return the entries of `keep-records` or `confirm-adoptions`. Cached, because planners ask very often."""
@@ -154,8 +163,6 @@ def annotation_problems(kind: str, annotations: Mapping[str, str]) -> Iterator[s
 
 
 def _has_marker_settings(name: str, value: str) -> bool:
-    from libdnsapi.api.dns._permitted_markers import read_permitted_markers  # noqa: PLC0415 — it imports this module
-
     if name == ALLOW_MARKER_ADOPTION_ANNOTATION:
         return bool(read_permitted_markers({name: value}).texts)
     return marker_settings(value) is not None

@@ -11,7 +11,7 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
-from libdnsapi.api.dns._permitted_markers import permits_adoption
+from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
