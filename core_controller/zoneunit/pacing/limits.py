@@ -66,8 +66,11 @@ FEW_WRITES = 4
 
 # Statuses
 
-IN_PROGRESS_DELAY = timedelta(seconds=2)
-"""The delay of a status that only says "in progress". Usually the result replaces it before it is written."""
+IN_PROGRESS_DELAY = timedelta(seconds=4)
+"""The delay of a status that only says "in progress". Usually the result replaces it before it is written.
+
+It must exceed the engine's `PENDING_QUIET`. Otherwise the provider's reason would cost a slow change a second write.
+"""
 UNTOLD = timedelta(minutes=2)
 """The delay of an "in progress" status during a bulk change.
 
