@@ -11,7 +11,7 @@ A command reads all entries, and etcd stores them for each busy zone.
 """
 DELAY = timedelta(seconds=2)
 """How long writes are collected before they are stored."""
-APPEND_BYTES = 64 << 10
+APPEND_BYTES = 16 << 10
 """A page is extended up to this size. Each extension makes the API server store the whole page again."""
 PAGE_BYTES = 768 << 10
 """The size of a new page, so that one request stores a large batch. etcd takes 1.5 MiB."""

@@ -182,3 +182,16 @@ async def test_a_batch_that_no_page_takes_is_split() -> None:
     await restart(world)
 
     assert (len(world.entries), len(world.pages), world.gaps) == (100, 2, [])
+
+
+async def test_single_edits_extend_only_a_small_page() -> None:
+    world = await published()
+    journal, (model,) = world.writer.zone(UNIT).journal, world.entries
+    for _ in range(150):
+        world.clock.jump(timedelta(seconds=5))
+        journal.add(Note(world.clock.now(), journal.ledger, Write(model, None, None)))
+        await world.store()
+
+    assert len(world.entries) == 151
+    assert max(len(orjson.dumps(page)) for page in world.pages) <= 16 << 10
+    assert len(world.pages) < 6
