@@ -14,7 +14,7 @@ from typing import NamedTuple
 from benchmarks import routes
 from benchmarks.arrivals import LIMIT, await_programmed
 from benchmarks.failover_run import MAIN, OTHER, OTHER_DOMAIN, OTHER_HOST, Failover, Program
-from benchmarks.machine import facts
+from benchmarks.machine import describe_machine, facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
 from benchmarks.rig import deadline, emit, progress, stack, with_defaults, without_rate_limit
 from benchmarks.runs import summary
@@ -110,7 +110,15 @@ def _report(failover: Failover, program: Program, shape: Shape, runs: int) -> No
     for number in range(runs):
         rows.append(failover.measure(program))
         progress(f"{program.name}, run {number + 1} of {runs}: {rows[-1]['seconds']} s")
-    emit({"bench": "failover", "program": program.name, **shape._asdict(), **summary(rows)})
+    emit(
+        {
+            "bench": "failover",
+            "program": program.name,
+            **shape._asdict(),
+            "machine": describe_machine(),
+            **summary(rows),
+        }
+    )
     emulator.settings(**quick.model_dump(mode="json", by_alias=True))
 
 

@@ -1,7 +1,7 @@
 """One failover: a Gateway gets a new address, and whichever program runs brings it to Route 53."""
 
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from benchmarks.arrivals import Arrivals
@@ -21,6 +21,17 @@ OTHER_HOST = f"www.{OTHER_DOMAIN}"
 OTHER_EDIT_SECONDS = 3.0
 """When the other Gateway gets a new address, counted from the start of the failover."""
 CONTROL_PLANE = ("kube-apiserver", "etcd")
+
+
+def divide_cpu(seconds_by_process: Mapping[str, float]) -> JsonObject:
+    """Return the CPU of the measured programs, that of the control plane, and the control plane's share of both."""
+    total = sum(seconds_by_process.values())
+    control_plane = sum(seconds_by_process[name] for name in CONTROL_PLANE)
+    return {
+        "programs_cpu_seconds": round(total - control_plane, 1),
+        "control_plane_cpu_seconds": round(control_plane, 1),
+        "control_plane_cpu_percent": round(100 * control_plane / total) if total else 0,
+    }
 
 
 @dataclass(frozen=True)
@@ -79,8 +90,7 @@ class Failover:
             "writes_a_record": round(written.total() / len(self.hosts), 2),
             "writes_by_kind": counts(written),
             **{f"{name}_a_record": round(passed[name] / len(self.hosts), 1) for name in FIGURES.values()},
-            "programs_cpu_seconds": round(sum(cpu[name] for name in program.processes), 1),
-            "control_plane_cpu_seconds": round(sum(cpu[name] for name in CONTROL_PLANE), 1),
+            **divide_cpu(cpu),
             "cpu_seconds_by_process": dict(cpu),
             "rss_mib": round(sum(after[name].rss_mib for name in program.processes)),
             "rss_of_files_mib": round(sum(after[name].files_mib for name in program.processes)),

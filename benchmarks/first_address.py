@@ -12,8 +12,8 @@ from pathlib import Path
 from benchmarks import routes
 from benchmarks.arrivals import Arrivals
 from benchmarks.failover import REFILL_SECONDS, SOURCE, Shape, prepare, remove_addresses
-from benchmarks.failover_run import CONTROL_PLANE, MAIN, Failover
-from benchmarks.machine import facts
+from benchmarks.failover_run import MAIN, Failover, divide_cpu
+from benchmarks.machine import describe_machine, facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
 from benchmarks.rig import counts, deadline, emit, progress, stack, with_defaults
 from benchmarks.runs import summary
@@ -44,8 +44,7 @@ def measure(setup: Failover, processes: Sequence[str]) -> JsonObject:
     return {
         "seconds": round(seconds, 1),
         "calls": sum(emulator.calls().values()),
-        "programs_cpu_seconds": round(sum(cpu[name] for name in processes), 1),
-        "control_plane_cpu_seconds": round(sum(cpu[name] for name in CONTROL_PLANE), 1),
+        **divide_cpu(cpu),
         "writes": written.total(),
         "writes_by_kind": counts(written),
         **(traffic(kube) - earlier),
@@ -85,7 +84,8 @@ def main() -> None:
         runs = [measure_programs(options.routes, options.external_dns) for _ in range(options.runs)]
     for program in runs[0]:
         figures = summary([run[program] for run in runs])
-        emit({"bench": "first-address", "program": program, "routes": options.routes, **figures})
+        row: JsonObject = {"bench": "first-address", "program": program, "routes": options.routes}
+        emit(row | {"machine": describe_machine()} | figures)
 
 
 if __name__ == "__main__":

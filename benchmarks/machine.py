@@ -19,6 +19,11 @@ def facts() -> JsonObject:
     }
 
 
+def describe_machine() -> str:
+    """Return the machine in a few words, for a row that is quoted without the facts."""
+    return f"{os.cpu_count()} cores, {_cpu_model() or platform.machine()}"
+
+
 def _cpu_model() -> str:
     """Return the processor's name, "" where the system does not tell."""
     try:
