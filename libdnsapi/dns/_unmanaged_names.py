@@ -64,7 +64,8 @@ def _find_hidden(present: Collection[Answer]) -> list[Answer]:
 
 def _find_diverted(wanted: Answer, present: Collection[Answer]) -> list[Answer]:
     # Otherwise a team could first repeat a stranger's alias, and then edit its copy to get all IPv6 clients.
-    answers = [other for other in present if not _only_repeats_unmanaged_alias(other, present)]
+    unmanaged_targets = {other.alias_target for other in present if other.type == "A" and not other.is_managed}
+    answers = [other for other in present if not _only_repeats_unmanaged_alias(other, unmanaged_targets)]
 
     # Edits, successors and further members of a group find their type. Only the first record gets new clients.
     if any(other.type == wanted.type for other in answers):
@@ -76,14 +77,14 @@ def _find_diverted(wanted: Answer, present: Collection[Answer]) -> list[Answer]:
     return [host for host in hosts if not _has_same_target(wanted, host)]
 
 
-def _only_repeats_unmanaged_alias(answer: Answer, present: Collection[Answer]) -> bool:
+def _only_repeats_unmanaged_alias(answer: Answer, unmanaged_targets: Collection[str]) -> bool:
     """Return True for a managed AAAA alias with the target of an unmanaged A alias.
 
     The reverse does not count: ExternalDNS leaves AAAA aliases behind, and the A alias must still follow its object.
     """
     if not answer.is_managed or answer.type != "AAAA":
         return False
-    return any(other.type == "A" and not other.is_managed and _has_same_target(answer, other) for other in present)
+    return bool(answer.alias_target) and answer.alias_target in unmanaged_targets
 
 
 def _has_same_target(answer: Answer, other: Answer) -> bool:

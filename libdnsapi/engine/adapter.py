@@ -365,6 +365,15 @@ class Advising(Protocol):
         ...
 
 
+@runtime_checkable
+class Proxying(Protocol):
+    """A dialect whose records can lie behind the provider's proxy."""
+
+    def is_proxied(self, record_set: RecordSet) -> bool:
+        """Return True if resolvers get the proxy's addresses. Such a CNAME hides no other type at its name."""
+        ...
+
+
 class Clashing(Protocol):
     """A dialect with more rules for the record sets of one name than `excludes` can express."""
 

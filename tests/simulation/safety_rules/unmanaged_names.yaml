@@ -13,7 +13,7 @@
   story: test_a_cname_waits_if_it_would_hide_a_text_and_the_proxy_ends_that
 - rule: An unmanaged alias keeps its clients if a team repeats it and edits the copy
   function: dns._unmanaged_names:_find_diverted
-  old: " if not _only_repeats_unmanaged_alias(other, present)"
+  old: " if not _only_repeats_unmanaged_alias(other, unmanaged_targets)"
   new: ""
   provider: sources-unmanaged
   story: test_an_ingress_cannot_edit_its_way_to_the_clients_of_an_equal_alias

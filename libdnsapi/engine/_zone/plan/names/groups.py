@@ -27,22 +27,36 @@ def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect, ten
     if not draft.seen and len(draft.creates) <= 1:
         return
     coming = sorted((item for item in live if item.key in draft.creates), key=lambda item: _rank(item, draft, dialect))
-    while refused := _first_misfit(coming, draft, dialect):
-        item, other = refused
-        message = _misfit_message(item, other, live, draft, dialect, tenancy)
+    fitting = 0  # so many at the start of `coming` need no further check
+    while refused := _first_misfit(coming, fitting, draft, dialect):
+        fitting, other = refused
+        item = coming[fitting]
         coming = [candidate for candidate in coming if candidate.key != item.key]
+        message = _misfit_message(item, other, live, draft, dialect, tenancy)
+        deleted_keys = set(draft.deletes)
         draft.cancel(item, Refuse(Reason.PROVIDER_CONFLICT, message))
+
+        # Only an old content that stays after all can be in the way of one that has passed the check.
+        spared_keys = deleted_keys - draft.deletes.keys()
+        spared = [record_set for record_set in draft.seen if record_set.key in spared_keys]
+        for place, passed in enumerate(coming[:fitting]):
+            if blocked_by(draft.creates[passed.key], spared, dialect):
+                fitting = place
+                break
 
 
 def _rank(item: Item, draft: NameDraft, dialect: Dialect) -> tuple[bool, bool]:
     return blocked_by(draft.creates[item.key], draft.seen, dialect) is not None, draft.observed(item) is None
 
 
-def _first_misfit(coming: Iterable[Item], draft: NameDraft, dialect: Dialect) -> tuple[Item, RecordSet] | None:
-    standing = list(draft.remaining)
-    for item in coming:
+def _first_misfit(
+    coming: Sequence[Item], fitting: int, draft: NameDraft, dialect: Dialect
+) -> tuple[int, RecordSet] | None:
+    """Return the place of the first new content that conflicts, and the record set in its way."""
+    standing = [*draft.remaining, *(draft.creates[item.key] for item in coming[:fitting])]
+    for place, item in enumerate(coming[fitting:], fitting):
         if other := blocked_by(draft.creates[item.key], standing, dialect):
-            return item, other
+            return place, other
         standing.append(draft.creates[item.key])
     return None
 

@@ -1,7 +1,6 @@
 """Applies the rules of `libdnsapi.dns._unmanaged_names` to what the provider has at an item's name. Pure."""
 
 from collections.abc import Collection
-from dataclasses import replace
 
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
@@ -10,7 +9,7 @@ from libdnsapi.engine._zone.model.record_sets import clash, is_empty
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import Proxying, RecordSet
 
 Keys = Collection[RecordSetKey]
 
@@ -25,7 +24,7 @@ def list_harmed(state: RecordState, context: ZoneContext, taken: Keys = ()) -> l
         return []
     answers = _describe_name(state, context, taken)
     present = [*answers.values(), *_describe_missing(state, context)]
-    harmed = find_harmed(_describe(desired, context, is_managed=True), present)
+    harmed = set(find_harmed(_describe(desired, context, is_managed=True), present))
     found = [record_set for record_set, answer in answers.items() if answer in harmed]
     return [record_set for record_set in found if not clash(desired, record_set, state.dialect)]
 
@@ -36,7 +35,7 @@ def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[Recor
     if state.observed is None or state.item.set_identifier or not _is_concerned(state, context) or not owns(state):
         return []
     answers = _describe_name(state, context, ())
-    rivals = find_rival_addresses(_describe(state.observed, context, is_managed=True), answers.values())
+    rivals = set(find_rival_addresses(_describe(state.observed, context, is_managed=True), answers.values()))
     return [record_set for record_set, answer in answers.items() if answer in rivals]
 
 
@@ -68,8 +67,9 @@ def _describe_name(state: RecordState, context: ZoneContext, taken: Keys) -> dic
         if has_only_markers(record_set) or is_empty(record_set):
             continue
         key = record_set.key.set_key
-        answer = _describe(record_set, context, is_managed=key in managed)
-        answers[record_set] = replace(answer, is_of_other_namespace=key in managed and key in of_others)
+        is_managed = key in managed
+        is_of_others = is_managed and key in of_others
+        answers[record_set] = _describe(record_set, context, is_managed=is_managed, is_of_others=is_of_others)
     return answers
 
 
@@ -87,17 +87,21 @@ def _describe_missing(state: RecordState, context: ZoneContext) -> list[Answer]:
 
 
 def _list_owners(state: RecordState, context: ZoneContext) -> list[RecordState]:
-    items = context.items.get(state.item.name, ())
-    others = [context.state_of(item) for item in items if item.key != state.key and not item.preview]
-    return [candidate for candidate in (state, *others) if owns(candidate)]
+    others = [owner for owner in context.list_owners(state.item.name) if owner.key != state.key]
+    return [state, *others] if owns(state) else others
 
 
-def _describe(record_set: RecordSet, context: ZoneContext, *, is_managed: bool) -> Answer:
+def _describe(record_set: RecordSet, context: ZoneContext, *, is_managed: bool, is_of_others: bool = False) -> Answer:
     dialect = context.dialect
     alias_target = ""
     if not record_set.values:
         # An alias of a cloud's resource, as at Azure, has no name as its target.
         alias_target = " ".join(dialect.targets(record_set)) or dialect.shown(record_set)
-    is_proxied = hasattr(dialect, "is_proxied") and dialect.is_proxied(record_set)
-    is_flattened = is_proxied or record_set.key.name == context.domain
-    return Answer(record_set.key.type, is_managed, alias_target.lower(), is_flattened)
+    is_flattened = record_set.key.type == "CNAME" and _is_flattened(record_set, context)
+    return Answer(record_set.key.type, is_managed, alias_target.lower(), is_flattened, is_of_others)
+
+
+def _is_flattened(cname: RecordSet, context: ZoneContext) -> bool:
+    if cname.key.name == context.domain:
+        return True
+    return isinstance(context.dialect, Proxying) and context.dialect.is_proxied(cname)
