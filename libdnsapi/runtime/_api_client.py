@@ -71,9 +71,8 @@ class _Sessions:
 class _RestClient(Protocol):
     """The fields of the library's `RESTClientObject` that we set."""
 
-    pool_manager: _Sessions
+    pool_manager: _Sessions | aiohttp.ClientSession
     proxy: str | None
-    proxy_headers: dict[str, str] | None
     server_hostname: str | None
 
 
@@ -82,8 +81,7 @@ class _ApiClient(Protocol):
 
     configuration: Configuration
     rest_client: _RestClient
-    default_headers: dict[str, str]
-    cookie: str | None
+    user_agent: str
     last_response: aiohttp.ClientResponse | None
 
     def call_api(
@@ -111,11 +109,17 @@ class Sender:
             watches=_open_session(unix_socket, 0, longest_line),
         )
         # This imports the library. During the first request, that would use up the time for its retries.
-        self._client = _create_client(self._sessions, user_agent)
+        library = import_library()
+        self._client: _ApiClient = library.client.ApiClient(library.client.Configuration())
+        self._client.user_agent = user_agent
+        # The library's constructor takes no session, and opens its own.
+        self._unused_session = self._client.rest_client.pool_manager
+        self._client.rest_client.pool_manager = self._sessions
 
     async def close(self) -> None:
         """Close all connections."""
         await self._client.close()
+        await self._unused_session.close()
 
     def use_server(self, url: str, *, tls: ssl.SSLContext | None, server_name: str | None, proxy: str | None) -> None:
         """Set the address and the certificates for the next `send`. Open watches keep their connections."""
@@ -149,25 +153,6 @@ class Sender:
         # The library would keep the answer until the next one. That may be a list of many megabytes, or a Secret.
         self._client.last_response = None
         return response
-
-
-def _create_client(sessions: _Sessions, user_agent: str) -> _ApiClient:
-    """Create an ApiClient around our sessions.
-
-    The library's constructors take no session. They would open one, and load all of the system's authorities for it,
-    which takes 25 ms and leaves 0.4 MiB behind. So we set the fields ourselves.
-    """
-    library = import_library()
-    rest_client: _RestClient = object.__new__(library.rest.RESTClientObject)
-    rest_client.pool_manager = sessions
-    rest_client.proxy_headers = None
-
-    client: _ApiClient = object.__new__(library.client.ApiClient)
-    client.configuration = library.client.Configuration()
-    client.rest_client = rest_client
-    client.default_headers = {"User-Agent": user_agent}
-    client.cookie = None
-    return client
 
 
 def _open_session(unix_socket: str | None, connections: int, longest_line: int) -> aiohttp.ClientSession:
