@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 import structlog
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
+from libdnsapi.runtime._cache_series import CacheSeries
 from libdnsapi.runtime.clock import Clock, SystemClock
 from libdnsapi.runtime.indexer import Indexers, Trim
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -117,8 +118,8 @@ class Follower(Generic[S]):
         self._large = _QUICK_PAGES * selection.page
         self._seen = False
         self._seen_listeners: list[Callable[[], None]] = []
-        metrics.cached_objects.labels(self.name).set_function(lambda: float(len(self.store)))
-        metrics.unfit_objects.labels(self.name).set_function(lambda: float(len(self.store.unfit())))
+        readers = {metrics.cached_objects: self.__len__, metrics.unfit_objects: lambda: len(self.store.unfit())}
+        self._series = CacheSeries(metrics, self.name, readers)
         self._reflector = Reflector(client, selection, _Feed(self), clock or SystemClock(), pace=pace, metrics=metrics)
 
     def __len__(self) -> int:
@@ -155,8 +156,9 @@ class Follower(Generic[S]):
         self._seen_listeners.append(tell)
 
     async def run(self) -> None:
-        """Follow the API server until cancelled."""
-        await self._reflector.run()
+        """Follow the API server until cancelled. The cache's metrics end then."""
+        with self._series.running():
+            await self._reflector.run()
 
     async def catch_up(self, *, trust_watch: bool = False) -> None:
         """Wait until the cache shows everything that existed at the time of this call.
@@ -179,6 +181,7 @@ class Follower(Generic[S]):
             log.warning("the API server does not know a kind: install its CRD", resource=self.name)
         self.installed = self._seen = False
         if self.optional:
+            self._reflector._note_answer()  # noqa: SLF001 — no change is missed, so no alert may fire
             self.synced.set()
 
 

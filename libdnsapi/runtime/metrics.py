@@ -3,11 +3,14 @@
 Each process has one `Metrics`. Without a registry it creates its own, so tests do not share one.
 """
 
+from collections.abc import Callable, Mapping
+
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
 SECONDS_OF_WORK = (0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60)
 SECONDS_OF_WAIT = (0.001, 0.01, 0.1, 0.5, 1, 5, 10, 60, 300, 900)
 QUEUE = ("name", "controller")
+_Readers = Mapping[Gauge, Callable[[], float]]
 
 
 class Metrics:
@@ -115,6 +118,7 @@ class Metrics:
 
     def _register_informers(self) -> None:
         resource = ("resource",)
+        self._cache_users: dict[str, dict[object, _Readers]] = {}
         self.cached_objects = Gauge(
             "dnsapi_informer_objects", "Objects in the cache.", resource, registry=self.registry
         )

@@ -1,11 +1,11 @@
 """Keeps a cache equal to the API server: lists once, then watches, and lists again when necessary.
 
 The function `step` defines the states and their order. After each failure, and after each stream that ends within a
-second, there is a pause. It grows with each further failure. After a 429, it is at least as long as the server asks
-for.
+second, there is a pause. It grows with each further failure, but not with a stream that lasted until its connection
+broke. After a 429, it is at least as long as the server asks for.
 
 A list changes the cache only when all of it has arrived. A silent stream is closed half a minute after its
-lifetime.
+lifetime, so a proxy that drops a stream without a word delays a change by at most two minutes.
 
 After an outage, the reflector lists again, because the server's storage may have been restored from a backup. A watch
 would not show that: the server accepts a version that it has not reached yet, or has reached again with other changes.
@@ -25,6 +25,7 @@ from typing import Protocol
 import structlog
 
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.runtime._cache_series import CacheSeries
 from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime._watch_lag import WatchLag
 from libdnsapi.runtime.backoff import Backoff, Random
@@ -43,7 +44,10 @@ from libdnsapi.runtime.rest import RawObject, number
 
 PAGE = 500
 SHORT_STREAM = 1.0
-STUCK_MARGIN = timedelta(seconds=90)
+STUCK_MARGIN = timedelta(seconds=290)
+"""With a stream's lifetime, this is how long a process stays ready while the API server is down."""
+_UNHEARD_LIMIT = timedelta(seconds=270)
+"""If streams last and then break without a word for this long, the next step is a list. It comes before `stuck`."""
 OUTAGE = 2
 """After this number of failures in a row, a server that does not answer may come back from a backup."""
 BROKEN_WATCHES = 6
@@ -146,7 +150,7 @@ class Selection:
 class Pace:
     """The lifetime of streams and the length of pauses. `random` varies both."""
 
-    watch_timeout: timedelta = timedelta(seconds=290)
+    watch_timeout: timedelta = timedelta(seconds=90)
     backoff: Backoff = PAUSES
     random: Random = system_random.random
 
@@ -190,7 +194,9 @@ class Reflector:
         self._alive_at = clock.monotonic()
         self._lag = WatchLag(client, selection.resource, self._scope, clock, lambda: number(self._version))
         self.state = State.EMPTY
-        self._measure(metrics or Metrics())
+        self._metrics = metrics or Metrics()
+        readers = {self._metrics.watch_age_seconds: lambda: clock.monotonic() - self._alive_at}
+        self._series = CacheSeries(self._metrics, selection.name, readers)
 
     @property
     def version(self) -> str:
@@ -209,9 +215,10 @@ class Reflector:
 
     async def run(self) -> None:
         """Follow the API server until cancelled."""
-        while True:
-            pause = await self._turn()
-            await self._clock.sleep(pause)
+        with self._series.running():
+            while True:
+                pause = await self._turn()
+                await self._clock.sleep(pause)
 
     async def catch_up(self, *, missing_ok: bool) -> None:
         """Wait until the cache shows everything that existed at the time of this call.
@@ -303,20 +310,27 @@ class Reflector:
                     self._version, self._stream_is_void = version, True
                 await self._sink.replace(found.items, number(version), rewound=rewound)
         self._predates_outage = False
-        self._lists.inc()
+        self._series.count(self._metrics.lists)
         return version
 
     async def _watch_or_give_up(self) -> None:
         """Watch once. Give up a version from which watches keep failing, unless the server is only busy."""
         version = self._version
+        started = self._clock.monotonic()
         try:
             await self._watch()
         except (ThrottledError, GoneError, NotFoundError):
             raise
-        except KubernetesError:
-            self._broken_watches = self._broken_watches + 1 if self._version == version else 1
-            self._failures = max(self._failures, self._broken_watches - 1)
-            if self._broken_watches % BROKEN_WATCHES == 0:
+        except KubernetesError as error:
+            has_lasted = self._clock.monotonic() - started >= SHORT_STREAM
+            if has_lasted and error.reason == "Disconnected":  # as a load balancer ends an idle connection
+                self._broken_watches = self._failures = 0
+                gives_up = self.age > _UNHEARD_LIMIT
+            else:
+                self._broken_watches = self._broken_watches + 1 if self._version == version else 1
+                self._failures = max(self._failures, self._broken_watches - 1)
+                gives_up = self._broken_watches % BROKEN_WATCHES == 0
+            if gives_up:
                 self.state = step(self.state, Outcome.EXPIRED)
             raise
         self._broken_watches = 0
@@ -351,8 +365,11 @@ class Reflector:
 
     def _sign_of_life(self, outcome: Outcome) -> None:
         self.state = step(self.state, outcome)
-        self._alive_at = self._clock.monotonic()
+        self._note_answer()
         self._failures = 0
+
+    def _note_answer(self) -> None:
+        self._alive_at = self._clock.monotonic()
 
     def _fail(self, error: KubernetesError, outcome: Outcome) -> timedelta:
         went_silent = self.state is State.WATCHING and error.reason == "Timeout"  # the server's machine may be gone
@@ -361,7 +378,7 @@ class Reflector:
         if isinstance(error, NotFoundError):
             self._sink.missing()
         if outcome is Outcome.EXPIRED:
-            self._failed.labels(self._selection.name, error.reason).inc()
+            self._series.count(self._metrics.watch_failures, error.reason)
             log.debug("list or watch must restart", resource=self._selection.name, error=describe(error))
             return self._pause()
         self._failures += 1
@@ -369,7 +386,7 @@ class Reflector:
 
     def _report(self, error: KubernetesError, failures: int) -> timedelta:
         """Report a failure. Return the length of the next pause."""
-        self._failed.labels(self._selection.name, error.reason).inc()
+        self._series.count(self._metrics.watch_failures, error.reason)
         log.warning("list or watch failed", resource=self._selection.name, error=describe(error))
         pause = self._delay(failures)
         return max(pause, error.retry_after) if isinstance(error, ThrottledError) else pause
@@ -380,12 +397,3 @@ class Reflector:
 
     def _delay(self, failures: int) -> timedelta:
         return min(self._pace.backoff.delay(failures, self._random), self._pace.backoff.limit)
-
-    def _measure(self, metrics: Metrics) -> None:
-        name = self._selection.name
-        self._failed = metrics.watch_failures
-        self._lists = metrics.lists.labels(name)
-        metrics.watch_age_seconds.labels(name).set_function(self._silent_seconds)
-
-    def _silent_seconds(self) -> float:
-        return self.age.total_seconds()

@@ -112,9 +112,9 @@ async def test_an_object_over_which_our_own_code_fails_is_left_out_and_stops_no_
             await settle()
             assert read(cache, BAD) is not None
             assert told == [GOOD, BAD]
-    value = metrics.registry.get_sample_value
-    assert value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 1
-    assert value("dnsapi_informer_undecodable_objects_total", {"resource": "widgets"}) == 2
+            value = metrics.registry.get_sample_value
+            assert value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 1
+            assert value("dnsapi_informer_undecodable_objects_total", {"resource": "widgets"}) == 2
     assert [line["key"] for line in logs if line["event"] == "object cannot be cached"] == ["ns/bad", "ns/worse"]
     assert SECRET not in str(logs)
 
@@ -162,9 +162,9 @@ async def test_the_first_objects_that_fit_no_model_are_named_and_all_are_counted
     with capture_logs() as logs:
         async with following(server, cache):
             view = cache.view()
+            assert metrics.registry.get_sample_value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 25
     assert (view.unfit, view.unfit_keys) == (25, tuple(f"ns/w{number:02}" for number in range(UNFIT_SHOWN)))
     assert sum(line["event"] == "object does not fit its model" for line in logs) == UNFIT_LOGGED
-    assert metrics.registry.get_sample_value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 25
 
 
 async def test_an_object_that_changes_twice_while_unfit_counts_once_as_one_that_is_there() -> None:
@@ -174,7 +174,7 @@ async def test_an_object_that_changes_twice_while_unfit_counts_once_as_one_that_
         await server.create(WIDGETS, "ns", widget("bad", 13))
         await server.merge_patch(WIDGETS, BAD, {"metadata": {"labels": {"a": "b"}}})
         await settle()
-    assert metrics.registry.get_sample_value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 1
+        assert metrics.registry.get_sample_value("dnsapi_informer_unfit_objects", {"resource": "widgets"}) == 1
 
 
 async def test_a_list_that_comes_as_one_page_lets_other_tasks_have_their_turn() -> None:
