@@ -246,6 +246,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("parts of a template, and their depth", f"{parser.MAX_NODES:,}, {parser.MAX_DEPTH}", "likewise"),
         Limit("steps of one evaluation", f"{values.MAX_STEPS:,}", "likewise"),
         Limit("the output of a template, or one value in it", _kibibytes(values.MAX_OUTPUT), "likewise"),
+        Limit("levels of a value that a template prints", f"{values.MAX_PRINTED_DEPTH}", "likewise"),
         Limit("Zones in a pipeline's status", f"{MAX_ZONES}", "left out of the status; records go to all of them"),
     ),
     "Files that `kubectl dns import` and `plan` read": (

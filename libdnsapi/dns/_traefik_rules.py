@@ -7,7 +7,7 @@ from dataclasses import dataclass
 HOST_MATCHERS = ("Host", "HostHeader", "HostSNI")
 _ANY_CASE = frozenset(map(str.lower, HOST_MATCHERS))
 _NO_NAMES = ("", "*")
-_PART = re.compile(r'`[^`]*`?|"(?:[^"\\]|\\.)*"?|\w+|\S', re.DOTALL)
+_PART = re.compile(r'`[^`]*`?|"[^"\\]*(?:\\.[^"\\]*)*"?|\w+|\S', re.DOTALL)
 
 
 class RuleError(ValueError):
@@ -29,25 +29,30 @@ class RuleHost:
 
 def rule_hosts(rule: str) -> Iterator[RuleHost]:
     """Yield the arguments of the host matchers, without `*`; raises RuleError for a malformed rule."""
-    outer: list[tuple[str, bool]] = []
+    # Two flat lists, because a rule can open a million parentheses.
+    outer_matchers: list[str] = []
+    outer_negations: list[bool] = []
     matcher, negated = "", False
     word, has_not = "", False
     for found in _PART.finditer(rule):
         part = found.group()
         if part == "(":
-            outer.append((matcher, negated))
-            matcher, negated = word, negated != has_not
+            outer_matchers.append(matcher)
+            outer_negations.append(negated)
+            matcher = word if word.lower() in _ANY_CASE else ""
+            negated = negated != has_not
         elif part == ")":
-            if not outer:
+            if not outer_matchers:
                 raise RuleError("has a ) without a (")
-            matcher, negated = outer.pop()
+            matcher = outer_matchers.pop()
+            negated = outer_negations.pop()
         elif part[0] in "`\"'":
             name = _unquoted(part)
-            if matcher.lower() in _ANY_CASE and name not in _NO_NAMES:
+            if matcher and name not in _NO_NAMES:
                 yield RuleHost(name, negated, usual=part[0] == "`" and matcher in HOST_MATCHERS)
         word = part if part.isidentifier() else ""
         has_not = not has_not if part == "!" else has_not and bool(word)
-    if outer:
+    if outer_matchers:
         raise RuleError("has a ( without a )")
 
 

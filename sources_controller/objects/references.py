@@ -132,7 +132,7 @@ class References:
             if not (reader.informer.synced.is_set() and reader.informer.installed):
                 return Unseen.NOT_SYNCED
             raw = reader.informer.store.raw(key)
-            return Gone() if raw is None else rest.read_object(raw)
+            return Gone() if raw is None else _parse(raw)
         return reader.views.get(key, reader.problem)
 
     # In the background.
@@ -197,7 +197,7 @@ class References:
 
     async def _read(self, place: ReferencePlace, key: ObjectKey) -> View:
         try:
-            return rest.read_object(await self._manager.client.get(place.resource, key))
+            return _parse(await self._manager.client.get(place.resource, key))
         except NotFoundError:
             return Gone()
         except ForbiddenError:
@@ -235,3 +235,11 @@ class References:
     def _tell_key(self, place: ReferencePlace, key: ObjectKey) -> None:
         for source in list(self._sources.get((place, key), ())):
             self._changed(source)
+
+
+def _parse(raw: bytes) -> View:
+    """Parse a referenced object. The API server stores ten times as many levels as the parser reads."""
+    try:
+        return rest.read_object(raw)
+    except ValueError:
+        return Unseen.TOO_DEEP

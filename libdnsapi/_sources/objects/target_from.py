@@ -8,7 +8,6 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from enum import Enum
-from functools import lru_cache
 
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.endpoints import MissingValue, SourceHold
@@ -39,7 +38,6 @@ REFUSED_GROUPS = ("dns.appthrust.io", EXTERNALDNS_GROUP, "apiextensions.k8s.io")
 _RESOURCE = re.compile(r"[a-z][a-z0-9]*")
 _NAME = re.compile(r"[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?")
 _GRAMMAR = "<resource>[.<group>]/[<namespace>/]<name>#<template>"
-_PARSED = 4096
 _INGRESS_TEMPLATE = (
     '{{ range .status.loadBalancer.ingress }}{{ with index . "ip" }}{{ . }},{{ else }}'
     '{{ with index . "hostname" }}{{ . }},{{ end }}{{ end }}{{ end }}'
@@ -70,6 +68,7 @@ class Unseen(Enum):
     NOT_SYNCED = "is not read yet"
     FORBIDDEN = "may not be read: add it to the chart's value `sources.references`"
     FAILED = "could not be read; the controller retries"
+    TOO_DEEP = "is nested too deeply to be read"
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +94,6 @@ View = JsonObject | Limited | Gone | Unseen | Misused
 """The state of the referenced object."""
 
 
-@lru_cache(maxsize=_PARSED)
 def parse_reference(text: str) -> Reference | SourceHold:
     """Parse an annotation value; the template is everything after the first `#`, taken verbatim."""
     path, marker, source = text.partition("#")

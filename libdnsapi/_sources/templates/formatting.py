@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable
 
 from libdnsapi._sources.templates.errors import EvaluationError, LimitError
-from libdnsapi._sources.templates.values import MAX_VALUE, Nothing, RenderBudget, Value, is_nil, kind
+from libdnsapi._sources.templates.values import MAX_PRINTED_DEPTH, MAX_VALUE, Nothing, RenderBudget, Value, is_nil, kind
 
 NO_VALUE = "<no value>"
 MAX_WIDTH = 256
@@ -24,16 +24,19 @@ def shown(value: Value, budget: RenderBudget) -> str:
     return NO_VALUE if is_nil(value) else plain(value, budget)
 
 
-def plain(value: Value, budget: RenderBudget) -> str:
-    """Return a value as `%v` does; a null is `<nil>`."""
+def plain(value: Value, budget: RenderBudget, depth: int = 0) -> str:
+    """Return a value as `%v` does; a null is `<nil>`. `depth` counts the lists and maps around it."""
+    if depth > MAX_PRINTED_DEPTH:
+        raise LimitError(f"a value is nested more than {MAX_PRINTED_DEPTH} deep")
     budget.spend()
     match value:
         case str():
             return bounded(value, budget)
         case list():
-            return _joined("[", (plain(item, budget) for item in value), budget)
+            return _joined("[", (plain(item, budget, depth + 1) for item in value), budget)
         case dict():
-            return _joined("map[", (f"{key}:{plain(value[key], budget)}" for key in _sorted(value, budget)), budget)
+            fields = (f"{key}:{plain(value[key], budget, depth + 1)}" for key in _sorted(value, budget))
+            return _joined("map[", fields, budget)
         case _:
             return _plain_scalar(value)
 
@@ -80,6 +83,7 @@ def print_line(values: list[Value], budget: RenderBudget) -> str:
 
 def print_format(layout: str, values: list[Value], budget: RenderBudget) -> str:
     """Format values like Go's `Sprintf`. Raises EvaluationError if the verbs and values do not match."""
+    budget.read(layout)
     parts: list[str] = []
     at, size = 0, 0
     remaining = list(values)
@@ -141,6 +145,7 @@ def _escape(character: str) -> str:
 def _verb(found: re.Match[str], remaining: list[Value], budget: RenderBudget) -> str:
     verb = found["verb"]
     if verb == "%":
+        budget.spend()  # every other verb was charged with its value
         return "%"
     if verb is None or "#" in found["flags"]:
         raise EvaluationError(f"printf: {found.group()} is not supported")
@@ -151,6 +156,7 @@ def _verb(found: re.Match[str], remaining: list[Value], budget: RenderBudget) ->
     if not remaining:
         raise EvaluationError(f"printf: no value for {found.group()}")
     value = remaining.pop(0)
+    budget.read(value)
     body, numeric = _formatted(verb, value, found["flags"], precision, budget)
     return _padded(body, width, found["flags"], numeric=numeric)
 
@@ -190,6 +196,7 @@ def _has_strings_only(value: Value) -> bool:
 
 def _string(verb: str, value: str, precision: int | None) -> str:
     cut = value if precision is None else value[:precision]
+    _check_size(len(cut))
     match verb:
         case "s":
             return cut

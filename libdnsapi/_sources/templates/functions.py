@@ -44,6 +44,7 @@ def _index(values: list[Value], budget: RenderBudget) -> Value:
         budget.spend()
         if is_nil(item):
             raise EvaluationError("index of nil pointer")
+        budget.read(item)
         item = _item(item, at)
     return item
 
@@ -92,6 +93,11 @@ def _slice(values: list[Value], budget: RenderBudget) -> Value:
     return cut.decode("utf-8", "replace") if isinstance(cut, bytes) else cut
 
 
+def _length(values: list[Value], budget: RenderBudget) -> Value:
+    budget.read(values[0])
+    return length(values[0])
+
+
 def _printf(values: list[Value], budget: RenderBudget) -> Value:
     return formatting.print_format(text_of(values[0], "printf"), values[1:], budget)
 
@@ -116,17 +122,22 @@ def _from_json(values: list[Value], budget: RenderBudget) -> Value:
 
 
 def _with_floats(value: Value) -> Value:
-    match value:
-        case bool():
-            return value
-        case int():
-            return float(value)
-        case list():
-            return [_with_floats(item) for item in value]
-        case dict():
-            return {key: _with_floats(item) for key, item in value.items()}
-        case _:
-            return value
+    """Replace the integers of a parsed value, in place. It may be nested more deeply than Python can recurse."""
+    outermost = [value]
+    waiting: list[Value] = [outermost]
+    while waiting:
+        container = waiting.pop()
+        if isinstance(container, list):
+            container[:] = [_as_float(item) for item in container]
+            waiting += container
+        elif isinstance(container, dict):
+            container.update({key: _as_float(item) for key, item in container.items()})
+            waiting += container.values()
+    return outermost[0]
+
+
+def _as_float(value: Value) -> Value:
+    return float(value) if type(value) is int else value
 
 
 def _is_address(version: int) -> Callable[[list[Value], RenderBudget], Value]:
@@ -170,14 +181,15 @@ def _compared(work: Callable[[list[Value]], bool], most: int | None = 2) -> Call
 
 def _lower(text: str) -> str:
     """Convert each character to lower case separately, as Go's strings.ToLower does."""
-    return "".join(c.lower() if len(c.lower()) == 1 else c.lower()[0] for c in text)
+    # Python would make two characters of the dotted I, and another sigma at the end of a word.
+    return text.replace("\u0130", "i").replace("\u03a3", "\u03c3").lower()
 
 
 _GO_SPACE = "\t\n\v\f\r \u0085\u00a0\u1680\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, range(0x2000, 0x200B)))
 
 FUNCTIONS: dict[str, Callee] = {
     "not": Callee(lambda values, _: not is_true(values[0]), 1, 1),
-    "len": Callee(lambda values, _: length(values[0]), 1, 1),
+    "len": Callee(_length, 1, 1),
     "index": Callee(_index, 1, None),
     "slice": Callee(_slice, 1, None),
     "print": Callee(formatting.print_all, 0, None),

@@ -9,7 +9,9 @@ from libdnsapi._sources.templates.nodes import Node
 from libdnsapi._sources.templates.parser import parse_nodes
 from libdnsapi._sources.templates.values import Value
 
-PARSED_TEMPLATES = 1024
+SHORT_TEMPLATE = 512
+PARSED_SHORT, PARSED_LONG = 1024, 32
+"""How many templates stay parsed. A long one takes up to 200 KiB, and each edit of an annotation can bring another."""
 
 
 class TextTemplate:
@@ -29,7 +31,14 @@ class TextTemplate:
         return Rendering(data, missing, partial(position, self.source)).run(self._nodes)
 
 
-@lru_cache(maxsize=PARSED_TEMPLATES)
 def parse(source: str) -> TextTemplate:
     """Parse a template; raises ParseError with line and column."""
+    return _parse_short(source) if len(source) <= SHORT_TEMPLATE else _parse_long(source)
+
+
+def _parse(source: str) -> TextTemplate:
     return TextTemplate(source, parse_nodes(source, NAMES))
+
+
+_parse_short = lru_cache(maxsize=PARSED_SHORT)(_parse)
+_parse_long = lru_cache(maxsize=PARSED_LONG)(_parse)

@@ -16,7 +16,9 @@ Value: TypeAlias = "Scalar | list[Value] | dict[str, Value] | Nothing"
 MAX_STEPS = 10_000
 MAX_VALUE = 64 * 1024
 MAX_OUTPUT = 64 * 1024
+MAX_PRINTED_DEPTH = 100
 CHARACTERS_PER_STEP = 64
+CHARACTERS_READ_PER_STEP = 1024
 
 
 class Nothing:
@@ -53,6 +55,11 @@ class RenderBudget:
         if size > MAX_VALUE:
             raise LimitError(f"a value is longer than {MAX_VALUE} characters")
         self.spend(1 + size // CHARACTERS_PER_STEP)
+
+    def read(self, value: Value) -> None:
+        """Charge one pass over a string. It may be longer than any that a template can create."""
+        if isinstance(value, str):
+            self.spend(len(value) // CHARACTERS_READ_PER_STEP)
 
 
 _KINDS: dict[type, str] = {

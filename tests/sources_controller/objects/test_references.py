@@ -4,9 +4,16 @@ import asyncio
 
 import pytest
 
-from libdnsapi.api.meta import NAMESPACES, SECRETS, ResourceType
+from libdnsapi.api.meta import NAMESPACES, SECRETS, ObjectKey, ResourceType
 from libdnsapi.testing.faults import Fault, refused
-from tests.sources_controller.objects.sources import ACCELERATORS, REFERENCE, TARGET, accelerator, referring_service
+from tests.sources_controller.objects.sources import (
+    ACCELERATORS,
+    REFERENCE,
+    TARGET,
+    accelerator,
+    forbid,
+    referring_service,
+)
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, SERVICES, World, gateway, http_route
 
 CONFIG_MAPS = ResourceType("", "v1", "ConfigMap", "configmaps")
@@ -196,3 +203,39 @@ async def test_target_and_target_from_of_gateway_and_route_in_their_order(world:
     await world.start()
 
     assert world.records() == {"apps/plain CNAME": [TARGET], "apps/own A": ["203.0.113.5"]}
+
+
+async def test_a_referenced_object_that_is_too_deep_to_parse_keeps_the_records(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    world.install(ACCELERATORS)
+    world.put(ACCELERATORS, accelerator())
+    world.put(SERVICES, referring_service(REFERENCE))
+    forbid(world, ACCELERATORS, "list", "watch")
+    await world.start()
+    get = world.api.get
+
+    async def get_deep(resource: ResourceType, key: ObjectKey, *, metadata_only: bool = False) -> bytes:
+        if resource == ACCELERATORS:
+            return b'{"status": ' + b"[" * 5000 + b"]" * 5000 + b"}"
+        return await get(resource, key, metadata_only=metadata_only)
+
+    monkeypatch.setattr(world.api, "get", get_deep)
+    await world.settle(420)
+    assert world.records() == {"apps/svc CNAME": [TARGET]}
+    assert "is nested too deeply to be read" in world.notes()
+
+    monkeypatch.undo()
+    world.put(ACCELERATORS, accelerator("a2.example.net"))
+    await world.settle(90)
+    assert world.records() == {"apps/svc CNAME": ["a2.example.net"]}
+
+
+async def test_deeply_nested_json_in_a_template_gets_an_event(world: World) -> None:
+    template = '{{ fromJson "' + "[" * 450 + "]" * 450 + '" }}'
+    world.put(SERVICES, referring_service(f"services/svc#{template}"))
+
+    await world.start()
+
+    assert world.events() == [("Service/svc", "TargetFromUnresolved")]
+    assert "nested more than 100 deep" in world.notes()

@@ -1,14 +1,19 @@
 """No template, however it is written, takes long or grows large; and nothing but TemplateError comes out."""
 
+import weakref
+
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from libdnsapi._sources.objects.target_from import parse_reference
 from libdnsapi._sources.templates import LimitError, ParseError, TemplateError, parse
+from libdnsapi._sources.templates.template import PARSED_LONG
 from libdnsapi._sources.templates.values import MAX_OUTPUT
 from tests.yardstick import least_seconds
 
 DATA = {"a": ["x" * 100] * 200, "s": "y" * 60_000, "n": 7, "m": {"k": {"k": {"k": "v"}}}, "null": None}
+DATA |= {"long": "é" * 700_000, "percents": "%%" * 30_000, "zeros": "%" + "0" * 1_000_000 + "%"}
 PIECES = st.sampled_from(
     [
         *(
@@ -52,6 +57,14 @@ TOO_MUCH = [
     "{{ range 200 }}{{ toLower $.s }}{{ end }}",
     "{{ range .a }}{{ $.a }}{{ end }}",
     '{{ $x := "ab" }}{{ range 64 }}{{ $x = replace "a" "aa" $x }}{{ end }}',
+    '{{ fromJson "' + "[" * 450 + "]" * 450 + '" }}',
+    '{{ printf "%v" (fromJson `' + '{"a":' * 1000 + "1" + "}" * 1000 + "`) }}",
+    "{{ range 1000 }}{{ $x := len $.long }}{{ end }}",
+    "{{ range 900 }}{{ $x := index $.long 0 }}{{ end }}",
+    '{{ range 800 }}{{ $x := printf "%.1x" $.long }}{{ end }}',
+    '{{ printf "%q" .long }}',
+    "{{ range 15 }}{{ $x := printf $.percents }}{{ end }}",
+    "{{ range 1000 }}{{ $x := printf $.zeros }}{{ end }}",
 ]
 
 
@@ -80,6 +93,21 @@ def test_the_bounds_are_reached_within_fifty_milliseconds(source: str) -> None:
 def test_deep_nesting_is_refused(source: str) -> None:
     with pytest.raises(ParseError):
         parse(source if "{{" in source else "{{" + source)
+
+
+def test_a_field_beside_deeply_nested_json_can_be_read() -> None:
+    data = {"text": '{"port": 80, "deep": ' + "[" * 1000 + "]" * 1000 + "}"}
+
+    assert parse('{{ printf "%.1f" (fromJson .text).port }}').render(data) == "80.0"
+
+
+def test_the_edits_of_a_long_template_do_not_all_stay_in_memory() -> None:
+    first = weakref.ref(parse_reference("services/a#" + "x" * 1000).template)
+
+    for edit in range(PARSED_LONG):
+        parse_reference("services/a#" + "x" * 1000 + str(edit))
+
+    assert first() is None
 
 
 @pytest.mark.spec("TF-BE-028")

@@ -9,6 +9,7 @@ from libdnsapi.dns._traefik_rules import RuleError, rule_hosts
 from sources_controller.settings import ALL_SOURCES
 from tests.libdnsapi._sources.kinds.traefik.traefik_objects import HTTP, KINDS, LEGACY, TARGET, TCP, UDP, route
 from tests.sources_controller.world import INGRESSES, SERVICES, Document, World, load_balancer
+from tests.yardstick import least_seconds
 
 A = "Host(`a.example.com`)"
 Make = Callable[..., Awaitable[World]]
@@ -153,3 +154,10 @@ async def test_kinds_that_are_installed_later_are_published_then(make: Make) -> 
     await world.settle()
 
     assert world.records() == {"apps/a A": [TARGET]}
+
+
+def test_a_long_word_before_many_arguments_is_read_once() -> None:
+    rule = "A" * 500_000 + "(" + "`a`," * 10_000 + ") && Host(`a.example.com`)"
+
+    assert [host.name for host in rule_hosts(rule)] == ["a.example.com"]
+    assert least_seconds(lambda: list(rule_hosts(rule)), 0.2) < 0.2
