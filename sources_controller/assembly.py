@@ -154,7 +154,7 @@ class Assembly:
             self._reference,
             self._metrics,
             self._publications.findings_changed,
-            self.evaluations.entries,
+            self.evaluations.get,
             reminders=self._reminders,
             names=self._list_names,
         )

@@ -4,17 +4,19 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
+from itertools import chain, groupby, islice
 from typing import Literal
 
-from libdnsapi._sources.objects.annotations import SourceFinding, Subject
-from libdnsapi._sources.objects.endpoints import LIVE, SourceKey, concerned_entries
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.concerned_entries import concerned_entries
+from libdnsapi._sources.objects.endpoints import LIVE, SourceEvaluation, SourceKey
 from libdnsapi._sources.objects.warnings import word_warning
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.api.reasons import Reason
 from libdnsapi.runtime.events import Event, EventRecorder
 from sources_controller.metrics import SourcesMetrics
-from sources_controller.reminders import Fault, Reminders
+from sources_controller.reminders import MOST_FAULTS, Fault, Reminders
 
 EVALUATION = "evaluation"
 ENTRIES_SHOWN = 5
@@ -31,18 +33,18 @@ class SourceEvents:
         lookup: Lookup,
         metrics: SourcesMetrics,
         changed: Callable[[], None] = lambda: None,
-        entries: Callable[[SourceKey], Sequence[Subject]] = lambda _: (),
+        evaluation_of: Callable[[SourceKey], SourceEvaluation | None] = lambda _: None,
         *,
         reminders: Reminders,
         names: Callable[[SourceKey], Iterable[str]] = lambda _: (),
     ) -> None:
         """Start with no reported findings.
 
-        `entries` returns what each entry of a DNSEndpoint asks for, and `names` the host names of an object.
+        `evaluation_of` returns the last evaluation of an object, and `names` its host names.
         """
         self._reminders = reminders
         self._names = names
-        self._entries = entries
+        self._evaluation_of = evaluation_of
         self._recorder = recorder
         self._lookup = lookup
         self._changed = changed
@@ -69,39 +71,40 @@ class SourceEvents:
         self._count(before, now)
         if before != now or origin == EVALUATION:
             self._changed()
-        new = [finding for finding in now - before if not finding.quiet]
+        new = _select_first(_sort_loud(now - before))
         hosts = self._list_hosts(source) if new and origin == EVALUATION else ()
-        for finding in sorted(new, key=lambda finding: (finding.reason, finding.note)):
+        for finding in new:
             stands = partial(self._confirm, source, origin, finding)
             applies = partial(self._says, source, origin, finding)
             self.emit(source, _with_origin(finding, origin), action, stands, applies, hosts=hosts)
 
     def list_reported(self) -> Iterator[SourceKey]:
         """Yield the objects that have a finding which is not only counted."""
-        for source in self._reported:
-            if next(self.list_findings(source), None) is not None:
+        for source, origins in self._reported.items():
+            if any(not finding.quiet for finding in chain.from_iterable(origins.values())):
                 yield source
 
     def list_findings(self, source: SourceKey) -> Iterator[SourceFinding]:
-        """Yield the current findings of an object that have an Event."""
-        for origin, findings in self._reported.get(source, {}).items():
-            for finding in findings:
-                if not finding.quiet:
-                    yield _with_origin(finding, origin)
+        """Yield the current findings of an object that have an Event: those of the whole object, then by name."""
+        origins = self._reported.get(source, {})
+        for origin in sorted(origins, key=lambda origin: (origin != EVALUATION, origin)):
+            for finding in _sort_loud(origins[origin]):
+                yield _with_origin(finding, origin)
 
-    def remind(self, source: SourceKey, fault: Fault) -> None:
-        """Emit the Warning of a fault that lasts."""
+    def remind(self, source: SourceKey, faults: Sequence[Fault]) -> None:
+        """Emit the Warnings of faults that last."""
         regarding = self._lookup(source)
         if regarding is None:
             return
-        finding = fault.finding
-        hosts = () if finding.subject.name else self._list_hosts(source)
-        action = "Publish" if finding.subject.name else "Evaluate"
-        if fault.record_set is not None:
-            action = "Program"
-            self._not_live.setdefault(source, set()).add(fault.record_set)
-        event = self._build_event(source, regarding, finding, action, hosts)
-        self._recorder.emit(replace(event, is_paced=True))
+        has_own_names = all(fault.finding.subject.name for fault in faults)
+        hosts = () if has_own_names else self._list_hosts(source)
+        for fault in faults:
+            action = "Publish" if fault.finding.subject.name else "Evaluate"
+            if fault.record_set is not None:
+                action = "Program"
+                self._not_live.setdefault(source, set()).add(fault.record_set)
+            event = self._build_event(source, regarding, fault.finding, action, hosts)
+            self._recorder.emit(replace(event, is_paced=True))
 
     def _list_hosts(self, source: SourceKey) -> Collection[str]:
         """Return the sorted names of an object, in a collection that finds one of thousands at once."""
@@ -174,14 +177,15 @@ class SourceEvents:
         self, source: SourceKey, regarding: ObjectReference, finding: SourceFinding, action: str, hosts: Collection[str]
     ) -> Event:
         note = finding.note
-        entries = self._entries(source)
+        evaluation = self._evaluation_of(source) or SourceEvaluation(source)
+        entries = evaluation.entries
         if finding.warning:
             if finding.subject.name:
                 hosts = (finding.subject.name,)
             elif finding.entry is not None:
                 hosts = [entry.name for entry in entries[finding.entry : finding.entry + 1] if entry.name]
             note = word_warning(finding, hosts)
-        if paths := [entry_path(index) for index in concerned_entries(finding, entries)[:ENTRIES_SHOWN]]:
+        if paths := [entry_path(index) for index in concerned_entries(finding, evaluation)[:ENTRIES_SHOWN]]:
             regarding = regarding.model_copy(update={"field_path": paths[0]})
             note = f"{', '.join(paths)}: {note}"
         type_: Literal["Normal", "Warning"] = "Warning" if finding.warning else "Normal"
@@ -211,6 +215,20 @@ class SourceEvents:
         self._counts.update((finding.reason, finding.pipelines) for finding in now)
         for labels in {(finding.reason, finding.pipelines) for finding in before | now}:
             self._metrics.findings.labels(*labels).set(self._counts[labels])
+
+
+def _sort_loud(findings: Iterable[SourceFinding]) -> list[SourceFinding]:
+    """Return the findings that have an Event, in an order that is the same in each process."""
+    loud = [finding for finding in findings if not finding.quiet]
+    return sorted(loud, key=lambda finding: (finding.reason, finding.note, finding.entry or 0, finding.pipelines))
+
+
+def _select_first(findings: Iterable[SourceFinding]) -> list[SourceFinding]:
+    """Return the first of the sorted findings of each reason. An object gets no more Events than these at once."""
+    first: list[SourceFinding] = []
+    for _, same in groupby(findings, key=lambda finding: finding.reason):
+        first += islice(same, MOST_FAULTS)
+    return first
 
 
 def _with_origin(finding: SourceFinding, origin: str) -> SourceFinding:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import timedelta
+from itertools import chain
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import NOT_SELECTED, TARGET_TYPES, HostKey, SourceEndpoint, SourceKey
@@ -91,7 +92,12 @@ class Faults:
         if evaluation is None or host is None or has_record(record_set):
             return False
         own = [endpoint for endpoint in self._list_endpoints(host) if endpoint.source == source]
-        return bool(own) and all(endpoint.is_new_tls_wildcard for endpoint in own) and len(evaluation.names) > 1
+        if not own or not all(endpoint.is_new_tls_wildcard for endpoint in own):
+            return False
+        for version in evaluation.versions:
+            if any(endpoint.name != host.hostname for endpoint in chain(version.endpoints, version.withheld)):
+                return True
+        return False
 
     def _leaves_unanswered(self, source: SourceKey, finding: SourceFinding) -> bool:
         """Return True if a finding that is no Warning at first, because it may be intended, keeps clients away."""

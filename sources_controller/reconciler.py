@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
+from itertools import takewhile
 from typing import Any
 
 import structlog
@@ -138,9 +139,9 @@ class SourceReconciler:
         Each cause has its own grace time, so an old cause does not shorten that of a new one.
         """
         evaluation = found = self._look(key, frozenset())
-        causes: list[SourceHold] = []
-        while (hold := _expiring(found, causes)) is not None:
-            causes.append(hold)
+        causes: dict[SourceHold, None] = {}
+        while holds := _list_expiring(found, causes):
+            causes |= dict.fromkeys(holds)
             found = self._look(key, causes)
         ends = self._grace.ends(key, causes)
         over = frozenset(hold for hold, end in ends.items() if end.is_over)
@@ -203,6 +204,10 @@ def _with_cause(finding: SourceFinding, ends: Mapping[SourceHold, End]) -> Sourc
     return finding
 
 
-def _expiring(evaluation: SourceEvaluation | None, known: Collection[SourceHold]) -> SourceHold | None:
-    holds = (version.hold for version in evaluation.versions) if evaluation is not None else ()
-    return next((hold for hold in holds if hold is not None and hold.expires and hold not in known), None)
+def _list_expiring(evaluation: SourceEvaluation | None, known: Collection[SourceHold]) -> list[SourceHold]:
+    """Return the first new hold that has a grace time, and those that are known to follow it."""
+    for version in evaluation.versions if evaluation is not None else ():
+        hold = version.hold
+        if hold is not None and hold.expires and hold not in known:
+            return [hold, *takewhile(lambda following: following.expires, version.next_holds)]
+    return []

@@ -58,10 +58,12 @@ class Remarks:
 
     def hosts_changed(self, hosts: Iterable[HostKey]) -> None:
         """Report again to the objects that have no address for these names. Another one may give it, or no longer."""
+        sources: set[SourceKey] = set()
         for host in hosts:
-            for source in self._without_target.pop(host, ()):
-                if source in self._found:
-                    self._tell(*self._found[source])
+            sources.update(self._without_target.pop(host, ()))
+        for source in sorted(sources, key=str):
+            if source in self._found:
+                self._tell(*self._found[source])
 
     def _judge_missing_target(self, source: SourceKey, finding: SourceFinding) -> SourceFinding:
         """Turn the warning that a name has no target into a remark if another object gives the name an address."""

@@ -1,6 +1,6 @@
 """Keeps a Warning on each object whose fault lasts. The API server deletes an Event after an hour."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import timedelta
 from itertools import islice
 from typing import NamedTuple
@@ -44,7 +44,7 @@ class Fault(NamedTuple):
 
 
 FindFaults = Callable[[SourceKey], Iterable[Fault]]
-Warn = Callable[[SourceKey, Fault], None]
+Warn = Callable[[SourceKey, Sequence[Fault]], None]
 _FaultKey = tuple[str, str, str]
 
 
@@ -88,7 +88,8 @@ class Reminders:
             due = self._select_due(source, islice(find_faults(source), MOST_FAULTS), waited)
             for fault in due:
                 self._note_warning(source, fault.finding)
-                warn(source, fault)
+            if due:
+                warn(source, due)
         except Exception as error:  # one object must not end the process for all teams
             log.warning("warnings not repeated", source=str(source), error=type(error).__name__)
             return 0

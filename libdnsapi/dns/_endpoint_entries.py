@@ -65,8 +65,14 @@ def digests(source: DNSEndpoint) -> list[str]:
         written.setdefault(key, []).append(ascii(entry.model_dump(exclude_defaults=True)))
     annotations = source.metadata.annotations
     options = sorted((name, value) for name, value in annotations.items() if name.startswith(ANNOTATION_PREFIXES))
-    contents = {key: ascii((source.metadata.name, options, sorted(same))) for key, same in written.items()}
-    found = {key: hashlib.sha256(text.encode()).hexdigest()[:16] for key, text in contents.items()}
+
+    # The hashed text is `ascii((name, options, entries))`. Its beginning can be long, and is the same for all.
+    beginning = hashlib.sha256(f"({source.metadata.name!a}, {options!a}, ".encode())
+    found = {}
+    for key, same in written.items():
+        digest = beginning.copy()
+        digest.update(f"{sorted(same)!a})".encode())
+        found[key] = digest.hexdigest()[:16]
     return [found[key] for key in keys]
 
 

@@ -4,6 +4,9 @@ Canonical is lower-case ASCII without a final dot; a wildcard is a whole first l
 """
 
 import ipaddress
+import re
+import unicodedata
+from functools import lru_cache
 
 import dns.exception
 import dns.name
@@ -13,6 +16,9 @@ from libdnsapi.dns.names import is_address, is_subdomain, record_name_problem, t
 
 WILDCARD = "*."
 LABEL_MAX_LENGTH = 63
+_LONGEST_SPELLING = 1024
+"""Of a name beyond ASCII. It can be longer than the name in DNS, because several characters can make one letter."""
+_DOTS = re.compile("[.\u3002]")
 
 
 def canonical(text: str) -> str:
@@ -20,6 +26,16 @@ def canonical(text: str) -> str:
     bare = text.strip().removesuffix(".")
     if bare.isascii():
         return bare.lower()
+    return bare if len(bare) > _LONGEST_SPELLING else _encode_name(bare)
+
+
+@lru_cache(maxsize=256)
+def _encode_name(bare: str) -> str:
+    # Punycode takes the square of a label's length, and only then would the label be found too long.
+    for label in _DOTS.split(unicodedata.normalize("NFKC", bare)):
+        if sum(map(str.isalnum, label)) > LABEL_MAX_LENGTH:
+            return bare
+
     wildcard, rest = (WILDCARD, bare[2:]) if bare.startswith(WILDCARD) else ("", bare)
     try:
         encoded = dns.name.from_unicode(rest, None, dns.name.IDNA_2008_Practical).to_text()

@@ -54,10 +54,9 @@ def _causes(evaluation: SourceEvaluation, findings: Sequence[tuple[str, SourceFi
     for name, finding in findings:
         if finding.difference:
             yield name, finding.difference
-    for finding in evaluation.findings:
-        if finding.difference:
-            for name in evaluation.names:
-                yield name, finding.difference
+    for difference in {finding.difference for finding in evaluation.findings if finding.difference}:
+        for name in evaluation.names:
+            yield name, difference
     for endpoint in evaluation.withheld:
         for difference in endpoint.options.differences:
             yield endpoint.name, difference

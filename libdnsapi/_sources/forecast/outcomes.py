@@ -7,6 +7,7 @@ from itertools import chain, product
 from typing import NamedTuple
 
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
+from libdnsapi._sources.objects.concerned_entries import concerned_entries
 from libdnsapi._sources.objects.endpoints import (
     ALREADY_REPORTED,
     INVALID_HOSTNAME,
@@ -16,7 +17,6 @@ from libdnsapi._sources.objects.endpoints import (
     SourceEndpoint,
     SourceEvaluation,
     SourceKey,
-    concerned_entries,
 )
 from libdnsapi._sources.objects.shared_names import note_address_of_others
 from libdnsapi._sources.objects.targets import INVALID_TARGET
@@ -334,7 +334,7 @@ def _find_findings(
     for source, finding in host.findings:
         if source == request.source:
             at_name = replace(finding, subject=finding.subject._replace(name=request.name))
-            entries = concerned_entries(at_name, versions[0].entries)
+            entries = concerned_entries(at_name, versions[0])
             if not entries or not set(entries).isdisjoint(request.entries):
                 yield finding
 

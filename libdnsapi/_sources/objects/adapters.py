@@ -28,6 +28,8 @@ SOLVER_LABEL = "acme.cert-manager.io/http01-solver"
 NOT_READ = SourceHold(
     "AddressesNotRead", "the object that provides the addresses cannot be read; published records are kept", quiet=True
 )
+LARGE_BYTES = 32 * 1024
+"""An object of this size takes long enough to read that it gets special care."""
 
 
 class References(Protocol):
@@ -158,6 +160,8 @@ class Adapter(Generic[T]):
         self._evaluate = evaluate
         self._needs = needs
         self._legacy_ingress = legacy_ingress
+        self._large_heads: dict[ObjectKey, tuple[bytes, PartialObject]] = {}
+        """The bytes and the metadata of large objects. Each of their names and Events asks for the metadata."""
 
     @property
     def watch_seen(self) -> bool:
@@ -180,7 +184,14 @@ class Adapter(Generic[T]):
     def find(self, key: ObjectKey) -> PartialObject | None:
         """Return the metadata of a cached object, even if it does not fit its model."""
         raw = self._watch.raw(key)
-        return None if raw is None else PartialObject.model_validate_json(raw)
+        known_raw, head = self._large_heads.pop(key, (None, None))
+        if raw is None:
+            return None
+        if head is None or known_raw is not raw:
+            head = PartialObject.model_validate_json(raw)
+        if len(raw) >= LARGE_BYTES:
+            self._large_heads[key] = raw, head
+        return head
 
     def evaluate(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> SourceEvaluation | None:
         """Return an object's evaluation, or None if it does not exist or is filtered out.

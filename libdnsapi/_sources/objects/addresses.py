@@ -7,7 +7,7 @@ from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint
 
 
 class Addresses:
-    """Counts the endpoints for each address of each namespace. An update costs only as much as the change."""
+    """Counts the uses of each address in each namespace. An update costs only as much as the change."""
 
     def __init__(self) -> None:
         """Start empty. `changes` increases whenever an address appears or disappears."""
@@ -34,9 +34,11 @@ class Addresses:
 
 
 def _addresses(endpoints: Iterable[SourceEndpoint]) -> Iterator[tuple[str, str]]:
-    return (
-        (endpoint.source.namespace, value)
-        for endpoint in endpoints
-        if endpoint.type in ALIAS_TYPES
-        for value in endpoint.values
-    )
+    """Yield the addresses of one object. Thousands of its names can share one list, which counts once."""
+    seen: set[int] = set()
+    for endpoint in endpoints:
+        if endpoint.type not in ALIAS_TYPES or id(endpoint.values) in seen:
+            continue
+        seen.add(id(endpoint.values))
+        for value in endpoint.values:
+            yield endpoint.source.namespace, value

@@ -60,6 +60,8 @@ CHOICES = {
 """The valid values of each option, in upper or lower case. Other values have no effect."""
 TTL_MAX = 2147483647
 NOTE_MAX_LENGTH = 500
+MOST_REPORTED = 100
+"""How many invalid names or targets of one list get a finding. One is enough to keep the published records."""
 _LONGEST_TTL = 64
 """The maximum length of a text that is parsed as a TTL. No valid TTL is longer."""
 

@@ -26,7 +26,7 @@ from libdnsapi._sources.objects.endpoints import (
 from libdnsapi._sources.objects.go_fields import with_go_fields
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
-from libdnsapi._sources.objects.targets import TargetNets, Targets, sort_targets
+from libdnsapi._sources.objects.targets import TargetNets, Targets, change_targets, sort_targets
 from libdnsapi._sources.templates import MissingKey, TemplateError, TextTemplate
 from libdnsapi._sources.templates.values import as_value
 from libdnsapi.api.dns.bodies import RecordType
@@ -195,9 +195,9 @@ class Claimant:
         options, _ = self.options()
         is_written = written or self.declared is not None
         made: list[SourceEndpoint] = []
-        for name, targets in wanted.items():
+        for name, targets in change_targets(wanted, rules.nets.only).items():
             like = SourceEndpoint(name, RecordType.A, (), self.key, self.created, options, through, is_written)
-            made += endpoints_of(like, rules.nets.only(targets))
+            made += endpoints_of(like, targets)
         return tuple(made)
 
     def held_back(
@@ -214,8 +214,8 @@ class Claimant:
     ) -> tuple[SourceEndpoint, ...]:
         """Return the endpoints that the network filters exclude."""
         withheld: list[SourceEndpoint] = []
-        for name, targets in wanted.items():
-            if excluded := rules.nets.without(targets):
+        for name, excluded in change_targets(wanted, rules.nets.without).items():
+            if excluded:
                 withheld += self.withheld((name,), LEFT_OUT_BY_NETWORK, through, excluded)
         return tuple(withheld)
 
@@ -239,6 +239,7 @@ class Claimant:
         """Report names without a target if the object requests DNS. Exclusion by a network filter is not reported."""
         options, _ = self.options()
         ending = f". {step}" if step else ""
+        admitted = change_targets(wanted, rules.nets.only)
         return tuple(
             SourceFinding(
                 "NoTarget",
@@ -249,7 +250,7 @@ class Claimant:
                 step=step,
             )
             for name, targets in wanted.items()
-            if not rules.nets.only(targets)
+            if not admitted[name]
         )
 
     def _templated(self, template: TextTemplate) -> tuple[list[str], tuple[SourceFinding, ...]]:

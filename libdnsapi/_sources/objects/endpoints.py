@@ -1,12 +1,21 @@
 """Endpoints: the names and values that a source object asks for, before a pipeline and Zone are chosen. Pure."""
 
-from collections.abc import Callable, Iterable, Sequence
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum, auto
+from operator import attrgetter
 from typing import Self
 
-from libdnsapi._sources.objects.annotations import Annotations, SourceFinding, Subject, ttl_seconds, yes_or_no
+from libdnsapi._sources.objects.annotations import (
+    MOST_REPORTED,
+    Annotations,
+    SourceFinding,
+    Subject,
+    ttl_seconds,
+    yes_or_no,
+)
 from libdnsapi._sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import Reading
@@ -16,7 +25,6 @@ from libdnsapi._sources.objects.underscores import ALLOWED_WITH
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.dns._hostnames import WILDCARD, canonical, hostname_problem, is_record_name
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
@@ -26,6 +34,7 @@ INVALID_HOSTNAME = "InvalidHostname"
 LEFT_OUT_BY_FILTER = "LeftOutByFilter"
 LIVE = "RecordSetProgrammed"
 NOT_SELECTED = "NotSelected"
+_NAME = attrgetter("name")
 
 
 @dataclass(frozen=True, slots=True)
@@ -246,6 +255,37 @@ class SourceEvaluation:
     variants: tuple[tuple[Reading, "SourceEvaluation"], ...] = ()
     entries: tuple[Subject, ...] = ()
     """What each entry of a DNSEndpoint asks for."""
+    next_holds: tuple[SourceHold, ...] = field(default=(), compare=False)
+    """The holds that follow `hold` in this order once it is over, as far as they are known."""
+    keeping: tuple[SourceEndpoint, ...] = ()
+    """Endpoints without a name or values. Each keeps the records of its type at all names that lack this type."""
+    _by_name: list[SourceEndpoint] = field(default_factory=list, init=False, repr=False, compare=False)
+    """All endpoints, sorted on first use. Each name is planned alone, and must not cost a search through all."""
+    _entries_by_name: list[int] = field(default_factory=list, init=False, repr=False, compare=False)
+
+    def find_endpoints(self, name: str) -> list[SourceEndpoint]:
+        """Return the endpoints of one name, including withheld ones."""
+        if not self._by_name:
+            self._by_name.extend(sorted((*self.endpoints, *self.withheld), key=_NAME))
+        first = bisect_left(self._by_name, name, key=_NAME)
+        found = self._by_name[first : bisect_right(self._by_name, name, key=_NAME)]
+
+        types = {endpoint.type for endpoint in found if endpoint.withheld is None}
+        if types:
+            found += [replace(endpoint, name=name) for endpoint in self.keeping if endpoint.type not in types]
+        return found
+
+    def find_entries(self, name: str) -> dict[int, Subject]:
+        """Return a DNSEndpoint's entries of one name, by their index."""
+
+        def name_of(index: int) -> str:
+            return self.entries[index].name
+
+        indexes = self._entries_by_name
+        if not indexes:
+            indexes.extend(sorted(range(len(self.entries)), key=name_of))
+        found = indexes[bisect_left(indexes, name, key=name_of) : bisect_right(indexes, name, key=name_of)]
+        return {index: self.entries[index] for index in found}
 
     def under(self, reading: Reading) -> "SourceEvaluation":
         """Return a source object's evaluation for pipelines with these `spec.compatibility` settings."""
@@ -271,30 +311,6 @@ class SourceEvaluation:
         """Return the evaluation with these host names noted as ones that only ExternalDNS publishes."""
         more = tuple((name, difference) for name in sorted(set(names)))
         return replace(self, omitted=self.omitted + more) if more else self
-
-
-def concerned_entries(finding: SourceFinding, entries: Sequence[Subject]) -> list[int]:
-    """Return the indexes of the entries that a problem is about."""
-    if finding.entry is not None:
-        return [finding.entry]
-    subject = finding.subject
-    is_problem = finding.warning or finding.reason == NOT_SELECTED
-    if not subject.name or not is_problem:
-        return []
-
-    found = {index: entry for index, entry in enumerate(entries) if entry.name == subject.name}
-    if subject.type:
-        found = _narrow_entries(found, lambda entry: family(entry.type) == family(subject.type))
-    if subject.identifier:
-        found = _narrow_entries(found, lambda entry: entry.identifier == subject.identifier)
-    if subject.type:
-        found = _narrow_entries(found, lambda entry: entry.type == subject.type)
-    return list(found)
-
-
-def _narrow_entries(entries: dict[int, Subject], fits: Callable[[Subject], bool]) -> dict[int, Subject]:
-    """Return the entries that fit, or all of them if none does."""
-    return {index: entry for index, entry in entries.items() if fits(entry)} or entries
 
 
 def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
@@ -344,13 +360,13 @@ def legal_hostnames(
     `allows_any_name` allows every name that a RecordSet may have.
     """
     legal: dict[str, None] = {}
-    findings = []
-    for name in names:
+    findings: list[SourceFinding] = []
+    for name in dict.fromkeys(names):
         host = canonical(name)
         problem = hostname_problem(host)
         if problem is None or (allows_any_name and is_record_name(host)):
             legal[host] = None
-        else:
+        elif len(findings) < MOST_REPORTED:
             problem += ALLOWED_WITH if is_record_name(host) else ""
             note = f'host name "{name[:80]}" {problem}; published records stay until it is corrected'
             findings.append(SourceFinding(INVALID_HOSTNAME, note))

@@ -8,7 +8,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.addresses import Addresses
-from libdnsapi._sources.objects.annotations import Subject
 from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceEvaluation, SourceKey
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
 
@@ -42,10 +41,6 @@ class Evaluations:
     def get(self, key: SourceKey) -> SourceEvaluation | None:
         """Return the last evaluation of an object."""
         return self._evaluations.get(key)
-
-    def entries(self, key: SourceKey) -> tuple[Subject, ...]:
-        """Return what each entry of a DNSEndpoint asks for. Other kinds have no entries."""
-        return self._evaluations[key].entries if key in self._evaluations else ()
 
     def put(self, evaluation: SourceEvaluation) -> set[HostKey]:
         """Store an evaluation. Return the host names that the object published before or publishes now."""
@@ -107,22 +102,18 @@ class Evaluations:
         evaluation = self._evaluations.get(key)
         if key in self._fresh or evaluation is None or (hold := evaluation.under(reading).hold) is None:
             return key in self._fresh
-        return not (hold.lost_names and _asked(evaluation.under(reading), host))
+        return not (hold.lost_names and evaluation.under(reading).find_endpoints(host.hostname))
 
 
 def _as_read(evaluation: SourceEvaluation, host: HostKey, readings: Sequence[Reading]) -> list[SourceEndpoint]:
     """Return a source object's endpoints for a host name, once for each `spec.compatibility` setting if they differ."""
-    first, *others = found = [_asked(evaluation.under(reading), host) for reading in readings]
+    first, *others = found = [evaluation.under(reading).find_endpoints(host.hostname) for reading in readings]
     if all(endpoints == first for endpoints in others):
         return first
     marked = []
     for reading, endpoints in zip(readings, found, strict=True):
         marked += [replace(endpoint, reading=reading) for endpoint in endpoints]
     return marked
-
-
-def _asked(evaluation: SourceEvaluation, host: HostKey) -> list[SourceEndpoint]:
-    return [endpoint for endpoint in (*evaluation.endpoints, *evaluation.withheld) if endpoint.name == host.hostname]
 
 
 def _hosts(evaluation: SourceEvaluation) -> set[HostKey]:

@@ -1,10 +1,11 @@
 """Targets: the addresses and host names that a name leads to, and the network filters for them. Pure."""
 
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
+from itertools import filterfalse
 
-from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.annotations import MOST_REPORTED, SourceFinding
 from libdnsapi._sources.objects.underscores import ALLOWED_WITH, narrow_problem
 from libdnsapi.dns._hostnames import canonical, is_host_target, target_address
 from libdnsapi.dns.names import is_subdomain
@@ -30,6 +31,30 @@ class Targets:
         return Targets(_united(self.ipv4, other.ipv4), _united(self.ipv6, other.ipv6), _united(self.names, other.names))
 
 
+def unite_targets(parts: Iterable[Targets]) -> Targets:
+    """Return the union of many sets of targets. Unlike a chain of `|`, it sorts only once."""
+    ipv4: set[str] = set()
+    ipv6: set[str] = set()
+    names: set[str] = set()
+    for part in parts:
+        ipv4.update(part.ipv4)
+        ipv6.update(part.ipv6)
+        names.update(part.names)
+    return Targets(tuple(sorted(ipv4)), tuple(sorted(ipv6)), tuple(sorted(names)))
+
+
+def change_targets(wanted: Mapping[str, Targets], change: Callable[[Targets], Targets]) -> dict[str, Targets]:
+    """Return the changed targets of each name. Names that share their targets share the work and the result."""
+    # Even to hash or compare the targets for each name would cost names times targets.
+    by_identity: dict[int, Targets] = {}
+    changed = {}
+    for name, targets in wanted.items():
+        if id(targets) not in by_identity:
+            by_identity[id(targets)] = change(targets)
+        changed[name] = by_identity[id(targets)]
+    return changed
+
+
 def outside(targets: Targets, cluster_domain: str) -> Targets:
     """Return the targets without cluster-internal names, which cannot be resolved from outside."""
     own = (cluster_domain, *_CLUSTER_ONLY)
@@ -41,15 +66,15 @@ def sort_targets(values: Iterable[str], *, allows_any_name: bool = False) -> tup
     ipv4: set[str] = set()
     ipv6: set[str] = set()
     names: set[str] = set()
-    findings = []
-    for value in values:
+    findings: list[SourceFinding] = []
+    for value in dict.fromkeys(values):
         text = canonical(value)
         address = target_address(text)
         if address is not None:
             (ipv4 if address.version == 4 else ipv6).add(str(address))  # noqa: PLR2004 — the protocol's version
         elif is_host_target(text) and (allows_any_name or narrow_problem(text, underscores=True) is None):
             names.add(text)
-        else:
+        elif len(findings) < MOST_REPORTED:
             note = f'target "{value[:80]}" is neither an IP address nor a host name'
             findings.append(SourceFinding(INVALID_TARGET, note + ALLOWED_WITH if is_host_target(text) else note))
     return Targets(tuple(sorted(ipv4)), tuple(sorted(ipv6)), tuple(sorted(names))), tuple(findings)
@@ -62,23 +87,28 @@ class TargetNets:
     included: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
     excluded: tuple[ipaddress.IPv4Network | ipaddress.IPv6Network, ...] = ()
 
+    @property
+    def admits_all(self) -> bool:
+        """True if there is no filter."""
+        return not self.included and not self.excluded
+
     def without(self, targets: Targets) -> Targets:
         """Return the addresses that may not be published."""
-        kept = self.only(targets)
-        return Targets(
-            tuple(address for address in targets.ipv4 if address not in kept.ipv4),
-            tuple(address for address in targets.ipv6 if address not in kept.ipv6),
-        )
+        if self.admits_all:
+            return Targets()
+        return Targets(tuple(filterfalse(self.admits, targets.ipv4)), tuple(filterfalse(self.admits, targets.ipv6)))
 
     def only(self, targets: Targets) -> Targets:
         """Return the targets without the addresses that may not be published; host names stay."""
         return Targets(self._kept(targets.ipv4), self._kept(targets.ipv6), targets.names)
 
     def _kept(self, addresses: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(filter(self.admits, addresses)) if self.included or self.excluded else addresses
+        return addresses if self.admits_all else tuple(filter(self.admits, addresses))
 
     def admits(self, text: str) -> bool:
         """Whether an address may be published."""
+        if self.admits_all:
+            return True
         address = ipaddress.ip_address(text)
         if any(address in net for net in self.excluded):
             return False

@@ -1,6 +1,6 @@
 """Evaluates ExternalDNS's DNSEndpoint objects, which list record sets in its own format. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import (
@@ -17,6 +17,7 @@ from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareOptions
 from libdnsapi._sources.objects.endpoints import (
     ALIAS_TYPES,
+    INVALID_HOSTNAME,
     TARGET_TYPES,
     EndpointOptions,
     MissingValue,
@@ -29,7 +30,7 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
 from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingOptions
-from libdnsapi._sources.objects.targets import Targets
+from libdnsapi._sources.objects.targets import Targets, unite_targets
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
@@ -68,26 +69,46 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     if claimant.annotations.ask_for_dns:
         claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
 
-    options, findings = claimant.options()
+    options, of_annotations = claimant.options()
+    findings = list(of_annotations)
     endpoints: list[SourceEndpoint] = []
     incomplete: set[Subject] = set()
-    for index, (entry, digest) in enumerate(zip(entries, digests(source), strict=True)):
-        of_entry, problems = _entry(entry, claimant, options, rules)
-        findings += tuple(replace(problem, entry=index) for problem in problems)
-        for endpoint in of_entry:
-            endpoints.append(replace(endpoint, entry_digest=digest, entry=index))
-            if _may_have_lost_values(endpoint, entry):
-                incomplete.add(_subject(endpoint))
+    lost_types: set[RecordType] = set()
+    known_options: dict[tuple[object, ...], EndpointOptions] = {}
+    for index, (written, digest) in enumerate(zip(entries, digests(source), strict=True)):
+        entry = _spell_out_properties(written) if claimant.reading.is_compatible else written
+        # Most entries have the same settings, and share their options.
+        settings = _list_settings(entry)
+        if settings not in known_options:
+            known_options[settings] = _options(entry, options, claimant.reading)
+        like = SourceEndpoint(
+            "",
+            RecordType.A,
+            (),
+            claimant.key,
+            claimant.created,
+            known_options[settings],
+            entry_digest=digest,
+            entry=index,
+        )
+        of_entry, problems = _entry(entry, like, claimant, rules)
+        findings += [replace(problem, entry=index) for problem in problems]
+        endpoints += of_entry
+        incomplete.update(_subject(endpoint) for endpoint in of_entry if _may_have_lost_values(endpoint, entry))
+        if any(problem.reason == INVALID_HOSTNAME for problem in problems):
+            lost_types.update(_types(entry))
 
     # Several entries can make one record set. The good ones alone must not withdraw the values of a bad one.
     for position, endpoint in enumerate(endpoints):
         if _subject(endpoint) in incomplete:
             endpoints[position] = replace(endpoint, incomplete=True)
-    endpoints += _untold(claimant, source, endpoints, options)
+    # An entry with an invalid name may have had any of the object's names, so its types stay at all of them.
+    keeping = unpublished("", sorted(lost_types), claimant.key, claimant.created, options)
 
-    evaluation = claimant.evaluation(tuple(endpoints), findings=findings, withheld=_left_out(claimant, source, rules))
+    left_out = _left_out(claimant, source, rules)
+    evaluation = claimant.evaluation(tuple(endpoints), findings=tuple(findings), withheld=left_out)
     asked = tuple(Subject(canonical(entry.dns_name), entry.record_type, entry.set_identifier) for entry in entries)
-    evaluation = replace(evaluation, entries=asked)
+    evaluation = replace(evaluation, entries=asked, keeping=keeping)
     if any(map(_newer, entries)):
         return replace(evaluation, varies_for=(COMPATIBLE,))
     return evaluation
@@ -114,44 +135,41 @@ def _newer(entry: EndpointEntry) -> dict[str, str]:
 
 
 def _entry(
-    entry: EndpointEntry, claimant: Claimant, options: EndpointOptions, rules: Rules
-) -> tuple[list[SourceEndpoint], tuple[SourceFinding, ...]]:
-    """Return the endpoints and findings of one entry. A refused entry has endpoints without values, so records stay."""
-    names, findings = claimant.legal((entry.dns_name,))
-    if claimant.reading.is_compatible:
-        entry = _spell_out_properties(entry)
-    options = _options(entry, options, claimant.reading)
+    entry: EndpointEntry, like: SourceEndpoint, claimant: Claimant, rules: Rules
+) -> tuple[Sequence[SourceEndpoint], tuple[SourceFinding, ...]]:
+    """Return the endpoints and findings of one entry. A refused entry has endpoints without values, so records stay.
 
-    endpoints: list[SourceEndpoint] = []
+    `like` has all that the entry's endpoints share.
+    """
+    names, findings = claimant.legal((entry.dns_name,))
     refused = refusal(entry)
     if refused is not None:
-        lack = MissingValue.TARGET if refused.lacks_targets else None
-        for name in names:
-            kept = unpublished(name, _types(entry), claimant.key, claimant.created, options)
-            endpoints += [replace(endpoint, lack=lack) for endpoint in kept]
-        return endpoints, (*findings, SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets))
+        findings += (SourceFinding(refused.reason, refused.note, lacks_targets=refused.lacks_targets),)
+    else:
+        findings += _remarks(entry, claimant.reading)
+    if not names:
+        return (), findings
 
-    findings += _remarks(entry, claimant.reading)
-    for name in names:
-        if entry.record_type not in ADDRESS_TYPES:
-            type_ = RecordType(entry.record_type)
-            values = texts(type_, entry.targets)
-            endpoints.append(SourceEndpoint(name, type_, values, claimant.key, claimant.created, options))
-            continue
-        targets, problems = claimant.targets(entry.targets)
-        like = SourceEndpoint(name, RecordType.A, (), claimant.key, claimant.created, options)
-        by_type = endpoints_of(like, rules.nets.only(targets))
-        problems += _misfits(entry, [endpoint for endpoint in by_type if not _fits(endpoint, entry)])
-        if problems:
-            # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
-            endpoints += unpublished(name, _types(entry), claimant.key, claimant.created, options)
-            findings += problems
-        else:
-            endpoints += by_type
-    return endpoints, findings
+    like = replace(like, name=names[0])
+    if refused is not None:
+        lack = MissingValue.TARGET if refused.lacks_targets else None
+        return [replace(like, type=type_, lack=lack) for type_ in _types(entry)], findings
+    if entry.record_type not in ADDRESS_TYPES:
+        type_ = RecordType(entry.record_type)
+        return [replace(like, type=type_, values=texts(type_, entry.targets))], findings
+
+    targets, problems = claimant.targets(entry.targets)
+    by_type = endpoints_of(like, rules.nets.only(targets))
+    problems += _misfits(entry, [endpoint for endpoint in by_type if not _fits(endpoint, entry)])
+    if problems:
+        # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
+        return [replace(like, type=type_) for type_ in _types(entry)], findings + problems
+    return by_type, findings
 
 
 def _spell_out_properties(entry: EndpointEntry) -> EndpointEntry:
+    if not entry.provider_specific:
+        return entry
     properties = tuple(
         setting.model_copy(update={"value": spelled_out(setting.name, setting.value)})
         for setting in entry.provider_specific
@@ -161,35 +179,14 @@ def _spell_out_properties(entry: EndpointEntry) -> EndpointEntry:
 
 def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[SourceEndpoint, ...]:
     """Return the addresses that the network filters exclude, by name."""
-    wanted: dict[str, Targets] = {}
+    if rules.nets.admits_all:
+        return ()
+    parts: dict[str, list[Targets]] = {}
     for entry in source.spec.endpoints:
         if entry.record_type in ADDRESS_TYPES:
             for name in claimant.legal((entry.dns_name,))[0]:
-                wanted[name] = wanted.get(name, Targets()) | claimant.targets(entry.targets)[0]
-    return claimant.left_out(wanted, rules)
-
-
-def _untold(
-    claimant: Claimant, source: DNSEndpoint, endpoints: list[SourceEndpoint], options: EndpointOptions
-) -> list[SourceEndpoint]:
-    """Return endpoints that keep the existing records of entries whose names are invalid.
-
-    Such an entry may have had any of the object's names, so its types stay at all of them.
-    """
-    lost_types: set[RecordType] = set()
-    for entry in source.spec.endpoints:
-        names, _ = claimant.legal((entry.dns_name,))
-        if not names:
-            lost_types.update(_types(entry))
-    if not lost_types:
-        return []
-
-    covered = {(endpoint.name, endpoint.type) for endpoint in endpoints}
-    keeping: list[SourceEndpoint] = []
-    for name in sorted({endpoint.name for endpoint in endpoints}):
-        missing = [type_ for type_ in sorted(lost_types) if (name, type_) not in covered]
-        keeping += unpublished(name, missing, claimant.key, claimant.created, options)
-    return keeping
+                parts.setdefault(name, []).append(claimant.targets(entry.targets)[0])
+    return claimant.left_out({name: unite_targets(targets) for name, targets in parts.items()}, rules)
 
 
 def _types(entry: EndpointEntry) -> tuple[RecordType, ...]:
@@ -240,6 +237,12 @@ def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[Sourc
     )
 
 
+def _list_settings(entry: EndpointEntry) -> tuple[object, ...]:
+    """Return all that `_options` reads of an entry."""
+    properties = tuple((setting.name, setting.value) for setting in entry.provider_specific)
+    return entry.record_type, entry.record_ttl, entry.set_identifier, properties, _differs_in_final_dots(entry)
+
+
 def _options(entry: EndpointEntry, options: EndpointOptions, reading: Reading) -> EndpointOptions:
     """Return the object's options, overridden by the entry's own."""
     properties = {setting.name: setting.value for setting in entry.provider_specific}
@@ -270,5 +273,9 @@ def _differences(entry: EndpointEntry, reading: Reading) -> Iterator[Difference]
     if _newer(entry) and not reading.is_compatible:
         yield Difference.PROPERTY_PREFIX
     yield from Annotations({setting.name: setting.value for setting in entry.provider_specific}).prefix_differences
-    if any(entry.record_type == ("NS" if target.endswith(".") else "SRV") for target in entry.targets):
+    if _differs_in_final_dots(entry):
         yield Difference.FINAL_DOTS
+
+
+def _differs_in_final_dots(entry: EndpointEntry) -> bool:
+    return any(entry.record_type == ("NS" if target.endswith(".") else "SRV") for target in entry.targets)

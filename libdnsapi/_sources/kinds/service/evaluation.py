@@ -19,7 +19,7 @@ from libdnsapi._sources.objects.endpoints import (
     legal_hostnames,
 )
 from libdnsapi._sources.objects.readings import ALL_COMPATIBLE, COMPATIBLE
-from libdnsapi._sources.objects.targets import Targets, sort_targets
+from libdnsapi._sources.objects.targets import Targets, change_targets, sort_targets
 
 
 def needs_nodes(service: KubernetesService) -> bool:
@@ -54,13 +54,14 @@ def _evaluate(view: ServiceView, rules: Rules) -> SourceEvaluation:
     if isinstance(wanted, SourceHold) and claimant.is_over(wanted):
         wanted = {}
     if isinstance(wanted, SourceHold):
-        others = dict.fromkeys((name for name in internal if name not in names), inside)
+        external = set(names)
+        others = dict.fromkeys((name for name in internal if name not in external), inside)
         return claimant.evaluation(
             claimant.publish(others, rules), wanted, findings, claimant.withheld(names, ALREADY_REPORTED, lack=lack)
         )
-    for name in internal:
-        wanted[name] = wanted.get(name, Targets()) | inside
-    led = {name: wanted.get(name, Targets()) for name in (*names, *internal)}
+    nothing = Targets()
+    wanted |= change_targets({name: wanted.get(name, nothing) for name in internal}, lambda targets: targets | inside)
+    led = {name: wanted.get(name, nothing) for name in (*names, *internal)}
     findings += claimant.without_target(led, rules, _hint(view.service))
     published = claimant.publish(wanted, rules)
     left_out = claimant.left_out(wanted, rules) + _ignored(view, rules)

@@ -1,12 +1,15 @@
 """The names and targets of a headless Service's members. Pure."""
 
-from libdnsapi._sources.kinds.service.model import Pod, SliceEndpoint
+from collections.abc import Mapping
+from itertools import chain
+
+from libdnsapi._sources.kinds.service.model import KubernetesNode, Pod, SliceEndpoint
 from libdnsapi._sources.kinds.service.nodes import PRIVATE, PUBLIC, node_targets
 from libdnsapi._sources.kinds.service.view import ServiceView
 from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceHold
 from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY, WITH_OPT_IN
-from libdnsapi._sources.objects.targets import Targets, sort_targets
+from libdnsapi._sources.objects.targets import Targets, sort_targets, unite_targets
 
 ENDPOINTS_TYPE = "endpoints-type"
 HOST_IP = "hostip"
@@ -30,15 +33,25 @@ def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targe
         return mistyped
     if (members := _with_pods(view)) is None:
         return PODS_NOT_READ
-    wanted: dict[str, Targets] = {}
+    nodes = {node.metadata.name: node for node in view.nodes}
+    by_hostname: dict[str, list[Targets]] = {}
     for member, pod in members:
-        targets = _declared(pod) or _published(view, member)
+        targets = _declared(pod) or _published(view, member, nodes)
         if isinstance(targets, SourceHold):
             return targets
-        hostname = (pod.spec.hostname if pod else "") or member.hostname
-        own = (f"{hostname}.{name}" for name in names if hostname and not name.startswith("*"))
-        for name in (*names, *own):
-            wanted[name] = wanted.get(name, Targets()) | targets
+        hostname = (pod.spec.hostname if pod else "") or member.hostname or ""
+        by_hostname.setdefault(hostname, []).append(targets)
+    if not by_hostname:
+        return {}
+
+    wanted = dict.fromkeys(names, unite_targets(chain.from_iterable(by_hostname.values())))
+    by_hostname.pop("", None)
+    parents = [name for name in names if not name.startswith("*")]
+    for hostname, parts in by_hostname.items():
+        own = unite_targets(parts)
+        for parent in parents:
+            # If the Service has this name itself, the name has the addresses of all members.
+            wanted.setdefault(f"{hostname}.{parent}", own)
     return wanted
 
 
@@ -72,10 +85,10 @@ def _mistyped_type(view: ServiceView) -> SourceHold | None:
     return SourceHold("InvalidOption", note)
 
 
-def _published(view: ServiceView, member: SliceEndpoint) -> Targets:
+def _published(view: ServiceView, member: SliceEndpoint, nodes: Mapping[str, KubernetesNode]) -> Targets:
     """Return the addresses of a member, or those of its node that the annotation `endpoints-type` asks for."""
     asked = view.claimant.annotations.get(ENDPOINTS_TYPE)
     if asked is None:
         return sort_targets(member.addresses)[0]
-    nodes = [node for node in view.nodes if node.metadata.name == member.node_name]
-    return node_targets(nodes, _ACCESS[asked.lower()], view.claimant.reading)
+    node = nodes.get(member.node_name or "")
+    return node_targets([node] if node else [], _ACCESS[asked.lower()], view.claimant.reading)
