@@ -8,6 +8,7 @@ import structlog
 from core_controller.grants.watches import WantedGrants
 from libdnsapi.api.dns._zonegrant import MAX_GRANTS, ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, OwnerReference, PartialObject, ResourceType
+from libdnsapi.runtime._absence import confirm_gone, unless_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
@@ -40,7 +41,7 @@ class GrantReconciler:
         uid = self.wanted.uid_of(key.namespace)
         if spec is None:
             if stored is not None:
-                with suppress(NotFoundError):
+                async with unless_gone(self.client, ZONE_GRANTS, key):
                     await self.client.delete(ZONE_GRANTS, key, uid=stored.metadata.uid)
             return Result()
         if stored is not None and stored.spec == spec and self._has_right_owner(stored):
@@ -49,7 +50,7 @@ class GrantReconciler:
             return Result()  # the deletions are those of an earlier namespace
         if stored is not None:
             metadata = await self._metadata(key) | {"resourceVersion": stored.metadata.resource_version}
-            with suppress(NotFoundError):
+            async with unless_gone(self.client, ZONE_GRANTS, key):
                 self.stored.observe(
                     await self.client.replace(ZONE_GRANTS, key, {"metadata": metadata, "spec": spec.to_json()})
                 )
@@ -75,6 +76,7 @@ class GrantReconciler:
         try:
             raw = await self.client.get(NAMESPACES, ObjectKey("", name), metadata_only=True)
         except NotFoundError:
+            await confirm_gone(self.client, NAMESPACES, ObjectKey("", name))
             return None
         return PartialObject.model_validate_json(raw).metadata.uid
 

@@ -32,6 +32,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.ledger.edits import UNTRACKED, EditLedger
 from libdnsapi.ledger.ledgers import Ledgers
+from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, NotFoundError
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -188,9 +189,9 @@ class CoreApplier:
     async def _do(self, unit: ObjectKey, action: Action) -> None:
         match action:
             case SetFinalizers() if action.resource is RECORD_SETS:
-                await self._finalizers.write(action, lambda: self._set_finalizers(action))
+                await self._finalizers.write(action, lambda: self._set_finalizers_unless_gone(action))
             case SetFinalizers():
-                await self._set_finalizers(action)
+                await self._set_finalizers_unless_gone(action)
             case CreateUnit():
                 await self._ledgers.create(action.metadata, action.spec)
             case EditLedger():
@@ -198,12 +199,17 @@ class CoreApplier:
             case DeleteLedger():
                 await self._ledgers.delete(action.ref, action.uid, action.resource_version)
             case WriteZoneStatus():
-                await self._write_status(action)
-                emit(self._recorder, action.events, self._caches.zones)
+                async with unless_gone(self._client, ZONES, action.key):
+                    await self._write_status(action)
+                    emit(self._recorder, action.events, self._caches.zones)
             case WriteRecordSetStatus():
                 self._statuses.put(action)
             case _:
                 assert_never(action)
+
+    async def _set_finalizers_unless_gone(self, action: SetFinalizers) -> None:
+        async with unless_gone(self._client, action.resource, action.key):
+            await self._set_finalizers(action)
 
     async def _set_finalizers(self, action: SetFinalizers) -> None:
         patch: JsonObject = {

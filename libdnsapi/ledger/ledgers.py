@@ -15,6 +15,7 @@ from libdnsapi.ledger.documents import claim_key, entries
 from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, edited, new_slice, new_unit, unit_label
 from libdnsapi.ledger.objects import StoredObjects
 from libdnsapi.runtime import rest
+from libdnsapi.runtime._absence import confirm_gone
 from libdnsapi.runtime.errors import ConflictError, InvalidError, NotFoundError, UndecodableError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
@@ -79,9 +80,13 @@ class Ledgers:
     async def delete(self, ref: LedgerRef, uid: str, resource_version: str) -> None:
         """Request the deletion of a ledger object if it has not changed. It stays until its finalizers are removed."""
         resource = self._objects(ref).resource
-        await self._client.delete(
-            resource, ref.key, uid=uid, resource_version=resource_version, propagation="Background"
-        )
+        try:
+            await self._client.delete(
+                resource, ref.key, uid=uid, resource_version=resource_version, propagation="Background"
+            )
+        except NotFoundError:
+            await confirm_gone(self._client, resource, ref.key)
+            raise
 
     async def items(self, ref: LedgerRef, unit_uid: str = "") -> Mapping[ObjectKey, ItemState] | None:
         """Return the items of the live object by RecordSet. None if it is gone or belongs to another ZoneUnit."""

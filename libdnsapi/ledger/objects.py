@@ -14,6 +14,7 @@ import orjson
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.ledger.documents import object_at
 from libdnsapi.ledger.edits import UNTRACKED
+from libdnsapi.runtime._absence import forget_if_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
@@ -33,11 +34,14 @@ class StoredObjects(Generic[T]):
         self._client = client
 
     async def live(self, key: ObjectKey) -> bytes:
-        """Return an object from the API server, not from the cache. Raises NotFoundError."""
+        """Return an object from the API server, not from the cache.
+
+        Raises NotFoundError, or ConflictError after a 404 that may be false.
+        """
         try:
             raw = await self._client.get(self.resource, key)
         except NotFoundError:
-            self.store.forget(key)
+            await forget_if_gone(self._client, self.resource, key, self.store)
             raise
         self.store.observe(raw)
         return raw
@@ -114,7 +118,7 @@ class StoredObjects(Generic[T]):
             try:
                 return await write(known)
             except NotFoundError:
-                self.store.forget(key)
+                await forget_if_gone(self._client, self.resource, key, self.store)
                 raise
             except ConflictError:
                 live = await self.live(key)

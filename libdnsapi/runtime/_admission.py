@@ -3,7 +3,7 @@
 import re
 from http import HTTPStatus
 
-from libdnsapi.runtime.errors import KubernetesError
+from libdnsapi.runtime.errors import ForbiddenError, KubernetesError
 
 _FAILED_CALL = re.compile(r'failed calling webhook "([a-z0-9.-]{1,253})"')
 """From `ErrCallingWebhook` in k8s.io/apiserver. The Status has no field that tells it from other internal errors."""
@@ -27,3 +27,13 @@ def find_obstacle(error: BaseException) -> str:
     """Return a key for the quota or foreign policy behind a refusal, or "". No watch of ours shows when that ends."""
     found = _OBSTACLE.search(error.message) if isinstance(error, KubernetesError) else None
     return found[0] if found and not is_own_webhook(found[1] or "") else ""
+
+
+def find_retry_group(error: BaseException) -> str:
+    """Return a key for the refusals that may end together and without an event, or "" for any other error.
+
+    A 403 without a named cause is a missing right. An API server that is still starting also sends it, for a moment.
+    """
+    if isinstance(error, ForbiddenError) and not _OBSTACLE.search(error.message):
+        return "rights"
+    return find_obstacle(error)

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 import structlog
 
 from libdnsapi.api.meta import ObjectKey, ObjectMeta, PartialObject, ResourceType
-from libdnsapi.runtime.errors import ForbiddenError, NotFoundError
+from libdnsapi.runtime.errors import ConflictError, ForbiddenError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 log = structlog.get_logger(__name__)
@@ -58,8 +58,18 @@ async def read_definition(client: Kubernetes, resource: ResourceType) -> Definit
     try:
         found = await client.get(DEFINITIONS, definition_key(resource), metadata_only=True)
     except NotFoundError:
+        await _confirm_unserved(client, resource)
         return Definition(None)
     except ForbiddenError:
         log.warning("cannot tell whether a CRD is being removed: allow this controller to get it")
         return Definition(ObjectMeta())
     return Definition(PartialObject.model_validate_json(found).metadata)
+
+
+async def _confirm_unserved(client: Kubernetes, resource: ResourceType) -> None:
+    """Raise ConflictError if a kind can still be listed. A false 404 for its CRD would keep a deleted record."""
+    try:
+        await client.newest_version(resource)
+    except NotFoundError:
+        return
+    raise ConflictError(409, "Conflict", f"the CRD of {resource.plural} was not found, but they can be listed")

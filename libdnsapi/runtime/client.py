@@ -81,9 +81,11 @@ class KubernetesClient:
         request = HttpRequest("GET", rest.collection_path(resource, namespace), query, accept=accept)
         return await read_page(await self._transport.request(request, LIST_LIMIT))
 
-    async def named(self, resource: ResourceType, name: str) -> list[rest.RawObject]:
-        """Read the objects with this name in all namespaces. A right that is limited to this name is enough."""
-        request = HttpRequest("GET", rest.collection_path(resource, ""), {"fieldSelector": f"metadata.name={name}"})
+    async def named(self, resource: ResourceType, name: str, *, namespace: str = "") -> list[rest.RawObject]:
+        """List the objects with this name. A right that is limited to this name is enough."""
+        request = HttpRequest(
+            "GET", rest.collection_path(resource, namespace), {"fieldSelector": f"metadata.name={name}"}
+        )
         return (await read_page(await self._transport.request(request, LIST_LIMIT))).items
 
     async def newest_version(self, resource: ResourceType, *, namespace: str = "") -> str:

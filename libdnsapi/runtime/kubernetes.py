@@ -58,8 +58,8 @@ class Kubernetes(Protocol):
         """Read one page of a list. Raises GoneError if the continue token is too old."""
         ...
 
-    async def named(self, resource: ResourceType, name: str) -> list[RawObject]:
-        """Read the objects with this name in all namespaces. A right that is limited to this name is enough."""
+    async def named(self, resource: ResourceType, name: str, *, namespace: str = "") -> list[RawObject]:
+        """List the objects with this name. A right that is limited to this name is enough."""
         ...
 
     async def newest_version(self, resource: ResourceType, *, namespace: str = "") -> str:

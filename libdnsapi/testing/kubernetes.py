@@ -154,10 +154,10 @@ class FakeKubernetes:
         items = [listed(document, metadata_only=metadata_only) for document in found[:size]]
         return ListPage(items, str(version), token)
 
-    async def named(self, resource: ResourceType, name: str) -> list[rest.RawObject]:
-        """Read the objects of a name in all namespaces."""
-        self._begin(SentRequest("list", resource, ObjectKey("", name)))
-        found = self._selected(resource, "", "")
+    async def named(self, resource: ResourceType, name: str, *, namespace: str = "") -> list[rest.RawObject]:
+        """Read the objects of a name, by default in all namespaces."""
+        self._begin(SentRequest("list", resource, ObjectKey(namespace, name)))
+        found = self._selected(resource, namespace, "")
         return [listed(document) for document in found if metadata_of(document)["name"] == name]
 
     async def newest_version(self, resource: ResourceType, *, namespace: str = "") -> str:

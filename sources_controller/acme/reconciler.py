@@ -1,7 +1,6 @@
 """Keeps the RecordSets of one namespace and DNS name equal to the keys of its open Challenges."""
 
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -11,7 +10,8 @@ from libdnsapi._acme.placement import record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey, reference_to
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError
+from libdnsapi.runtime._absence import unless_gone
+from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError
 from libdnsapi.runtime.events import Event, EventRecorder
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -93,5 +93,5 @@ class ChallengeReconciler:
             case UpdateTokens(key, patch):
                 self.record_sets.observe(await self.client.merge_patch(RECORD_SETS, key, patch))
             case DeleteTokens(key, version):
-                with suppress(NotFoundError):
+                async with unless_gone(self.client, RECORD_SETS, key):
                     await self.client.delete(RECORD_SETS, key, resource_version=version)

@@ -32,6 +32,7 @@ from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELI
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.runtime import rest
+from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime._admission import unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError, UnavailableError
@@ -240,7 +241,7 @@ class PipelineReconciler:
         annotations: JsonObject = {ALLOW_ADOPTION_ANNOTATION: None, ALLOW_MARKER_ADOPTION_ANNOTATION: None}
         patch: JsonObject = {"metadata": {"annotations": annotations}}
         for zone in sorted(self._permitted.get(pipeline, ())):
-            with contextlib.suppress(NotFoundError):
+            async with unless_gone(self._client, ZONES, zone):
                 await self._client.merge_patch(ZONES, zone, patch)
         self._permitted.pop(pipeline, None)
 

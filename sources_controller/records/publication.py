@@ -22,7 +22,8 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
+from libdnsapi.runtime._absence import forget_if_gone
+from libdnsapi.runtime._admission import find_retry_group, unreachable_webhook
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
     ConflictError,
@@ -134,8 +135,8 @@ class Publication:
         except NamespaceTerminatingError:
             return []
         except (ForbiddenError, InvalidError, TooLargeError) as error:
-            if obstacle := find_obstacle(error):
-                self._outages.trials.note_refusal((host.namespace, obstacle), host)
+            if group := find_retry_group(error):
+                self._outages.trials.note_refusal((host.namespace, group), host)
             if isinstance(action, Create | Update):
                 note = f"the API refused {action.desired.shown}: {error.message}"
                 return _for_all(action.desired, "RecordSetRefused", note)
@@ -222,7 +223,7 @@ class Publication:
         try:
             raw = await self._client.get(RECORD_SETS, key)
         except NotFoundError:
-            self._record_sets.forget(key)
+            await forget_if_gone(self._client, RECORD_SETS, key, self._record_sets)
             return False
         self._record_sets.observe(raw)
         return not RecordSet.model_validate_json(raw).metadata.deleting
@@ -238,10 +239,10 @@ class Publication:
             ).metadata.resource_version
         try:
             await self._client.delete(RECORD_SETS, action.key, uid=action.uid, resource_version=version)
-            # Read what is left of it, so that the cache knows of the deletion before the watch does.
-            self._record_sets.observe(await self._client.get(RECORD_SETS, action.key))
         except NotFoundError:
-            self._record_sets.forget(action.key)
+            await forget_if_gone(self._client, RECORD_SETS, action.key, self._record_sets)
+        else:
+            await self._exists(action.key)  # the cache then knows of the deletion before the watch does
         self._count(action.pipeline, "delete")
         for contributor in action.contributors:
             shown = f"{action.hostname} ({SetKey(action.type, action.identifier)})"

@@ -238,6 +238,14 @@ async def test_objects_of_one_name_are_found_in_all_namespaces(site: Site) -> No
     assert {key.name for key in found} == {"b"}
 
 
+async def test_a_list_of_one_name_in_a_namespace_shows_whether_the_object_exists(site: Site) -> None:
+    await site.create("a")
+    found = await site.client.named(GIZMOS, "a", namespace=site.namespace)
+    assert [item.key for item in found] == [site.key("a")]
+    assert await site.client.named(GIZMOS, "b", namespace=site.namespace) == []
+    assert await site.client.named(GIZMOS, "a", namespace="no-such-namespace") == []
+
+
 async def test_metadata_only_leaves_the_rest_out(site: Site) -> None:
     await site.create(labels={"a": "b"})
     partial = document(await site.client.get(GIZMOS, site.key(), metadata_only=True))

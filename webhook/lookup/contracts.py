@@ -5,10 +5,12 @@ refused. So a Provider or version that is missing in the cache is read from the 
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.versions import Contract
+from libdnsapi.runtime._absence import forget_if_gone
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
@@ -50,9 +52,8 @@ class Contracts:
 
     async def _refresh(self, key: ObjectKey) -> None:
         """Update the cache with the live object. If the API server does not answer, the cached one stays."""
-        try:
-            self._store.observe(await self._client.get(PROVIDERS, key))
-        except NotFoundError:
-            self._store.forget(key)
-        except KubernetesError:
-            return
+        with suppress(KubernetesError):
+            try:
+                self._store.observe(await self._client.get(PROVIDERS, key))
+            except NotFoundError:
+                await forget_if_gone(self._client, PROVIDERS, key, self._store)

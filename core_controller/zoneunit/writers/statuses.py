@@ -28,6 +28,7 @@ from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference
+from libdnsapi.runtime._absence import confirm_gone
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import InvalidError, NotFoundError, UndecodableError
 from libdnsapi.runtime.events import Event, EventRecorder
@@ -208,8 +209,6 @@ class ClaimStatuses:
         self._writing[key] = write
         try:
             await self._write(write)
-        except NotFoundError as error:
-            log.debug("claim is gone", key=str(key), error=str(error))
         except BaseException as error:
             if isinstance(error, InvalidError) and self._is_replaced(write):
                 log.debug("the object was replaced by another with the same name", key=str(key), error=str(error))
@@ -236,7 +235,13 @@ class ClaimStatuses:
             {"op": "test", "path": "/metadata/uid", "value": write.uid},
             {"op": "add", "path": "/status", "value": document},
         ]
-        answer = await self._client.json_patch(RECORD_SETS, write.key, patch, subresource="status")
+        try:
+            answer = await self._client.json_patch(RECORD_SETS, write.key, patch, subresource="status")
+        except NotFoundError as error:
+            if not self._is_replaced(write):
+                await confirm_gone(self._client, RECORD_SETS, write.key)
+            log.debug("claim is gone", key=str(write.key), error=str(error))
+            return
         observe_claim(self._claims, write.key, answer)
         emit(self._recorder, write.events, self._claims)
 

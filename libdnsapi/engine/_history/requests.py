@@ -13,8 +13,8 @@ from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.api.names import GROUP
 from libdnsapi.engine._history.pages import Addition, Page
+from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime.clock import micro_time
-from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 WRITER_LABEL = f"{GROUP}/history-writer"
@@ -103,8 +103,9 @@ class PageRequests:
 
     async def delete(self, zone: ObjectKey, stored: StoredPage) -> None:
         """Delete a page, unless it is gone."""
-        with suppress(NotFoundError):
-            await self._kubernetes.delete(ZONE_HISTORIES, ObjectKey(zone.namespace, stored.name))
+        key = ObjectKey(zone.namespace, stored.name)
+        async with unless_gone(self._kubernetes, ZONE_HISTORIES, key):
+            await self._kubernetes.delete(ZONE_HISTORIES, key)
 
 
 def _stored(raw: bytes) -> StoredPage:

@@ -24,6 +24,7 @@ from libdnsapi.api.names import GROUP
 from libdnsapi.engine._inventory.pages import describe_record_set, divide_entries
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine.adapter import Dialect
+from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime.backoff import doubled
 from libdnsapi.runtime.errors import ForbiddenError, KubernetesError, NotFoundError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -124,8 +125,9 @@ class InventoryWriter:
                 name = _page_name(key, fields["page"])
                 await self._write_page(unit, name, fields, stored.pop(name, None))
         for name in stored:
-            with suppress(NotFoundError):
-                await self._kubernetes.delete(ZONE_INVENTORIES, ObjectKey(key.namespace, name))
+            page_key = ObjectKey(key.namespace, name)
+            async with unless_gone(self._kubernetes, ZONE_INVENTORIES, page_key):
+                await self._kubernetes.delete(ZONE_INVENTORIES, page_key)
 
     async def _describe_pages(self, unowned: Unowned) -> list[JsonObject]:
         entries = []

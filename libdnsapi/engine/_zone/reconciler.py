@@ -136,7 +136,11 @@ class ZoneUnitReconciler:
             try:
                 with caller.round():
                     plan, progress = await self._round(unit)
-            except (NotFoundError, DeferredError):
+            except DeferredError:
+                return Result()
+            except NotFoundError:
+                if key in self._stores.units:
+                    raise  # no event would queue the unit again
                 return Result()
             if plan is None:
                 return Result()

@@ -60,16 +60,17 @@ class WildcardReconciler:
         store = self.challenges.store
         running = [*filter(None, map(store.fitting, store.by_index(OPEN, OPEN)))]
         refused: dict[ObjectKey, str] = {}
+        is_behind = False
         for action in [*plan_copies(self._gather(running))]:
             try:
                 await self._apply(action)
             except (AlreadyExistsError, ConflictError, NotFoundError):
-                continue  # The cache is behind, and its next event queues this again.
+                is_behind = True  # The cache's next event queues this again, unless the answer was false.
             except (ForbiddenError, InvalidError) as error:
                 refused[action.key] = "a quota or policy" if isinstance(error, ForbiddenError) else "as invalid"
         self._refused = refused
         self._wake_waiting_tokens(running)
-        return Result(RETRY if refused else None)
+        return Result(RETRY if refused or is_behind else None)
 
     def _wake_waiting_tokens(self, running: Iterable[Challenge]) -> None:
         """Queue the tokens that wait for copies, and forget those whose Challenge is over."""

@@ -5,6 +5,8 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.runtime._definitions import DEFINITIONS, read_definition
+from libdnsapi.runtime.errors import ConflictError
+from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.kubernetes import FakeKubernetes
 
 
@@ -32,3 +34,10 @@ async def test_a_crd_tells_whether_it_took_an_object(definition: dict | None, fo
         server.seed(DEFINITIONS, {"metadata": metadata | definition})
 
     assert (await read_definition(server, ZONES)).took(ObjectMeta.model_validate(found)) is took
+
+
+async def test_a_crd_does_not_count_as_removed_while_its_kind_can_be_listed() -> None:
+    server = FakeKubernetes()
+    server.fail(Fault(refused(404, "NotFound"), "get", DEFINITIONS))
+    with pytest.raises(ConflictError):
+        await read_definition(server, ZONES)
