@@ -91,7 +91,10 @@ class AwsAccounts(IdentityAdapter[Route53Identity]):
     def release(self, identity: ObjectKey) -> None:
         """Forget an identity that is gone."""
         self._connections.release(identity)
-        self._metrics.calls.callers.forget_caller(str(identity))
+        self._metrics.calls.forget_identity(str(identity))
+        for budgets in self._budgets.values():
+            for series in budgets.series:
+                series.remove_identity(str(identity))
 
     async def aclose(self) -> None:
         """Close all clients. Each one first completes its last call."""
@@ -100,4 +103,7 @@ class AwsAccounts(IdentityAdapter[Route53Identity]):
     def _shared_budgets(self, account_id: str, alias: str) -> Budgets:
         if account_id not in self._budgets:
             self._budgets[account_id] = Budgets(self._limits, self._context.clock, self._metrics.budgets, alias)
-        return self._budgets[account_id]
+        budgets = self._budgets[account_id]
+        for series in budgets.series:
+            series.add_identity(alias)
+        return budgets

@@ -44,6 +44,11 @@ class CallMetrics:
             registry=registry,
         )
 
+    def forget_identity(self, identity: str) -> None:
+        """Remove the series and the caller of a deleted identity."""
+        self.total.remove_by_labels({"identity": identity})
+        self.callers.forget_caller(identity)
+
     @contextmanager
     def counted(self, action: str, identity: str) -> Iterator[CountedCall]:
         """Count the block as one call, and log a denial."""

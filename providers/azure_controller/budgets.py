@@ -59,6 +59,7 @@ class Budgets:
         self._rates = rates
         self.clock = clock
         self._gauges = _WaitsOnly(gauges.metrics, gauges.budget)
+        self.series = self._gauges.series
         self._zones: dict[tuple[str, Operation], TokenBudget] = {}
 
     def of(self, zone_id: str, operation: Operation, *, private: bool) -> TokenBudget:

@@ -13,6 +13,7 @@ from azure_controller.zones import ApiZone, provider_zone
 from libdnsapi.api.azure._identity import AzureIdentity, AzureIdentityStatus, DiscoveredAzureZone
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, refused, unready
 from libdnsapi.engine.adapter import Priority
@@ -55,7 +56,14 @@ class AzureIdentities(RestIdentities[AzureIdentity]):
         if key not in self._subscriptions:
             gauges = self._metrics.budgets.of(str(identity.key))
             self._subscriptions[key] = Budgets(client.budget, self._azure.rates, self._context.clock, gauges)
+        self._subscriptions[key].series.add_identity(str(identity.key))
         return AzureService(client, identity.account, spec.scope, self._subscriptions[key], self._zones)
+
+    def release(self, identity: ObjectKey) -> None:
+        """Forget a deleted identity."""
+        super().release(identity)
+        for budgets in self._subscriptions.values():
+            budgets.series.remove_identity(str(identity))
 
     def _login(self, identity: AzureIdentity, *, cleanup: bool) -> Login:
         if self.refusal(identity) is not None:

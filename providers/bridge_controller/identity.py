@@ -73,6 +73,7 @@ class BridgeIdentities(IdentityAdapter[BridgeIdentity]):
     def release(self, identity: ObjectKey) -> None:
         """Forget a deleted identity."""
         self._unlisted.pop(identity, None)
+        self._metrics.forget_identity(str(identity))
         with suppress(KeyError):
             self._metrics.unlisted_zones.remove(str(identity))
 

@@ -109,6 +109,7 @@ class Accounts(IdentityAdapter[Rfc2136Identity]):
     def release(self, identity: ObjectKey) -> None:
         """Forget an identity that is gone."""
         self._accounts.pop(identity, None)
+        self._metrics.forget_identity(str(identity))
 
 
 ACCEPTED = "The DNS server accepts the TSIG key"

@@ -21,6 +21,10 @@ class Rfc2136Metrics:
         """Register all metrics. Without a registry, create one."""
         self._calls = CallMetrics(registry or CollectorRegistry(), "rfc2136_request", "DNS servers")
 
+    def forget_identity(self, identity: str) -> None:
+        """Remove the series of a deleted identity."""
+        self._calls.forget_identity(identity)
+
     @contextmanager
     def request(self, identity: str, action: str) -> Iterator[None]:
         """Count the block as one request. The outcome of a refused one is its DNS code."""

@@ -32,6 +32,7 @@ from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, a
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.azure_controller.builders import PROFILE, PROVIDERS, alias, scope_of
+from tests.series import list_series
 
 WITH_SECRET = {"secretRef": {"name": "azure", "key": "clientSecret"}}
 WORKLOAD, MANAGED = ({"runtime": {"type": kind}} for kind in ("WorkloadIdentity", "ManagedIdentity"))
@@ -241,3 +242,10 @@ async def test_failures_say_what_happened_and_show_no_secret_or_id(
     assert ObjectKey("platform", "main") in here.doubted
     text = str([shown, world.events, logs, caplog.text, generate_latest(here.registry), world.provider.service])
     assert [secret for secret in secrets if secret in text] == []
+
+
+async def test_the_series_of_an_identity_end_with_it(here: Setting) -> None:
+    await here.adapter.check(identity())
+    assert {"azure_api_calls", "azure_budget_wait_seconds"} <= list_series(here.registry, "platform/")
+    here.adapter.release(identity().key)
+    assert list_series(here.registry, "platform/") == set()

@@ -11,6 +11,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.cloudflare_controller.accounts import OTHER, identity, setting
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN
+from tests.series import list_series
 
 
 async def test_a_users_token_is_ready_in_its_only_account() -> None:
@@ -24,8 +25,10 @@ async def test_a_users_token_is_ready_in_its_only_account() -> None:
         assert found.status.account is not None
         assert (found.status.account.id, found.status.account.type) == (ACCOUNT, "standard")
         assert TOKEN not in found.status.model_dump_json()
+        assert {"cloudflare_api_calls", "cloudflare_budget_tokens"} <= list_series(here.registry, "platform/main")
         here.adapter.release(ObjectKey("platform", "main"))
         assert here.ends() is None
+        assert list_series(here.registry, "platform/main") == set()
 
 
 async def test_a_token_that_belongs_to_an_account_is_verified_there() -> None:

@@ -16,6 +16,7 @@ from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy
 from route53_controller.settings import Route53Settings
 from tests.route53_controller.identity.builders import ROLE, identity
+from tests.series import list_series
 
 SECRET = {"credentials": {"secretRef": {"name": "aws"}}}
 GOOD = {"aws_access_key_id": "AKIAIOSFODNN7EXAMPLE", "aws_secret_access_key": "secret"}
@@ -30,7 +31,8 @@ class World:
         self.secrets = Informer(self.kubernetes, SECRETS, CredentialSecret)
         self.doubted: list[ObjectKey] = []
         secrets = IdentitySecrets({"platform": self.secrets}, "Route 53")
-        context = AdapterContext(secrets, self.clock, CollectorRegistry(), lambda: None, self.doubted.append)
+        self.registry = CollectorRegistry()
+        context = AdapterContext(secrets, self.clock, self.registry, lambda: None, self.doubted.append)
         self.accounts = AwsAccounts(context, Timeouts(), Route53Settings().account_limits, IdentityPolicy())
 
     def put(self, values: dict[str, str], *, encoded: bool = False) -> None:
@@ -137,3 +139,24 @@ async def test_another_identity_of_the_same_name_inherits_no_keys() -> None:
 async def test_a_restart_without_the_secret_names_the_manual_step() -> None:
     error = failure(World().accounts.route53, identity(spec=SECRET), cleanup=True)
     assert "create it again, or clean up by hand" in error.message
+
+
+async def test_the_series_of_a_shared_budget_pass_to_the_next_identity_and_end_with_the_last() -> None:
+    world = World()
+    first = identity()
+    second = first.model_copy(update={"metadata": first.metadata.model_copy(update={"name": "second"})})
+    world.accounts.route53(first)
+    world.accounts.route53(second)
+    all_series = list_series(world.registry, "platform/main")
+    assert {"route53_api_calls", "route53_budget_tokens", "route53_change_budget_rate_share"} <= all_series
+    assert list_series(world.registry, "platform/second") == {"route53_api_calls"}
+
+    world.accounts.release(first.key)
+    assert list_series(world.registry, "platform/main") == set()
+    assert list_series(world.registry, "platform/second") == all_series
+    world.accounts.release(second.key)
+    assert list_series(world.registry, "platform/") == set()
+
+    world.accounts.route53(first)
+    assert list_series(world.registry, "platform/main") == all_series
+    await world.accounts.aclose()

@@ -51,8 +51,11 @@ class Budgets:
 
     def __init__(self, limits: AccountLimits, clock: Clock, metrics: AccountMetrics, name: str) -> None:
         """Start with full budgets. `name` is their name in the metrics."""
-        self.requests = RequestBudget(limits.requests, clock, metrics.requests.of(name))
-        self.changes = ChangeBudget(limits.changes, clock, metrics.changes.of(name))
+        request_gauges = metrics.requests.of(name)
+        change_gauges = metrics.changes.of(name)
+        self.requests = RequestBudget(limits.requests, clock, request_gauges)
+        self.changes = ChangeBudget(limits.changes, clock, change_gauges)
+        self.series = (request_gauges.series, change_gauges.series)
         self._clock = clock
         self._reserved: dict[str, _Reservation] = {}
         self._waiting: dict[str, int] = {}

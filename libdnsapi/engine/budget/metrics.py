@@ -1,9 +1,11 @@
 """The metrics of budgets. A budget has the label `namespace/name` of an identity, never an account id."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from prometheus_client import CollectorRegistry, Gauge, Histogram
+
+from libdnsapi.engine.budget._series import BudgetSeries
 
 WAIT_SECONDS = (0.01, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300)
 
@@ -53,16 +55,23 @@ class BudgetGauges:
 
     metrics: BudgetMetrics
     budget: str
+    series: BudgetSeries = field(init=False, repr=False, compare=False)
+    """Tell it which identities use the budget, so that its series end with the last of them."""
+
+    def __post_init__(self) -> None:
+        """Begin with the identity that the budget is named after."""
+        series = BudgetSeries(self.metrics.tokens, self.metrics.share, self.metrics.wait_seconds, self.budget)
+        object.__setattr__(self, "series", series)
 
     def watch(self, tokens: Callable[[], float]) -> None:
         """Show the current number of tokens whenever the metrics are read. The rate begins at its full value."""
-        self.metrics.tokens.labels(self.budget).set_function(tokens)
+        self.series.show_tokens(tokens)
         self.share(1.0)
 
     def share(self, share: float) -> None:
         """Show the part of the configured rate that is in use."""
-        self.metrics.share.labels(self.budget).set(share)
+        self.series.show_share(share)
 
     def waited(self, group: str, seconds: float) -> None:
         """Record in the metrics how long a call waited for the rate limit."""
-        self.metrics.wait_seconds.labels(self.budget, group).observe(seconds)
+        self.series.note_wait(group, seconds)

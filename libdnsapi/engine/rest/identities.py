@@ -4,7 +4,7 @@ from collections.abc import Hashable
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
 import aiohttp
 
@@ -21,6 +21,9 @@ from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.sessions import open_session
 from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.rest.tokens import AccessToken, FetchToken
+
+if TYPE_CHECKING:
+    from libdnsapi.engine.budget._series import BudgetSeries
 
 CONNECT_SECONDS = 5
 
@@ -39,6 +42,7 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
         self._metrics = RestMetrics(context.registry, self.metrics_prefix, settings.title)
         self._session: aiohttp.ClientSession | None = None
         self._budgets: dict[str, TokenBudget] = {}
+        self._budget_series: dict[str, BudgetSeries] = {}
         self._tokens: dict[ObjectKey, tuple[Hashable, CachedToken]] = {}
 
     def client(self, identity: Identity, key: str, *, cleanup: bool = False) -> RestClient:
@@ -69,14 +73,17 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
         """
         name, settings = sha256(key.encode()).hexdigest(), self._settings
         if name not in self._budgets:
+            gauges = self._metrics.budgets.of(label)
+            self._budget_series[name] = gauges.series
             self._budgets[name] = TokenBudget(
                 settings.title,
                 limits or Limits(settings.requests_per_second, settings.request_burst),
                 self._context.clock,
-                self._metrics.budgets.of(label),
+                gauges,
                 rest=self.rest_seconds,
                 scope=scope,
             )
+        self._budget_series[name].add_identity(label)
         return self._budgets[name]
 
     def is_throttled(self, status: int, body: bytes) -> bool:
@@ -95,7 +102,9 @@ class RestIdentities(IdentityAdapter[IdentityT_contra]):
         """Forget a deleted identity."""
         self.show_expiry(identity, None)
         self._tokens.pop(identity, None)
-        self._metrics.calls.callers.forget_caller(str(identity))
+        self._metrics.calls.forget_identity(str(identity))
+        for series in self._budget_series.values():
+            series.remove_identity(str(identity))
 
     async def aclose(self) -> None:
         """Close the connections."""
