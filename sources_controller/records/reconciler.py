@@ -13,15 +13,16 @@ from libdnsapi._sources.objects.readings import DEFAULT, Reading
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.families import UNEVEN
-from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
+from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot
 from libdnsapi._sources.records.previews import plan_host
 from libdnsapi._sources.records.published import (
-    comes_from,
     contributors_of,
+    group_by_source,
     group_of,
     is_ours,
     is_passive,
     pipeline_key,
+    sources_of,
 )
 from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns._adoption import is_preview
@@ -145,7 +146,8 @@ class HostReconciler:
         final = [action for action in plan.actions if isinstance(action, Delete) and action.rests_on_absence]
         if self._barrier.allows(snapshot.host, {deletion.uid for deletion in final}):
             return False
-        plan.actions = [action for action in plan.actions if action not in final]
+        deferred = {deletion.key for deletion in final}
+        plan.actions = [action for action in plan.actions if isinstance(action, Create) or action.key not in deferred]
         return True
 
     async def _confirm_absences(self, snapshot: HostSnapshot) -> None:
@@ -270,12 +272,15 @@ class HostReconciler:
     def _rivals(self, host: HostKey) -> tuple[RecordSet, ...]:
         """Return the upsert-only RecordSets of a name in other namespaces that an object still asks for."""
         rivals = []
+        asking: dict[str, set[SourceKey]] = {}
         for key in self._record_sets.by_index(KEPT_BY_HOSTNAME, host.hostname):
             if key.namespace == host.namespace:
                 continue
             record_set = self._record_sets.get(key)
-            endpoints = self._endpoints(HostKey(key.namespace, host.hostname))
-            if record_set is not None and any(comes_from(record_set, endpoint.source) for endpoint in endpoints):
+            if key.namespace not in asking:
+                endpoints = self._endpoints(HostKey(key.namespace, host.hostname))
+                asking[key.namespace] = {endpoint.source for endpoint in endpoints}
+            if record_set is not None and not asking[key.namespace].isdisjoint(sources_of(record_set)):
                 rivals.append(record_set)
         return tuple(rivals)
 
@@ -310,8 +315,10 @@ class HostReconciler:
         """Report the end of a warning that changed no record, so that no new status will report it."""
         kept = {*plan.frozen, *(source for source, _ in plan.held), *map(SourceKey.parse, snapshot.unseen)}
         asking = dict.fromkeys(endpoint.source for endpoint in snapshot.endpoints if endpoint.source not in kept)
-        for source in filter(self._events.has_recovered, asking):
-            own = [record_set for record_set in snapshot.existing if comes_from(record_set, source)]
+        recovered = [source for source in asking if self._events.has_recovered(source)]
+        by_source = group_by_source(snapshot.existing) if recovered else {}
+        for source in recovered:
+            own = by_source.get(source, [])
             if not all(is_settled(record_set) or is_passive(record_set) for record_set in own):
                 continue
             for record_set in own:

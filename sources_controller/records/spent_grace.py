@@ -3,13 +3,15 @@
 Only a grace time that ran out counts. An object that is deleted meanwhile may come back, and needs the whole delay.
 """
 
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot
 from libdnsapi._sources.records.successors import wait_for_successors
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
 
 
 def with_spent_grace(
@@ -23,8 +25,9 @@ def with_spent_grace(
     waited |= {
         str(endpoint.source) for endpoint in snapshot.endpoints if endpoint.withheld and endpoint.source in lapsed
     }
+    existing = {record_set.key: record_set for record_set in snapshot.existing}
     for action in actions:
-        if isinstance(action, Delete) and _has_waited(action, snapshot, waited) and _is_delayed(action, snapshot):
+        if isinstance(action, Delete) and _has_waited(action, snapshot, waited) and _is_delayed(action, existing):
             yield replace(action, grace_spent=grace)
         else:
             yield action
@@ -35,9 +38,6 @@ def _has_waited(deletion: Delete, snapshot: HostSnapshot, waited: set[str]) -> b
     return for_its_objects or wait_for_successors(deletion.key) in snapshot.waited
 
 
-def _is_delayed(deletion: Delete, snapshot: HostSnapshot) -> bool:
-    return any(
-        deletion.pipeline.deletion_delay(record_set.zone_key)
-        for record_set in snapshot.existing
-        if record_set.key == deletion.key
-    )
+def _is_delayed(deletion: Delete, existing: Mapping[ObjectKey, RecordSet]) -> bool:
+    record_set = existing.get(deletion.key)
+    return record_set is not None and bool(deletion.pipeline.deletion_delay(record_set.zone_key))

@@ -1,8 +1,9 @@
 """The labels and annotations of a source object, reduced to what a pipeline's selectors can match. Pure."""
 
 import sys
-from collections.abc import Mapping
-from dataclasses import dataclass
+from bisect import bisect_left
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 from typing import Self
 
 from libdnsapi.api._labels import PART_MAX_LENGTH
@@ -17,6 +18,23 @@ class SourceMetadata:
 
     labels: tuple[tuple[str, str], ...] = ()
     annotations: tuple[tuple[str, str], ...] = ()
+    _hash: int = field(init=False, repr=False, compare=False)
+
+    def __post_init__(self) -> None:
+        """Compute the hash once. Each endpoint of the object needs it, and both can be many thousands."""
+        object.__setattr__(self, "_hash", hash((self.labels, self.annotations)))
+
+    def __hash__(self) -> int:
+        """Return the stored hash."""
+        return self._hash
+
+    def pick_labels(self, keys: Iterable[str]) -> dict[str, str]:
+        """Return the labels with these keys, without reading the others."""
+        return _pick(self.labels, keys)
+
+    def pick_annotations(self, keys: Iterable[str]) -> dict[str, str]:
+        """Return the annotations with these keys, without reading the others."""
+        return _pick(self.annotations, keys)
 
     @classmethod
     def read(cls, labels: Mapping[str, str], annotations: Mapping[str, str]) -> Self:
@@ -25,6 +43,15 @@ class SourceMetadata:
         Annotations can contain whole documents, and many objects have the same keys.
         """
         return cls(_pairs(labels), _pairs(annotations))
+
+
+def _pick(pairs: tuple[tuple[str, str], ...], keys: Iterable[str]) -> dict[str, str]:
+    picked = {}
+    for key in keys:
+        place = bisect_left(pairs, (key, ""))
+        if place < len(pairs) and pairs[place][0] == key:
+            picked[key] = pairs[place][1]
+    return picked
 
 
 def _pairs(values: Mapping[str, str]) -> tuple[tuple[str, str], ...]:

@@ -48,11 +48,16 @@ class ObjectFilter:
             return "spec.sources"
         if self.namespaces is not None and source.namespace not in self.namespaces:
             return "spec.namespaces"
-        if self.labels is not None and not self.labels.matches(dict(metadata.labels)):
+        if self.labels is not None and not self.labels.matches(metadata.pick_labels(_list_keys(self.labels))):
             return "spec.labelFilter"
-        if self.annotations is not None and not self.annotations.matches(dict(metadata.annotations)):
-            return "spec.annotationFilter"
-        return None
+        if self.annotations is None:
+            return None
+        is_selected = self.annotations.matches(metadata.pick_annotations(_list_keys(self.annotations)))
+        return None if is_selected else "spec.annotationFilter"
+
+
+def _list_keys(selector: LabelSelector) -> list[str]:
+    return [*selector.match_labels, *(part.key for part in selector.match_expressions)]
 
 
 def object_filter_of(spec: PipelineSpec, running: RunningSources) -> ObjectFilter:

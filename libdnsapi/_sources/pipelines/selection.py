@@ -47,6 +47,8 @@ class PipelineSelection:
             return None
         if endpoint.type not in ALIAS_TYPES or not endpoint.values:
             return endpoint
+        if not self.nets.included and not self.nets.excluded:
+            return endpoint
         values = tuple(value for value in endpoint.values if self.nets.admits(value))
         return replace(endpoint, values=values) if values else None
 

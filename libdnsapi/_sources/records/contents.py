@@ -122,13 +122,23 @@ def _fitting(
         return same
     fitting: list[SourceEndpoint] = []
     refused: list[tuple[SourceKey, str]] = []
+    # Most objects of a crowded name repeat the values of others. Only those that add something are checked.
+    shaping: list[SourceEndpoint] = []
+    values: set[str] = set()
+    ttls: set[int | None] = set()
     for source, own in by_source.items():
-        more = [*fitting, *own]
-        problem = _problem(merged, name, type_, _fields(type_, more, pipeline))
-        if problem is None:
-            fitting = more
-        else:
+        if all(endpoint.options.ttl in ttls and values.issuperset(endpoint.values) for endpoint in own):
+            fitting += own
+            continue
+        problem = _problem(merged, name, type_, _fields(type_, [*shaping, *own], pipeline))
+        if problem is not None:
             refused.append((source, problem))
+            continue
+        fitting += own
+        shaping += own
+        for endpoint in own:
+            values.update(endpoint.values)
+            ttls.add(endpoint.options.ttl)
     if not fitting:
         return same
     for source, problem in refused:

@@ -11,10 +11,10 @@ from libdnsapi._sources.records.keepers import Keepers, is_pinned
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Orphan
 from libdnsapi._sources.records.published import contributors_of, pipeline_key, set_key
-from libdnsapi._sources.records.recordsets import Desired
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
 from libdnsapi._sources.records.succession import Succession
-from libdnsapi._sources.records.successors import find_waiting_successors, wait_for_successors
+from libdnsapi._sources.records.successors import WaitingObjects, wait_for_successors
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi._sources.records.withholding import why_gone
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import (
@@ -24,10 +24,10 @@ from libdnsapi.api.meta import ObjectKey
 
 
 def plan_deletions(
-    plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, keepers: Mapping[ObjectKey, Keepers]
+    plan: HostPlan, snapshot: HostSnapshot, wanted: WantedIndex, keepers: Mapping[ObjectKey, Keepers]
 ) -> None:
     """Add the actions and findings for the RecordSets that no object asks for. The plan has its creations already."""
-    wanted_keys = {new.key for new in wanted.record_sets}
+    wanted_keys = {new.key for new in wanted.desired.record_sets}
     for record_set in snapshot.existing:
         if record_set.metadata.deleting and record_set.key in wanted_keys:
             # It cannot be created again before it is gone. Deleting the others now could leave the name empty.
@@ -35,7 +35,8 @@ def plan_deletions(
 
     created = frozenset(action.desired.key for action in plan.actions if isinstance(action, Create))
     existing = {record_set.key: record_set for record_set in snapshot.existing}
-    succession = Succession(wanted.record_sets, existing, created)
+    succession = Succession(wanted, existing, created)
+    newcomers = WaitingObjects(snapshot.endpoints, wanted, snapshot.table)
     waiting = []
     for old in snapshot.existing:
         if old.key in wanted_keys:
@@ -49,7 +50,7 @@ def plan_deletions(
             continue
 
         # The name must not go dark while a new object waits for its address.
-        if _stays_for_successors(plan, old, snapshot, wanted):
+        if _stays_for_successors(plan, old, snapshot, newcomers):
             continue
         # An edit that is refused must not cost an object the record that it has.
         if refused := find_objects_without_replacement(old, wanted, succession):
@@ -67,7 +68,7 @@ def plan_deletions(
 
 
 def _decide_unwanted(
-    record_set: RecordSet, snapshot: HostSnapshot, wanted: Desired, keepers: Keepers
+    record_set: RecordSet, snapshot: HostSnapshot, wanted: WantedIndex, keepers: Keepers
 ) -> Delete | Orphan | None:
     """Decide about one of our RecordSets that no object asks for. None leaves it as it is."""
     meta = record_set.metadata
@@ -105,16 +106,16 @@ def _decide_unwanted(
     )
 
 
-def _stays_for_successors(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, wanted: Desired) -> bool:
+def _stays_for_successors(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot, newcomers: WaitingObjects) -> bool:
     """Return True if a RecordSet stays for new objects that cannot publish its name yet. Add that wait to the plan."""
     wait = wait_for_successors(old.key)
     if wait in snapshot.waited:
         return False  # Without this limit, the name could point to a given-up address for ever.
-    successors = find_waiting_successors(old, snapshot.endpoints, wanted, snapshot.table)
+    successors = newcomers.find_successors(old)
     if not successors:
         return False
     plan.waits.add(wait)
-    plan.successors |= dict.fromkeys(sorted(successors, key=str), wait)
+    plan.successors |= dict.fromkeys(successors, wait)
     return True
 
 

@@ -1,7 +1,7 @@
 """Decides which RecordSets one name of one namespace should have: routes its endpoints, and merges them. Pure."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from libdnsapi._sources.objects.endpoints import HostKey, MissingValue, SourceEndpoint, SourceKey, interchangeable
 from libdnsapi._sources.objects.waits import Wait
@@ -12,16 +12,26 @@ from libdnsapi._sources.pipelines.unselected import unselected
 from libdnsapi._sources.records.coexistence import note_flattening
 from libdnsapi._sources.records.delegated_names import Placed, drop_delegating_parents
 from libdnsapi._sources.records.families import drop_incomplete_families
+from libdnsapi._sources.records.member_limit import limit_members
 from libdnsapi._sources.records.members import merge_members
 from libdnsapi._sources.records.merged import Content
-from libdnsapi._sources.records.parents import choose_parents, head_start, is_taken_above
+from libdnsapi._sources.records.parents import Parents, choose_parents, head_start, is_taken_above
 from libdnsapi._sources.records.pins import outside_of_pins
 from libdnsapi._sources.records.precedence import rejoined
 from libdnsapi._sources.records.published import standing_in
-from libdnsapi._sources.records.recordsets import Desired, build_record_set, without_refused_tags
+from libdnsapi._sources.records.recordsets import Desired, build_record_sets, without_refused_tags
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+
+
+@dataclass(frozen=True, slots=True)
+class _Way:
+    """Which Zones get the endpoints that are routed to one Zone. It depends only on the name's RecordSets."""
+
+    is_open: bool
+    """False while the name's owner in a parent Zone has priority in this Zone."""
+    parents: Parents
 
 
 def desired(  # noqa: PLR0913 — the parts of a snapshot
@@ -47,17 +57,19 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         zone = placement.zone
         relative = relative_name(host.hostname, zone.domain)
         live = standing_in(pipeline.key, zone.key, existing)
-        merged = merge_members(relative, note_flattening(placement, relative, requests), rejoined(requests), live)
+        asked, over_limit = limit_members(requests, live)
+        result.findings += over_limit
+        merged = merge_members(relative, note_flattening(placement, relative, asked), rejoined(asked), live)
         answering = live + standing_in(pipeline.key, zone.key, deleted)
-        drop_incomplete_families(merged, requests, answering, _waiting_members(result, pipeline), complete=complete)
+        drop_incomplete_families(merged, asked, answering, _waiting_members(result, pipeline), complete=complete)
         result.findings += merged.findings
         result.unreplaced_types |= merged.refused
 
         contents = _select_types(result, pipeline, requests, merged.contents)
-        filtered = _collect_contributors(content for content in merged.contents if content not in contents)
+        types = pipeline.selection.types
+        filtered = _collect_contributors(content for content in merged.contents if content.type not in types)
         result.requests[pipeline.key, zone.key] = [request for request in requests if request.source not in filtered]
-        for content in contents:
-            result.record_sets.append(build_record_set(host, placement, content, requests, existing, naming))
+        result.record_sets += build_record_sets(host, placement, contents, asked, existing, naming)
 
     result.record_sets = [without_refused_tags(result, host, new, existing) for new in result.record_sets]
     _keep_outside_of_pins(result, existing)
@@ -74,6 +86,7 @@ def _group_by_placement(
     """Return each pipeline and Zone that gets the name, with its endpoints. Note in `result` what cannot be routed."""
     groups: dict[tuple[ObjectKey, ObjectKey], Placed] = {}
     other_readers: dict[SourceKey, frozenset[ObjectKey]] = {}
+    ways: dict[tuple[ObjectKey, ObjectKey], _Way] = {}
     for endpoint in endpoints:
         source = endpoint.source
         routing = _route_endpoint(result, endpoint, table)
@@ -82,7 +95,13 @@ def _group_by_placement(
         if routing.held:
             result.unchanged_sources.add(source)
             continue
-        for placement in _with_parents(result, endpoint, routing, existing, waited):
+        placements: list[ZonePlacement] = []
+        for routed in routing.placements:
+            key = routed.pipeline.key, routed.zone.key
+            if key not in ways:
+                ways[key] = _find_way(result, endpoint.name, routed, existing, waited)
+            placements += _with_parents(result, endpoint, routed, ways[key])
+        for placement in placements:
             _, requests = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
             requests.extend(published_as(endpoint, placement.pipeline))
             result.published_in.add((source, placement.pipeline.key))
@@ -147,25 +166,31 @@ def _note_routing(result: Desired, endpoint: SourceEndpoint, routing: Routing) -
         result.accepting_pipelines[source] = _collect_pipelines(routing)
 
 
+def _find_way(
+    result: Desired, name: str, placement: ZonePlacement, existing: Sequence[RecordSet], waited: frozenset[Wait]
+) -> _Way:
+    waits = head_start(placement, existing)
+    parents = choose_parents(name, placement, existing, waited)
+    result.waits |= waits | parents.waits
+    return _Way(waits <= waited and not is_taken_above(placement, existing), parents)
+
+
 def _with_parents(
-    result: Desired, endpoint: SourceEndpoint, found: Routing, existing: Sequence[RecordSet], waited: frozenset[Wait]
+    result: Desired, endpoint: SourceEndpoint, placement: ZonePlacement, way: _Way
 ) -> Iterator[ZonePlacement]:
-    """Yield the Zones that get an endpoint, each followed by its parent Zones that resolvers may still ask."""
-    for placement in found.placements:
-        waits = head_start(placement, existing)
-        if waits <= waited and not is_taken_above(placement, existing):
-            yield placement
-        parents = choose_parents(endpoint.name, placement, existing, waited)
-        result.waits |= waits | parents.waits
-        excluded = [zone for zone in parents.zones if not zone.passes(endpoint.options.pinned_zone_id)]
-        result.findings += [(endpoint.source, finding) for finding in parents.findings if not excluded]
-        for zone in parents.zones:
-            if zone in excluded:
-                result.excluded.append((endpoint, ZonePlacement(placement.pipeline, zone)))
-            elif refusal := policy_refusal(endpoint, placement.pipeline, zone):
-                _note_routing(result, endpoint, Routing((placement,), findings=(refusal,), frozen=(zone,)))
-            else:
-                yield ZonePlacement(placement.pipeline, zone)
+    """Yield the Zone that gets an endpoint, followed by its parent Zones that resolvers may still ask."""
+    if way.is_open:
+        yield placement
+    parents = way.parents
+    excluded = [zone for zone in parents.zones if not zone.passes(endpoint.options.pinned_zone_id)]
+    result.findings += [(endpoint.source, finding) for finding in parents.findings if not excluded]
+    for zone in parents.zones:
+        if zone in excluded:
+            result.excluded.append((endpoint, ZonePlacement(placement.pipeline, zone)))
+        elif refusal := policy_refusal(endpoint, placement.pipeline, zone):
+            _note_routing(result, endpoint, Routing((placement,), findings=(refusal,), frozen=(zone,)))
+        else:
+            yield ZonePlacement(placement.pipeline, zone)
 
 
 def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[ObjectKey]]) -> None:
@@ -176,9 +201,13 @@ def _keep_in_former_pipelines(result: Desired, named: dict[SourceKey, frozenset[
 
 def _keep_outside_of_pins(result: Desired, existing: Sequence[RecordSet]) -> None:
     """Keep the records in Zones that a pin excludes, unless another entry of their object is published there."""
+    if not result.excluded:
+        return
+    published: set[tuple[SourceKey, str, ObjectKey]] = set()
+    for new in result.record_sets:
+        published.update((source, new.type, new.zone) for source in new.contributors)
     for endpoint, old, finding in outside_of_pins(result.excluded, existing):
-        near = (new for new in result.record_sets if new.zone == old.zone_key and endpoint.source in new.contributors)
-        if not any(new.type in interchangeable(old.spec.type) for new in near):
+        if not any((endpoint.source, type_, old.zone_key) in published for type_ in interchangeable(old.spec.type)):
             result.unreplaced_in_zone.add((endpoint.source, old.spec.type, old.zone_key))
             result.findings.append((endpoint.source, finding))
 
@@ -202,7 +231,7 @@ def _select_types(
     by_source = {endpoint.source: endpoint for endpoint in endpoints}
     served = _collect_contributors(selected)
     for content in contents:
-        if content in selected:
+        if content.type in pipeline.selection.types:
             continue
         for source in content.contributors:
             request = replace(by_source[source], type=content.type)

@@ -1,10 +1,12 @@
 """Finds the differences from ExternalDNS that apply to a RecordSet of a preview. Pure."""
 
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import PICKED
 from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint
+from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.merged import Content
 from libdnsapi.api.dns.bodies import RecordType
@@ -26,7 +28,7 @@ def differences_annotation(
     same = [endpoint for endpoint in asked if endpoint.options.routing.identifier == content.identifier]
     found = set(_of_name(placement, same))
     for endpoint in same:
-        found.update(endpoint.options.differences, _of_annotations(endpoint))
+        found.update(endpoint.options.differences, _of_annotations(endpoint.options.metadata))
         found.update(_of_aliases(endpoint, content) if placement.zone.is_route53 else ())
     return {DIFFERENCES_ANNOTATION: ",".join(sorted(found))} if found else {}
 
@@ -49,13 +51,15 @@ def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterat
         yield Difference.TXT_STRINGS
 
 
-def _of_annotations(endpoint: SourceEndpoint) -> Iterator[Difference]:
-    annotations = Annotations(dict(endpoint.options.metadata.annotations))
-    yield from annotations.prefix_differences
+@lru_cache(maxsize=4)  # the names of one object are planned in a row
+def _of_annotations(metadata: SourceMetadata) -> tuple[Difference, ...]:
+    annotations = Annotations(dict(metadata.annotations))
+    found = list(annotations.prefix_differences)
     if annotations.written("ingress-hostname-source") not in (None, *PICKED):
-        yield Difference.INVALID_VALUES
+        found.append(Difference.INVALID_VALUES)
     if any(map(annotations.get, _OURS)) or any(annotations.written(name) not in _EXACT for name in _CHOICES):
-        yield Difference.OWN_ANNOTATIONS
+        found.append(Difference.OWN_ANNOTATIONS)
+    return tuple(found)
 
 
 def _of_aliases(endpoint: SourceEndpoint, content: Content) -> Iterator[Difference]:

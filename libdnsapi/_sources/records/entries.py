@@ -24,6 +24,7 @@ def incomplete_sources(content: Content, asked: Iterable[SourceEndpoint]) -> fro
 
 
 def _origins(content: Content, asked: Iterable[SourceEndpoint]) -> Iterable[SourceEndpoint]:
-    own = (endpoint for endpoint in asked if endpoint.entry_digest and endpoint.source in content.contributors)
+    contributors = set(content.contributors)
+    own = (endpoint for endpoint in asked if endpoint.entry_digest and endpoint.source in contributors)
     key = family(content.type), content.identifier
     return (endpoint for endpoint in own if (family(endpoint.type), endpoint.options.routing.identifier) == key)

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint, SourceKey
+from libdnsapi._sources.records.members import group_by_identifier
 from libdnsapi._sources.records.merged import Content, Merged
 from libdnsapi._sources.records.published import leaves_alias_behind, set_key
 from libdnsapi.api.dns.bodies import RecordType
@@ -47,7 +48,8 @@ def drop_incomplete_families(
         return
     families = _collect_families(members, live, waiting)
     published = _choose_types(families, live, waiting, complete=complete)
-    published |= {member.type for member in members if _is_asked_for(member, endpoints)}
+    by_identifier = group_by_identifier(endpoints)
+    published |= {member.type for member in members if _is_asked_for(member, by_identifier[member.identifier])}
 
     for family in families:
         is_published = family.type in published
@@ -106,7 +108,8 @@ def _choose_types(
 
 def _drop_family(merged: Merged, family: _Family) -> None:
     """Remove the members of a family. An object that is left with nothing keeps the records that it has."""
-    merged.contents = [content for content in merged.contents if content not in family.members]
+    dropped = {member.key for member in family.members}
+    merged.contents = [content for content in merged.contents if content.key not in dropped]
     served: set[SourceKey] = set()
     for content in merged.contents:
         served.update(content.contributors)
@@ -121,10 +124,11 @@ def _is_published(type_: RecordType, live: Sequence[RecordSet]) -> bool:
 
 
 def _is_asked_for(member: Content, endpoints: Sequence[SourceEndpoint]) -> bool:
-    """Return True if a person wrote the member's addresses, or named its family."""
+    """Return True if a person wrote the member's addresses, or named its family. `endpoints` have its identifier."""
+    contributors = set(member.contributors)
     for endpoint in endpoints:
         options = endpoint.options
-        if endpoint.source not in member.contributors or options.routing.identifier != member.identifier:
+        if endpoint.source not in contributors:
             continue
         if endpoint.type is member.type and endpoint.written is not False:
             return True

@@ -3,10 +3,11 @@
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from libdnsapi._sources.records.missing_addresses import find_missing_addresses, warnings
+from libdnsapi._sources.records.missing_addresses import OtherAnswers, find_missing_addresses, warnings
 from libdnsapi._sources.records.plan import HostPlan, HostSnapshot
-from libdnsapi._sources.records.published import contributors_of, pipeline_key
+from libdnsapi._sources.records.published import contributors_of, pipeline_key, sources_of
 from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi._sources.records.withholding import Held, held_by
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
@@ -28,28 +29,36 @@ class Keepers:
 
 
 def find_keepers(
-    plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, record_set: RecordSet, unknown: Collection[str]
+    plan: HostPlan,
+    snapshot: HostSnapshot,
+    wanted: WantedIndex,
+    record_set: RecordSet,
+    unknown: Collection[str],
+    answers: OtherAnswers,
 ) -> Keepers:
     """Return the objects that keep a RecordSet, and add their grace times to the plan.
 
     `unknown` are the objects that keep all their records.
     """
     withheld = held_by(record_set, wanted, snapshot.table)
-    without_address = _keep_address(plan, snapshot, wanted, record_set, withheld)
+    without_address = _keep_address(plan, snapshot, wanted, record_set, withheld, answers)
     for held in withheld:
         plan.held.add(held)
     in_grace_time = {str(source) for source, _ in withheld - snapshot.lapsed}
+    own_unknown = {contributor for contributor in contributors_of(record_set) if contributor in unknown}
     return Keepers(
-        waiting={*unknown, *in_grace_time, *without_address},
-        unreplaced=find_unreplaced_sources(record_set, wanted, pipeline_key(record_set)),
+        waiting={*own_unknown, *in_grace_time, *without_address},
+        unreplaced=find_unreplaced_sources(record_set, wanted.desired, pipeline_key(record_set)),
     )
 
 
-def _keep_address(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired, old: RecordSet, held: set[Held]) -> set[str]:
+def _keep_address(
+    plan: HostPlan, snapshot: HostSnapshot, wanted: WantedIndex, old: RecordSet, held: set[Held], answers: OtherAnswers
+) -> set[str]:
     """Return the objects for which a RecordSet stays until they have an address. Filtered ones are added to `held`."""
     if not snapshot.keeps_addresses:
         return set()
-    missing = find_missing_addresses(old, wanted, snapshot.table, (*snapshot.existing, *snapshot.written_members))
+    missing = find_missing_addresses(old, wanted, snapshot.table, answers)
     held |= missing.filtered
     if not missing.kept:
         return set()
@@ -68,15 +77,15 @@ def find_unreplaced_sources(record_set: RecordSet, wanted: Desired, pipeline: Ob
 
     The replacement is one of this record type, one in this Zone, or one in this pipeline.
     """
+    type_ = record_set.spec.type
+    zone = record_set.zone_key
     sources = set()
-    for source, type_ in wanted.unreplaced_types:
-        if type_ is record_set.spec.type:
-            sources.add(str(source))
-    for source, type_, zone in wanted.unreplaced_in_zone:
-        if type_ == record_set.spec.type and zone == record_set.zone_key:
-            sources.add(str(source))
-    for source, accepting in wanted.accepting_pipelines.items():
-        if pipeline not in accepting:
+    for source in sources_of(record_set):
+        accepting = wanted.accepting_pipelines.get(source)
+        lacks_type = (source, type_) in wanted.unreplaced_types
+        lacks_zone = (source, type_, zone) in wanted.unreplaced_in_zone
+        lacks_pipeline = accepting is not None and pipeline not in accepting
+        if lacks_type or lacks_zone or lacks_pipeline:
             sources.add(str(source))
     return sources
 

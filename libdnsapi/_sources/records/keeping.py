@@ -5,7 +5,7 @@ whose objects are gone yields to one that needs its place. Across namespaces, th
 grace time: an object may be missing only while it is installed again.
 """
 
-from collections.abc import Container
+from collections.abc import Sequence
 
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi._sources.pipelines.model import Pipeline
@@ -29,7 +29,7 @@ from libdnsapi.api.externaldns.names import (
     TAKES_KEPT_ANNOTATION,
     YIELDS_TO_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 
@@ -41,6 +41,8 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
     """
     written = {action.key for action in plan.actions if not isinstance(action, Create)}
     wanted_keys = {new.key for new in wanted.record_sets}
+    present = {*snapshot.unseen, *(str(endpoint.source) for endpoint in snapshot.endpoints)}
+    kept_out = [new for new in snapshot.existing if new.key in wanted_keys and _may_be_kept_out(new)]
     for old in snapshot.existing:
         key = pipeline_key(old)
         pipeline = snapshot.table.get(key) if key is not None else None
@@ -51,8 +53,8 @@ def plan_keeping(plan: HostPlan, snapshot: HostSnapshot, wanted: Desired) -> Non
         if old.key in wanted_keys:
             if _takes_kept(plan, old, pipeline, snapshot):
                 annotations[TAKES_KEPT_ANNOTATION] = "true"
-        elif _may_yield(old, pipeline, snapshot):
-            successor = _find_successor(plan, old, pipeline, snapshot, wanted_keys)
+        elif _may_yield(old, pipeline, snapshot, present):
+            successor = _find_successor(plan, old, pipeline, snapshot, kept_out)
             if successor is not None:
                 plan.actions.append(_build_handover(old, pipeline, snapshot.host.hostname, successor))
                 continue
@@ -68,13 +70,12 @@ def _annotations(pipeline: Pipeline) -> JsonObject:
     return {POLICY_ANNOTATION: policy, YIELDS_TO_ANNOTATION: None, GRACE_SPENT_ANNOTATION: None}
 
 
-def _may_yield(old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:
-    """Return True for an upsert-only RecordSet that has lost all its source objects."""
+def _may_yield(old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, present: set[str]) -> bool:
+    """Return True for an upsert-only RecordSet that has lost all its objects. `present` are those of its name."""
     if pipeline.policy != "upsert-only":
         return False  # Under create-only no record is replaced, and sync has its own rules (`deletions`).
     if not snapshot.complete:
         return False  # Its object may not have been read yet.
-    present = {*snapshot.unseen, *(str(endpoint.source) for endpoint in snapshot.endpoints)}
     if present.intersection(contributors_of(old)):
         return False  # An object that is held, or still asks for the name, must not lose it to another.
     if not still_serves(pipeline, old, snapshot.host.hostname):
@@ -83,18 +84,21 @@ def _may_yield(old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bo
 
 
 def _find_successor(
-    plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, wanted_keys: Container[ObjectKey]
+    plan: HostPlan, old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot, kept_out: Sequence[RecordSet]
 ) -> RecordSet | None:
     """Return the first RecordSet of the same pipeline that may now take the place of one without source objects."""
     # Another namespace gets the name only if nobody here has asked for it during the grace time.
-    if not snapshot.endpoints and _has_waited(plan, old, pipeline, snapshot):
-        candidates = list(snapshot.rivals)
-    else:
-        candidates = [record_set for record_set in snapshot.existing if record_set.key in wanted_keys]
+    is_given_up = not snapshot.endpoints and _has_waited(plan, old, pipeline, snapshot)
+    candidates = snapshot.rivals if is_given_up else kept_out
     for candidate in candidates:
         if pipeline_key(candidate) == pipeline.key and _needs_place(candidate, old, pipeline):
             return candidate
     return None
+
+
+def _may_be_kept_out(new: RecordSet) -> bool:
+    """Return True if a RecordSet has one of the states in which `_needs_place` can be True."""
+    return _says(new, Reason.RECORD_SET_CONFLICT) or _says(new, Reason.PROVIDER_CONFLICT) or is_passive(new)
 
 
 def _needs_place(new: RecordSet, old: RecordSet, pipeline: Pipeline) -> bool:

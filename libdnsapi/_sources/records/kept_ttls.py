@@ -17,5 +17,6 @@ def with_kept_ttl(
     """Add `keepTTL` to an adoption that overwrites, if the provider has that field and no object names a TTL."""
     if zone.provider.name not in _PROVIDERS or adoption.get("whenDifferent") != "Overwrite":
         return adoption
-    own = (endpoint for endpoint in asked if endpoint.source in content.contributors and endpoint.type is content.type)
+    contributors = set(content.contributors)
+    own = (endpoint for endpoint in asked if endpoint.source in contributors and endpoint.type is content.type)
     return adoption if any(endpoint.options.ttl is not None for endpoint in own) else {**adoption, "keepTTL": True}

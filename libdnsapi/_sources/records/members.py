@@ -12,7 +12,7 @@ from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.contents import age, merge
 from libdnsapi._sources.records.merged import Content, Merged
-from libdnsapi._sources.records.published import SetKey, comes_from, has_record, set_key
+from libdnsapi._sources.records.published import SetKey, group_by_source, has_record, set_key
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 
@@ -23,9 +23,7 @@ def merge_members(
     name: str, placement: ZonePlacement, endpoints: Iterable[SourceEndpoint], live: Sequence[RecordSet]
 ) -> Merged:
     """Return the record sets of a relative name, as `merge` does for one identifier."""
-    groups: dict[str, list[SourceEndpoint]] = {}
-    for endpoint in endpoints:
-        groups.setdefault(endpoint.options.routing.identifier, []).append(endpoint)
+    groups = group_by_identifier(endpoints)
     standing: dict[str, list[RecordSet]] = {}
     for record_set in live:
         standing.setdefault(set_key(record_set).identifier, []).append(record_set)
@@ -33,12 +31,15 @@ def merge_members(
     for identifier, record_sets in standing.items():
         if identifier not in groups:
             given_up += record_sets
+    given_up_by_source = group_by_source(given_up)
 
     merged = Merged()
     for identifier, same in groups.items():
         # An object that changes its identifier keeps its precedence and its IPv6 alias.
-        earlier = (old for old in given_up if any(comes_from(old, endpoint.source) for endpoint in same))
-        part = merge(name, placement, same, (*standing.get(identifier, ()), *earlier))
+        earlier: dict[str, RecordSet] = {}
+        for source in dict.fromkeys(endpoint.source for endpoint in same):
+            earlier |= {old.metadata.name: old for old in given_up_by_source.get(source, ())}
+        part = merge(name, placement, same, (*standing.get(identifier, ()), *earlier.values()))
         merged.findings += part.findings
         merged.refused |= part.refused
         for content in part.contents:
@@ -48,9 +49,18 @@ def merge_members(
     return merged
 
 
+def group_by_identifier(endpoints: Iterable[SourceEndpoint]) -> dict[str, list[SourceEndpoint]]:
+    """Return the endpoints of each set identifier. That of a simple record set is empty."""
+    groups: dict[str, list[SourceEndpoint]] = {}
+    for endpoint in endpoints:
+        groups.setdefault(endpoint.options.routing.identifier, []).append(endpoint)
+    return groups
+
+
 def _member(merged: Merged, name: str, content: Content, same: list[SourceEndpoint]) -> Content:
     """Return a record set with the set identifier and routing policy of its oldest source object."""
-    own = sorted((endpoint for endpoint in same if endpoint.source in content.contributors), key=age)
+    contributors = set(content.contributors)
+    own = sorted((endpoint for endpoint in same if endpoint.source in contributors), key=age)
     first, *others = [endpoint for endpoint in own if _gives(endpoint, content.type)] or own
     wish, policy = first.options.routing, first.options.routing.options()
     note = (

@@ -12,11 +12,12 @@ from libdnsapi._sources.objects.endpoints import TARGET_TYPES, MissingValue, Sou
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import route
 from libdnsapi._sources.pipelines.unselected import unselected
-from libdnsapi._sources.records.published import comes_from, competes, is_ready, pipeline_key
+from libdnsapi._sources.records.published import is_ready, pipeline_key
 from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi._sources.records.withholding import Held
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import WarningReason
 
 KEPT_WITHOUT_ADDRESS = WarningReason.KEPT_WITHOUT_ADDRESS.value
@@ -32,15 +33,42 @@ class MissingAddresses:
     """The pipeline no longer selects them. That cause has its own grace time."""
 
 
+@dataclass(slots=True)
+class OtherAnswers:
+    """The Zones in which a RecordSet that stays gives all clients of a name an address."""
+
+    wanted: set[ObjectKey] = field(default_factory=set)
+    """One of ours does, and an object asks for it."""
+    written: set[ObjectKey] = field(default_factory=set)
+    """A member does that a person wrote."""
+
+
+def find_other_answers(wanted: Desired, record_sets: Sequence[RecordSet]) -> OtherAnswers:
+    """Return where a name has an answer. `record_sets` are those of the name, with members that people wrote."""
+    answers = OtherAnswers()
+    if not any(endpoint.lack is MissingValue.ADDRESS for endpoint, _ in wanted.withheld):
+        return answers  # Nothing is kept for a missing address, so nobody asks.
+
+    wanted_keys = {(new.zone, new.key) for new in wanted.record_sets if new.type in TARGET_TYPES}
+    for other in record_sets:
+        if other.spec.type not in TARGET_TYPES or not is_ready(other) or other.metadata.deleting:
+            continue
+        if not _answers_all(other.spec.to_json()):
+            continue
+        # One that nobody asks for does not count. Two such RecordSets must not let each other go.
+        if (other.zone_key, other.key) in wanted_keys:
+            answers.wanted.add(other.zone_key)
+        elif pipeline_key(other) is None:
+            answers.written.add(other.zone_key)
+    return answers
+
+
 def find_missing_addresses(
-    old: RecordSet, wanted: Desired, table: PipelineTable, others: Sequence[RecordSet]
+    old: RecordSet, wanted: WantedIndex, table: PipelineTable, answers: OtherAnswers
 ) -> MissingAddresses:
-    """Return for whom a RecordSet stays. `others` are the RecordSets of its name, with members that people wrote."""
+    """Return for whom a RecordSet stays."""
     missing = MissingAddresses()
-    without_address = []
-    for endpoint, _ in wanted.withheld:
-        if endpoint.lack is MissingValue.ADDRESS and comes_from(old, endpoint.source):
-            without_address.append(endpoint)
+    without_address = [endpoint for endpoint, _ in wanted.list_withheld(old) if endpoint.lack is MissingValue.ADDRESS]
     if not without_address or old.metadata.deleting or old.spec.type not in TARGET_TYPES:
         return missing
 
@@ -49,7 +77,7 @@ def find_missing_addresses(
     pipeline = table.get(key) if key is not None else None
     if pipeline is None or not pipeline.protects(old.zone_key):
         return missing
-    if _is_answered(old, wanted, others):
+    if _is_answered(old, wanted, answers):
         return missing
 
     for endpoint in without_address:
@@ -87,27 +115,13 @@ def _asks(endpoint: SourceEndpoint, pipeline: Pipeline, table: PipelineTable) ->
     return endpoint.is_for(pipeline.reading) and (is_placed or is_unclear)
 
 
-def _is_answered(old: RecordSet, wanted: Desired, others: Sequence[RecordSet]) -> bool:
+def _is_answered(old: RecordSet, wanted: WantedIndex, answers: OtherAnswers) -> bool:
     """Return True if an object with an address replaces a RecordSet, or another RecordSet answers its clients."""
-    wanted_keys = set()
-    for new in wanted.record_sets:
-        if new.zone != old.zone_key or new.type not in TARGET_TYPES:
-            continue
-        if competes(old, new.zone, new.set_key):
-            return True
-        wanted_keys.add(new.key)
-
-    for other in others:
-        if other.zone_key != old.zone_key or other.spec.type not in TARGET_TYPES:
-            continue
-        is_written_member = bool(old.spec.set_identifier) and pipeline_key(other) is None
-        if other.key not in wanted_keys and not is_written_member:
-            continue  # Nobody asks for it either. Two such RecordSets must not let each other go.
-        if not is_ready(other) or other.metadata.deleting:
-            continue
-        if _answers_all(other.spec.to_json()):
-            return True
-    return False
+    if any(new.type in TARGET_TYPES for new in wanted.list_competing(old)):
+        return True
+    if old.zone_key in answers.wanted:
+        return True
+    return bool(old.spec.set_identifier) and old.zone_key in answers.written
 
 
 def _answers_all(spec: JsonObject) -> bool:

@@ -58,25 +58,40 @@ class RecordIdentity:
         return [readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix for suffix in suffixes]
 
 
-def choose_object_name(identity: RecordIdentity, existing: Iterable[RecordSet]) -> str:
-    """Return the name of a wanted RecordSet; `existing` are our RecordSets of its host name."""
-    by_name = {record_set.metadata.name: record_set for record_set in existing}
-    staying = {name: record_set for name, record_set in by_name.items() if not record_set.metadata.deleting}
-    inherited = [name for name in staying if FIRST_OWNER_ANNOTATION in staying[name].metadata.annotations]
-    # An inherited RecordSet has its first owner's name, but may belong to another pipeline now.
-    names = [name for name in identity.names() if name not in inherited] or identity.names()
+class ObjectNames:
+    """Chooses the names of a host's wanted RecordSets."""
 
-    in_use = [name for name in inherited if is_made_for(staying[name], identity)]
-    in_use += [name for name in names if name in staying]
-    if in_use:
-        # A creation whose answer was lost can leave two. The other one is deleted, so choose the one that answers.
-        return max(in_use, key=lambda name: (is_ready(staying[name]), has_record(staying[name])))
+    def __init__(self, existing: Iterable[RecordSet]) -> None:
+        """Index our RecordSets of the host name."""
+        self._by_name = {record_set.metadata.name: record_set for record_set in existing}
+        self._staying = {name: old for name, old in self._by_name.items() if not old.metadata.deleting}
+        self._inherited: set[str] = set()
+        self._inherited_for: dict[RecordIdentity, list[str]] = {}
+        for name, old in self._staying.items():
+            if FIRST_OWNER_ANNOTATION not in old.metadata.annotations:
+                continue
+            self._inherited.add(name)
+            if has_own_name(old):  # a copy serves no identity
+                self._inherited_for.setdefault(identity_of(old), []).append(name)
 
-    if _needs_spare_name(identity, [by_name[name] for name in names if name in by_name], staying.values()):
-        for name in names:
-            if name not in by_name:
-                return name
-    return names[0]
+    def choose(self, identity: RecordIdentity) -> str:
+        """Return the name of a wanted RecordSet."""
+        by_name = self._by_name
+        staying = self._staying
+        # An inherited RecordSet has its first owner's name, but may belong to another pipeline now.
+        names = [name for name in identity.names() if name not in self._inherited] or identity.names()
+
+        in_use = list(self._inherited_for.get(identity, []))
+        in_use += [name for name in names if name in staying]
+        if in_use:
+            # A creation whose answer was lost can leave two. The other one is deleted, so choose the one that answers.
+            return max(in_use, key=lambda name: (is_ready(staying[name]), has_record(staying[name])))
+
+        if _needs_spare_name(identity, [by_name[name] for name in names if name in by_name], staying.values()):
+            for name in names:
+                if name not in by_name:
+                    return name
+        return names[0]
 
 
 def _needs_spare_name(identity: RecordIdentity, deleted: Iterable[RecordSet], staying: Iterable[RecordSet]) -> bool:
@@ -100,11 +115,6 @@ def is_as_made(record_set: RecordSet) -> bool:
     named = CONTRIBUTORS_ANNOTATION in record_set.metadata.annotations
     is_elsewhere = named and not contributors_of(record_set)
     return has_own_name(record_set) and not is_elsewhere
-
-
-def is_made_for(record_set: RecordSet, identity: RecordIdentity) -> bool:
-    """Return True if a RecordSet has this identity, and is no copy."""
-    return identity_of(record_set) == identity and has_own_name(record_set)
 
 
 def first_owner(record_set: RecordSet) -> str:

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from libdnsapi._sources.objects.endpoints import interchangeable
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.routing import route
-from libdnsapi._sources.records.object_names import first_owner, identity_of, is_as_made
+from libdnsapi._sources.records.object_names import RecordIdentity, first_owner, identity_of, is_as_made
 from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot, Mark
-from libdnsapi._sources.records.published import comes_from, has_record, is_live, pipeline_key, set_key
+from libdnsapi._sources.records.published import has_record, is_live, pipeline_key, set_key, sources_of
 from libdnsapi._sources.records.recordsets import Desired
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._labels import hashed
@@ -33,6 +33,7 @@ def plan_inheritances(snapshot: HostSnapshot, wanted: Desired, all_pipelines: Pi
     These actions come before all others. `all_pipelines` also has the previews, which inherit nothing.
     """
     standing = [record_set for record_set in snapshot.existing if not record_set.metadata.deleting]
+    inherited = {identity_of(old) for old in standing if _is_inherited_record(old)}
     wanted_keys = {new.key for new in wanted.record_sets}
     for old in standing:
         key = pipeline_key(old)
@@ -43,7 +44,7 @@ def plan_inheritances(snapshot: HostSnapshot, wanted: Desired, all_pipelines: Pi
             successor = _find_successor(old, key, snapshot)
             if successor is not None and is_as_made(old):
                 yield Mark(old.key, _passed_to(successor, old), old.metadata.resource_version)
-        elif old.key not in wanted_keys and _is_spare(old, pipeline, standing):
+        elif old.key not in wanted_keys and _is_spare(old, pipeline, inherited):
             yield Delete(old.key, old.metadata.uid, old.metadata.resource_version, (), pipeline, old.spec.type)
 
 
@@ -73,17 +74,18 @@ def _would_make(successor: Pipeline, old: RecordSet, snapshot: HostSnapshot) -> 
         was_kept = POLICY_ANNOTATION in old.metadata.annotations and snapshot.complete
         return was_kept and successor.policy != "sync" and successor.covers(snapshot.host.hostname)
 
+    sources = sources_of(old)
     for endpoint in snapshot.endpoints:
         if old_key.type not in interchangeable(endpoint.type):
             continue
-        if endpoint.options.routing.identifier != old_key.identifier and not comes_from(old, endpoint.source):
+        if endpoint.options.routing.identifier != old_key.identifier and endpoint.source not in sources:
             continue  # It asks for another member of the group.
         if any(placement.pipeline is successor for placement in route(endpoint, snapshot.table).placements):
             return True
     return False
 
 
-def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> bool:
+def _is_spare(old: RecordSet, pipeline: Pipeline, inherited: set[RecordIdentity]) -> bool:
     """Return True for a duplicate RecordSet that a pipeline created before it inherited the published one.
 
     A duplicate is deleted under every policy, so it must not be what answers, nor a user's copy.
@@ -92,13 +94,12 @@ def _is_spare(old: RecordSet, pipeline: Pipeline, standing: list[RecordSet]) -> 
         return not is_live(old) and is_as_made(old)
     if has_record(old):
         return False
-    for other in standing:
-        is_inherited = FIRST_OWNER_ANNOTATION in other.metadata.annotations
-        if not is_inherited or not has_record(other):
-            continue
-        if identity_of(other) == identity_of(old) and is_as_made(other):
-            return is_as_made(old)
-    return False
+    return identity_of(old) in inherited and is_as_made(old)
+
+
+def _is_inherited_record(record_set: RecordSet) -> bool:
+    is_inherited = FIRST_OWNER_ANNOTATION in record_set.metadata.annotations
+    return is_inherited and has_record(record_set) and is_as_made(record_set)
 
 
 def _passed_to(successor: Pipeline, old: RecordSet) -> JsonObject:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceEndpoint, interchangeable
 from libdnsapi._sources.pipelines.routing import ZonePlacement
-from libdnsapi._sources.records.published import comes_from, standing_in
+from libdnsapi._sources.records.published import group_by_source, standing_in
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 
@@ -20,10 +20,15 @@ def outside_of_pins(
     excluded: Iterable[Excluded], existing: Sequence[RecordSet]
 ) -> Iterator[tuple[SourceEndpoint, RecordSet, SourceFinding]]:
     """Yield each RecordSet that an endpoint has in an excluded Zone, with the warning for its object."""
+    by_source = group_by_source(existing)
+    # The members that one object asks for would all give the same warnings.
+    distinct = {}
     for endpoint, placement in excluded:
-        for old in standing_in(placement.pipeline.key, placement.zone.key, existing):
-            is_own = comes_from(old, endpoint.source) and old.spec.type in interchangeable(endpoint.type)
-            if is_own and not is_preview(old.spec.adoption):
+        distinct[endpoint.source, endpoint.type, placement.pipeline.key, placement.zone.key] = endpoint, placement
+
+    for endpoint, placement in distinct.values():
+        for old in standing_in(placement.pipeline.key, placement.zone.key, by_source.get(endpoint.source, ())):
+            if old.spec.type in interchangeable(endpoint.type) and not is_preview(old.spec.adoption):
                 note = (
                     f"{endpoint.name}: RecordSet {old.key.name} stays published in Zone {old.zone_key} without updates,"
                     " although the object is pinned to another hosted zone. Correct the pin, or delete the RecordSet"

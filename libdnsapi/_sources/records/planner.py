@@ -23,10 +23,12 @@ from libdnsapi._sources.patches import replacing
 from libdnsapi._sources.records.additions import with_additions
 from libdnsapi._sources.records.deletions import plan_deletions
 from libdnsapi._sources.records.keepers import Keepers, find_keepers, find_unreplaced_sources, is_pinned
+from libdnsapi._sources.records.missing_addresses import find_other_answers
 from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Update
-from libdnsapi._sources.records.published import comes_from, contributors_of, set_key
+from libdnsapi._sources.records.published import SetKey, contributors_of, group_by_source, set_key
 from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
 from libdnsapi._sources.records.refused_tags import REFUSED_TAGS_ANNOTATION
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi._sources.records.withholding import report_unpublished
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
@@ -56,24 +58,27 @@ def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
     """Decide how the published RecordSets of a name become the wanted ones."""
     plan = HostPlan(findings=wanted.findings, waits=wanted.waits, wanted=wanted.record_sets)
     plan.findings += report_unpublished(snapshot.host.hostname, wanted, snapshot.existing, snapshot.table)
-    for source, _, _ in wanted.unreplaced_in_zone:
-        if any(comes_from(record_set, source) for record_set in snapshot.existing):
-            plan.frozen.add(source)
+    if wanted.unreplaced_in_zone:
+        publishing = group_by_source(snapshot.existing)
+        plan.frozen.update(source for source, _, _ in wanted.unreplaced_in_zone if source in publishing)
 
     # It is not known what these objects will get, so all their records stay.
     unknown = snapshot.unseen | {str(source) for source in wanted.unchanged_sources}
     existing = {record_set.key: record_set for record_set in snapshot.existing}
+    index = WantedIndex(wanted)
+    answers = find_other_answers(wanted, (*snapshot.existing, *snapshot.written_members))
     keepers: dict[ObjectKey, Keepers] = {}
     pinned = []
     for key, record_set in existing.items():
-        keepers[key] = find_keepers(plan, snapshot, wanted, record_set, unknown)
+        keepers[key] = find_keepers(plan, snapshot, index, record_set, unknown, answers)
         if not record_set.metadata.deleting and is_pinned(record_set, keepers[key].all):
             pinned.append(record_set)
 
     # Creations and updates come first, so that a name is never without a record.
     created_at = _collect_creation_times(snapshot)
+    in_the_way = _group_by_wanted(pinned, index)
     for new in wanted.record_sets:
-        obstacles = [old for old in pinned if _excludes(old, new)]
+        obstacles = [old for old in in_the_way.get((new.zone, new.set_key), {}).values() if _excludes(old, new)]
         if obstacles:
             blockers = set[str]().union(*(keepers[old.key].all for old in obstacles))
             plan.findings += _report_waiting(new, obstacles, blockers)
@@ -82,8 +87,19 @@ def plan_desired(snapshot: HostSnapshot, wanted: Desired) -> HostPlan:
         else:
             plan.actions.append(Create(new))
 
-    plan_deletions(plan, snapshot, wanted, keepers)
+    plan_deletions(plan, snapshot, index, keepers)
     return plan
+
+
+def _group_by_wanted(
+    pinned: Iterable[RecordSet], index: WantedIndex
+) -> dict[tuple[ObjectKey, SetKey], dict[ObjectKey, RecordSet]]:
+    """Return the RecordSets that stay, by the Zone and key of each wanted one that they compete with."""
+    found: dict[tuple[ObjectKey, SetKey], dict[ObjectKey, RecordSet]] = {}
+    for old in pinned:
+        for new in index.list_competing(old):
+            found.setdefault((new.zone, new.set_key), {})[old.key] = old
+    return found
 
 
 def _excludes(pinned: RecordSet, new: DesiredRecordSet) -> bool:

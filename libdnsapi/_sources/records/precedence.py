@@ -1,13 +1,13 @@
 """Chooses between the targets of several objects at one name: annotated ones win, live records stay. Pure."""
 
-from collections.abc import Container, Iterable
+from collections.abc import Container
 from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.records.coexistence import advise_on_conflict, select_excluded_by_cname
-from libdnsapi._sources.records.published import comes_from, has_record, target_of
+from libdnsapi._sources.records.published import group_by_source, has_record, target_of
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
@@ -55,23 +55,26 @@ def _prefer_written(
     """
     if not writers:
         return endpoints, []
-    left_out = [endpoint for endpoint in endpoints if endpoint.written is False and endpoint.source not in writers]
+    staying: list[SourceEndpoint] = []
+    left_out: list[SourceEndpoint] = []
+    for endpoint in endpoints:
+        if endpoint.written is False and endpoint.source not in writers:
+            left_out.append(endpoint)
+        else:
+            staying.append(endpoint)
+    if not left_out:
+        return endpoints, []
 
-    live_addresses = [record_set for record_set in live if record_set.spec.type in ALIAS_TYPES]
-    ends_live_addresses = any(_contributes(endpoint.source, live_addresses) for endpoint in left_out)
-    writers_are_new = not any(_contributes(writer, live) for writer in writers)
+    with_live_address = group_by_source(record_set for record_set in live if record_set.spec.type in ALIAS_TYPES)
+    ends_live_addresses = any(endpoint.source in with_live_address for endpoint in left_out)
+    writers_are_new = writers.isdisjoint(group_by_source(live))
     writes_only_hosts = all(endpoint.type is RecordType.CNAME for endpoint in endpoints if endpoint.written)
     if ends_live_addresses and writers_are_new and writes_only_hosts:
         return endpoints, []
 
     note = f"{name}: the target set by {min(map(str, writers))} is used, not this object's address"
     finding = SourceFinding("TargetOfAnotherObject", note, warning=False)
-    staying = tuple(endpoint for endpoint in endpoints if endpoint not in left_out)
-    return staying, [(endpoint.source, finding) for endpoint in left_out]
-
-
-def _contributes(source: SourceKey, record_sets: Iterable[RecordSet]) -> bool:
-    return any(comes_from(record_set, source) for record_set in record_sets)
+    return tuple(staying), [(endpoint.source, finding) for endpoint in left_out]
 
 
 def _drop_newcomers(
@@ -81,9 +84,11 @@ def _drop_newcomers(
 
     Only an address from that object's own status replaces it: no person has asked for both.
     """
-    live_hosts = [record_set for record_set in live if target_of(record_set) is not None]
     asking_for_host = {endpoint.source for endpoint in endpoints if endpoint.type is RecordType.CNAME}
-    holders = {source for source in asking_for_host if _contributes(source, live_hosts)}
+    if not asking_for_host or all(endpoint.type is RecordType.CNAME for endpoint in endpoints):
+        return endpoints, []
+    live_hosts = [record_set for record_set in live if target_of(record_set) is not None]
+    holders = asking_for_host.intersection(group_by_source(live_hosts))
     if not holders:
         return endpoints, []
 

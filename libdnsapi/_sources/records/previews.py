@@ -30,8 +30,7 @@ from libdnsapi.api.meta import ObjectKey
 
 def plan_host(snapshot: HostSnapshot) -> HostPlan:
     """Plan the changes to the RecordSets of one host name, both published ones and previews."""
-    marked = tuple(mark_published(endpoint, snapshot.existing) for endpoint in snapshot.endpoints)
-    snapshot = replace(snapshot, endpoints=marked)
+    snapshot = replace(snapshot, endpoints=mark_published(snapshot.endpoints, snapshot.existing))
     real = _leave_out_previews(snapshot)
     wanted = desired(
         snapshot.host,

@@ -97,6 +97,20 @@ def contributors_of(record_set: RecordSet) -> tuple[str, ...]:
     return tuple(part for part in text.split(",") if _is_object_of(part, record_set.metadata.namespace))
 
 
+def sources_of(record_set: RecordSet) -> set[SourceKey]:
+    """Return the keys of the objects that a RecordSet of ours comes from."""
+    return {SourceKey.parse(contributor) for contributor in contributors_of(record_set)}
+
+
+def group_by_source(record_sets: Iterable[RecordSet]) -> dict[SourceKey, list[RecordSet]]:
+    """Return the RecordSets of each object that has any."""
+    found: dict[SourceKey, list[RecordSet]] = {}
+    for record_set in record_sets:
+        for source in sources_of(record_set):
+            found.setdefault(source, []).append(record_set)
+    return found
+
+
 def _is_object_of(contributor: str, namespace: str) -> bool:
     parts = contributor.split("/")
     return len(parts) == 3 and all(parts) and parts[1] == namespace  # noqa: PLR2004 — kind, namespace, name
@@ -134,18 +148,17 @@ def settings_annotation(naming: str) -> dict[str, str]:
 
 
 def comes_from(record_set: RecordSet, source: SourceKey) -> bool:
-    """Whether an object contributes to a RecordSet."""
+    """Whether an object contributes to a RecordSet. This reads all contributors, so use `sources_of` in a loop."""
     return str(source) in contributors_of(record_set)
 
 
 def target_of(record_set: RecordSet) -> str | None:
     """Return the host name that a CNAME or an alias leads to; None for all other record sets."""
-    spec = record_set.spec.to_json()
-    options, cname = spec.get("options"), spec.get("cname")
-    alias = options.get("alias") if isinstance(options, dict) else None
+    spec = record_set.spec
+    alias = spec.options.get("alias") if spec.options else None
     found = alias.get("dnsName") if isinstance(alias, dict) else None
-    if record_set.spec.type is RecordType.CNAME and isinstance(cname, dict):
-        found = cname.get("target")
+    if spec.type is RecordType.CNAME and spec.cname is not None:
+        found = spec.cname.target
     return str(found).removesuffix(".") if found else None
 
 

@@ -5,6 +5,7 @@ A RecordSet lives in the namespace of its source objects.
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
@@ -15,11 +16,12 @@ from libdnsapi._sources.records.adjustments import may_adjust, not_adjusted
 from libdnsapi._sources.records.differences import differences_annotation
 from libdnsapi._sources.records.entries import entries_annotation, incomplete_sources
 from libdnsapi._sources.records.kept_ttls import with_kept_ttl
+from libdnsapi._sources.records.members import group_by_identifier
 from libdnsapi._sources.records.merged import Content
-from libdnsapi._sources.records.object_names import RecordIdentity, choose_object_name
+from libdnsapi._sources.records.object_names import ObjectNames, RecordIdentity
 from libdnsapi._sources.records.parents import needs_delegation
 from libdnsapi._sources.records.pins import Excluded
-from libdnsapi._sources.records.published import SetKey, competes, settings_annotation, standing_in
+from libdnsapi._sources.records.published import SetKey, competes, set_key, settings_annotation, standing_in
 from libdnsapi._sources.records.refused_tags import REFUSED_TAGS_ANNOTATION, refused_tags, tags_refused, without_tags
 from libdnsapi._sources.records.unusual_aliases import alias_refusal
 from libdnsapi.api._domains import relative_name
@@ -43,7 +45,7 @@ from libdnsapi.api.externaldns.names import (
 from libdnsapi.api.meta import JsonObject, ObjectKey
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class DesiredRecordSet:
     """The desired state of a RecordSet."""
 
@@ -59,12 +61,12 @@ class DesiredRecordSet:
     incomplete: frozenset[str] = frozenset()
     """The objects that keep their published values, because one of their entries for this record set is bad."""
 
-    @property
+    @cached_property
     def type(self) -> RecordType:
         """The record type."""
         return RecordType(str(self.spec["type"]))
 
-    @property
+    @cached_property
     def set_key(self) -> SetKey:
         """The type and set identifier."""
         return SetKey(self.type, str(self.spec.get("setIdentifier", "")))
@@ -154,21 +156,49 @@ def _choose_labels(pipeline: Pipeline, content: Content, asked: Sequence[SourceE
     """Return the pipeline's labels, and those that it copies. Of several objects, the first with a label counts."""
     labels = dict(pipeline.labels)
     if pipeline.copied_labels:
-        by_source = {endpoint.source: endpoint.options.metadata.labels for endpoint in asked}
+        by_source = {endpoint.source: endpoint.options.metadata for endpoint in asked}
         for source in reversed(content.contributors):
-            labels |= {key: value for key, value in by_source.get(source, ()) if key in pipeline.copied_labels}
+            labels |= by_source[source].pick_labels(pipeline.copied_labels)
     return labels
 
 
-def build_record_set(
+@dataclass(frozen=True, slots=True)
+class _Surroundings:
+    """What is the same for all RecordSets of a name in one pipeline and Zone."""
+
+    host: HostKey
+    placement: ZonePlacement
+    naming: str
+    object_names: ObjectNames
+    needs_delegation: bool
+
+
+def build_record_sets(
     host: HostKey,
     placement: ZonePlacement,
-    content: Content,
+    contents: Sequence[Content],
     asked: Sequence[SourceEndpoint],
     existing: Sequence[RecordSet],
     naming: str,
+) -> list[DesiredRecordSet]:
+    """Return the RecordSets that publish these contents. `asked` are all endpoints of the name in this placement."""
+    around = _Surroundings(host, placement, naming, ObjectNames(existing), needs_delegation(placement, existing))
+    by_identifier = group_by_identifier(asked)
+    live: dict[SetKey, list[RecordSet]] = {}
+    for record_set in standing_in(placement.pipeline.key, placement.zone.key, existing):
+        live.setdefault(set_key(record_set), []).append(record_set)
+    return [
+        _build_record_set(around, content, by_identifier[content.identifier], live.get(content.key, ()))
+        for content in contents
+    ]
+
+
+def _build_record_set(
+    around: _Surroundings, content: Content, asked: Sequence[SourceEndpoint], live: Sequence[RecordSet]
 ) -> DesiredRecordSet:
-    """Return the RecordSet that publishes a content. `asked` are all endpoints of the name in this placement."""
+    """Return the RecordSet of a content. `asked` have its set identifier, and `live` also its type."""
+    host = around.host
+    placement = around.placement
     pipeline = placement.pipeline
     zone = placement.zone
     spec: JsonObject = {
@@ -186,7 +216,7 @@ def build_record_set(
         host.hostname, content.type, pipeline.owner_id, zone.key, zone.provider, content.identifier
     )
     return DesiredRecordSet(
-        key=ObjectKey(host.namespace, choose_object_name(identity, existing)),
+        key=ObjectKey(host.namespace, around.object_names.choose(identity)),
         pipeline=pipeline,
         zone=zone.key,
         contributors=content.contributors,
@@ -204,13 +234,12 @@ def build_record_set(
             CONTRIBUTORS_ANNOTATION: contributors,
             **differences_annotation(placement, content, asked),
             **entries_annotation(content, asked),
-            **settings_annotation(naming),
+            **settings_annotation(around.naming),
             **({POLICY_ANNOTATION: pipeline.policy} if pipeline.policy != "sync" else {}),
             **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
-            **({NEEDS_DELEGATION_ANNOTATION: "true"} if needs_delegation(placement, existing) else {}),
+            **({NEEDS_DELEGATION_ANNOTATION: "true"} if around.needs_delegation else {}),
         },
         spec=spec,
         incomplete=incomplete_sources(content, asked),
-        refusal=content.refusal
-        or alias_refusal(host.hostname, pipeline, content, standing_in(pipeline.key, zone.key, existing)),
+        refusal=content.refusal or alias_refusal(host.hostname, pipeline, content, live),
     )

@@ -11,28 +11,23 @@ sources, the Zone or the provider refuses.
 from collections.abc import Sequence
 
 from libdnsapi._sources.objects.endpoints import TARGET_TYPES, SourceEndpoint, SourceKey, interchangeable
-from libdnsapi._sources.records.published import comes_from, has_record, is_ready, pipeline_key
-from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
+from libdnsapi._sources.records.published import has_record, is_ready, pipeline_key
+from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi._sources.records.succession import Succession
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
 
-def find_objects_without_replacement(old: RecordSet, wanted: Desired, succession: Succession) -> set[SourceKey]:
+def find_objects_without_replacement(old: RecordSet, wanted: WantedIndex, succession: Succession) -> set[SourceKey]:
     """Return the objects for which a RecordSet must stay, although none asks for it any more."""
-    pipeline = pipeline_key(old)
-    if pipeline is None:
-        return set()
-    requests = wanted.requests.get((pipeline, old.zone_key), [])
-    in_zone = [new for new in wanted.record_sets if new.zone == old.zone_key]
-
     # The name gets a new address, and the old record must not keep that out.
-    if any(new.type in TARGET_TYPES and _is_blocked_by(new, old) for new in in_zone):
+    if any(new.type in TARGET_TYPES and _is_blocked_by(new, old) for new in wanted.list_competing(old)):
         return set()
 
     waiting = set()
-    for source in {request.source for request in requests if comes_from(old, request.source)}:
-        replacements = _find_replacements(old, source, requests, in_zone)
+    for source, requests in wanted.group_requests(old).items():
+        replacements = _find_replacements(old, source, requests, wanted)
         if replacements is None:
             continue  # The object has given up this record.
         if not any(_can_follow(new, old, succession) for new in replacements):
@@ -46,32 +41,23 @@ def _is_blocked_by(new: DesiredRecordSet, old: RecordSet) -> bool:
 
 
 def _find_replacements(
-    old: RecordSet, source: SourceKey, requests: Sequence[SourceEndpoint], in_zone: Sequence[DesiredRecordSet]
+    old: RecordSet, source: SourceKey, requests: Sequence[SourceEndpoint], wanted: WantedIndex
 ) -> list[DesiredRecordSet] | None:
     """Return the RecordSets that an object gets instead of an old one. None if it asks for nothing in its place."""
-    own_requests = [request for request in requests if request.source == source]
     like_types = interchangeable(old.spec.type)
+    zone = old.zone_key
+    given = wanted.list_given_by([source])
 
-    if any(request.type in like_types for request in own_requests):
-        givers = _find_givers(source, own_requests, requests)
-        alike = [new for new in in_zone if new.type in like_types]
-        return [new for new in alike if not givers.isdisjoint(new.contributors)]
+    if any(request.type in like_types for request in requests):
+        if all(request.written is False for request in requests):
+            # Another object's annotation `target` is meant to override the addresses in this object's status.
+            given += wanted.annotated[pipeline_key(old), zone]
+        return [new for new in given if new.zone == zone and new.type in like_types]
 
     # A CNAME that becomes a TXT record, or the reverse, is replaced too.
-    if any(dns_excludes(request.type, old.spec.type) for request in own_requests):
-        return [new for new in in_zone if source in new.contributors]
+    if any(dns_excludes(request.type, old.spec.type) for request in requests):
+        return [new for new in given if new.zone == zone]
     return None
-
-
-def _find_givers(
-    source: SourceKey, own_requests: Sequence[SourceEndpoint], requests: Sequence[SourceEndpoint]
-) -> set[SourceKey]:
-    """Return the objects whose records count as the replacement that one object asks for."""
-    givers = {source}
-    if all(request.written is False for request in own_requests):
-        # Another object's annotation `target` is meant to override the addresses in this object's status.
-        givers |= {request.source for request in requests if request.written}
-    return givers
 
 
 def _can_follow(new: DesiredRecordSet, old: RecordSet, succession: Succession) -> bool:

@@ -11,6 +11,7 @@ such as two primaries, it is deleted when the new one waits there; the provider 
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceKey
@@ -18,15 +19,16 @@ from libdnsapi._sources.pipelines.delegation import delegates, is_above
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.pipelines.status import PASSING
 from libdnsapi._sources.records.published import (
-    comes_from,
     has_record,
     is_live,
     is_passive,
     is_ready,
     pipeline_key,
     set_key,
+    sources_of,
 )
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -38,11 +40,11 @@ _EXCLUSIVE_POLICIES = ("failover", "latencyRegion", "geolocation")
 """A group has at most one member for each value of these options."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Succession:
     """The wanted and the existing RecordSets of one name; `created` are those that this plan creates."""
 
-    wanted: Sequence[DesiredRecordSet]
+    wanted: WantedIndex
     existing: Mapping[ObjectKey, RecordSet]
     created: frozenset[ObjectKey]
 
@@ -92,12 +94,17 @@ class Succession:
         """Report why objects' new records are not published. `waiting` are RecordSets that may not be deleted yet."""
         replaced = [(old, self.successors(old)) for old in waiting]
         replaced += [(old, self._in_its_zone(old)) for old in self.existing.values() if old.metadata.deleting]
+        staying: dict[ObjectKey, set[str]] = {}
+        for old, successors in replaced:
+            if not has_record(old):
+                continue
+            shown = str(set_key(old))
+            for new in successors:
+                staying.setdefault(new.key, set()).add(shown)
+
         findings = []
-        for new in self.wanted:
-            old_types = set()
-            for old, successors in replaced:
-                if new in successors and has_record(old):
-                    old_types.add(str(set_key(old)))
+        for new in self.wanted.desired.record_sets:
+            old_types = staying.get(new.key)
             if not old_types:
                 continue
             cause = _obstacle(self.existing.get(new.key))
@@ -115,17 +122,21 @@ class Succession:
         """Report to objects with a changed set identifier that the pipeline's policy keeps the old RecordSet."""
         if old.metadata.deleting:
             return []
+        own_wanted = self.wanted.by_pipeline.get(pipeline_key(old))
+        if not own_wanted or own_wanted[0].pipeline.policy == "sync":
+            return []
+        pipeline = own_wanted[0].pipeline
+        sources = sources_of(old)
         findings = []
         for new in self._in_its_zone(old) + self._renamed(old):
-            pipeline = new.pipeline
             is_changed = new.set_key.identifier != set_key(old).identifier
-            if is_changed and pipeline.policy != "sync" and pipeline.key == pipeline_key(old):
+            if is_changed and new.pipeline.key == pipeline.key:
                 note = (
                     f"{set_key(old).at(old.spec.name)} stays published: the policy {pipeline.policy} deletes nothing."
                     f" Delete RecordSet {old.key.name} to let {new.set_key} replace it"
                 )
                 findings += [
-                    (source, SourceFinding("KeptByPolicy", note, report_after_delay=not comes_from(old, source)))
+                    (source, SourceFinding("KeptByPolicy", note, report_after_delay=source not in sources))
                     for source in new.contributors
                 ]
         return findings
@@ -134,18 +145,20 @@ class Succession:
         """Report to objects that their RecordSet stays in a Zone that their pipeline no longer uses."""
         if old.metadata.deleting:
             return []
-        sources: set[SourceKey] = set()
-        for new in self.wanted:
-            if new.pipeline.key != pipeline_key(old):
-                continue
-            if old.zone_key not in {zone.key for zone in new.pipeline.zones}:
-                sources.update(source for source in new.contributors if comes_from(old, source))
+        key = pipeline_key(old)
+        own_wanted = self.wanted.by_pipeline.get(key)
+        if not own_wanted or old.zone_key in {zone.key for zone in own_wanted[0].pipeline.zones}:
+            return []
+        sources = set()
+        for source in sources_of(old):
+            if any(new.pipeline.key == key for new in self.wanted.list_given_by([source])):
+                sources.add(source)
 
         note = (
             f"RecordSet {old.key.name} stays published in Zone {old.zone_key} and gets no more updates, because the"
             " pipeline no longer uses that Zone. Delete the RecordSet to remove the record"
         )
-        if any(old.zone_key in dict(new.pipeline.replaced) for new in self.wanted):
+        if any(old.zone_key in dict(wanted[0].pipeline.replaced) for wanted in self.wanted.by_pipeline.values()):
             note = (
                 f"RecordSet {old.key.name} stays in Zone {old.zone_key}, whose zone is gone. See the pipeline's status"
             )
@@ -155,7 +168,7 @@ class Succession:
         ]
 
     def _in_its_zone(self, old: RecordSet) -> list[DesiredRecordSet]:
-        return [new for new in self.wanted if new.key != old.key and new.competes_with(old)]
+        return [new for new in self.wanted.list_competing(old) if new.key != old.key and new.competes_with(old)]
 
     def _renamed(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the members that replace an old member. If some of them conflict with it, return only these."""
@@ -163,11 +176,10 @@ class Succession:
         if not old_key.identifier:
             return []
         later = []
-        for new in self.wanted:
-            if new.zone != old.zone_key or new.type != old_key.type:
-                continue
+        zone = old.zone_key
+        for new in self._list_moved_to(old):
             is_other_member = new.set_key.identifier not in ("", old_key.identifier)
-            if is_other_member and self._moved_to(new, old):
+            if is_other_member and new.zone == zone and new.type == old_key.type:
                 later.append(new)
         conflicting = [new for new in later if needs_place_of(new.spec, old)]
         return conflicting or later
@@ -190,40 +202,45 @@ class Succession:
 
     def _in_other_zones(self, old: RecordSet) -> list[DesiredRecordSet]:
         """Return the successors in another Zone of the same pipeline, or else of one that the object moved to."""
-        of_its_pipeline = [new for new in self.wanted if new.pipeline.key == pipeline_key(old)]
+        of_its_pipeline = self.wanted.by_pipeline.get(pipeline_key(old))
         if not of_its_pipeline:
-            return [new for new in self.wanted if new.zone != old.zone_key and self._moved_to(new, old)]
+            return [new for new in self._list_moved_to(old) if new.zone != old.zone_key]
         if any(new.zone == old.zone_key for new in of_its_pipeline):
             return []  # The name does not leave this Zone.
         return _of_same_visibility(old, of_its_pipeline)
 
-    def _moved_to(self, new: DesiredRecordSet, old: RecordSet) -> bool:
-        """Return True if a source object moved from the old RecordSet to this one, which it requested later.
+    def _list_moved_to(self, old: RecordSet) -> list[DesiredRecordSet]:
+        """Return the RecordSets to which a source object moved from the old one. It requested them later.
 
-        Otherwise the object had both RecordSets, and is only giving one of them up.
+        With any other, the object had both RecordSets, and is only giving one of them up.
         """
-        if not has_record(old) or not any(comes_from(old, source) for source in new.contributors):
-            return False
-        found = self.existing.get(new.key)
-        if found is None:
-            return True
+        if not has_record(old):
+            return []
         before = old.metadata.creation_timestamp
-        after = found.metadata.creation_timestamp
-        return before is not None and after is not None and before < after
+        later = []
+        for new in self.wanted.list_given_by(sources_of(old)):
+            found = self.existing.get(new.key)
+            if found is None:
+                later.append(new)
+                continue
+            after = found.metadata.creation_timestamp
+            if before is not None and after is not None and before < after:
+                later.append(new)
+        return later
 
     def _guards_a_record(self, old: RecordSet) -> bool:
         """Whether deleting a RecordSet can remove a record: its own, or that of a deleted one which waits for it."""
-        return any(
-            has_record(record_set)
-            for record_set in self.existing.values()
-            if record_set is old or record_set.metadata.deleting
-        )
+        return has_record(old) or self._has_deleted_record
+
+    @cached_property
+    def _has_deleted_record(self) -> bool:
+        return any(has_record(record_set) and record_set.metadata.deleting for record_set in self.existing.values())
 
 
 def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
     """Return True if two members cannot be in one group."""
-    policy, place = _policy(spec)
-    old_policy, old_place = _policy(old.spec.to_json())
+    policy, place = _policy(spec.get("options"))
+    old_policy, old_place = _policy(old.spec.options)
     if policy != old_policy:
         return True  # A group has one routing policy.
     if place != old_place:
@@ -233,9 +250,8 @@ def needs_place_of(spec: JsonObject, old: RecordSet) -> bool:
     return spec.get("ttl") != old.spec.ttl  # Members without a place, such as weighted ones, need the same TTL.
 
 
-def _policy(spec: JsonObject) -> tuple[str | None, object]:
+def _policy(found: object) -> tuple[str | None, object]:
     """Return the name of a RecordSet's routing policy option, and its value if that must be unique in the group."""
-    found = spec.get("options")
     options = found if isinstance(found, dict) else {}
     policy = next((name for name in (*_SHARED_POLICIES, *_EXCLUSIVE_POLICIES) if name in options), None)
     return policy, options[policy] if policy in _EXCLUSIVE_POLICIES else None

@@ -8,20 +8,24 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
-from libdnsapi._sources.records.published import comes_from, has_record
+from libdnsapi._sources.records.published import group_by_source, has_record
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason
 
 
-def mark_published(endpoint: SourceEndpoint, existing: Sequence[RecordSet]) -> SourceEndpoint:
-    """Return an endpoint, marked if it is a wildcard of `spec.tls` that one of these RecordSets publishes."""
-    if endpoint.through is None or not endpoint.is_new_tls_wildcard:
-        return endpoint
-    own = [record_set for record_set in existing if comes_from(record_set, endpoint.source)]
-    if all(_was_never_allowed(record_set) for record_set in own):
-        return endpoint
-    return replace(endpoint, through=replace(endpoint.through, is_published=True))
+def mark_published(endpoints: tuple[SourceEndpoint, ...], existing: Sequence[RecordSet]) -> tuple[SourceEndpoint, ...]:
+    """Return the endpoints, with a mark on each wildcard of `spec.tls` that one of these RecordSets publishes."""
+    if not any(endpoint.is_new_tls_wildcard for endpoint in endpoints):
+        return endpoints
+    publishing = group_by_source(record_set for record_set in existing if not _was_never_allowed(record_set))
+    marked = []
+    for endpoint in endpoints:
+        if endpoint.through is not None and endpoint.is_new_tls_wildcard and endpoint.source in publishing:
+            marked.append(replace(endpoint, through=replace(endpoint.through, is_published=True)))
+        else:
+            marked.append(endpoint)
+    return tuple(marked)
 
 
 def _was_never_allowed(record_set: RecordSet) -> bool:

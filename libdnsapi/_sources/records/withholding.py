@@ -13,15 +13,16 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.pipelines.routing import route
-from libdnsapi._sources.records.published import comes_from, pipeline_key, set_key, targets_of
+from libdnsapi._sources.records.published import group_by_source, pipeline_key, set_key, targets_of
 from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi.api.dns.recordset import RecordSet
 
 Held = tuple[SourceKey, WithheldCause]
 """A source object, and the reason why its requested records are withheld."""
 
 
-def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set[Held]:
+def held_by(record_set: RecordSet, wanted: WantedIndex, table: PipelineTable) -> set[Held]:
     """Return the objects for which a RecordSet stays until their grace time is over.
 
     If an object still gets the name, this covers the values that it lost. Otherwise it covers the whole RecordSet.
@@ -31,33 +32,37 @@ def held_by(record_set: RecordSet, wanted: Desired, table: PipelineTable) -> set
     if pipeline is None or pipeline.policy != "sync":
         return set()
 
+    withheld = wanted.list_withheld(record_set)
+    if not withheld:
+        return set()
+
     is_type_left_out = record_set.spec.type not in pipeline.selection.types
+    targets = targets_of(record_set)
     held = set()
-    for endpoint, only_in in wanted.withheld:
+    for endpoint, only_in in withheld:
         cause = endpoint.withheld
         if cause is None or cause.over:
             continue
         # A cause that applies to other pipelines must not delay the deletions of this one.
         if not endpoint.is_for(pipeline.reading) or only_in not in (None, key):
             continue
-        if not comes_from(record_set, endpoint.source):
-            continue
-        loses_all = is_type_left_out or (endpoint.source, key) not in wanted.published_in
-        if loses_all or targets_of(record_set) & set(endpoint.values):
+        loses_all = is_type_left_out or (endpoint.source, key) not in wanted.desired.published_in
+        if loses_all or not targets.isdisjoint(endpoint.values):
             held.add((endpoint.source, cause))
     return held
 
 
-def why_gone(record_set: RecordSet, wanted: Desired) -> str:
+def why_gone(record_set: RecordSet, wanted: WantedIndex) -> str:
     """Return why a RecordSet is deleted."""
-    for endpoint, _ in wanted.withheld:
+    for endpoint, _ in wanted.list_withheld(record_set):
         cause = endpoint.withheld
-        if cause is not None and comes_from(record_set, endpoint.source):
+        if cause is not None:
             return cause.ended or cause.note
 
     own = set_key(record_set)
     replacing = set()
-    for new in wanted.record_sets:
+    candidates = wanted.list_conflicting(own) if own.identifier else wanted.desired.record_sets
+    for new in candidates:
         is_like_it = not own.identifier and new.type in interchangeable(own.type)
         if is_like_it or own.excludes(new.set_key):
             replacing.add(str(new.set_key))
@@ -76,10 +81,13 @@ def report_unpublished(
         if endpoint.source not in first or _rank(endpoint) < _rank(first[endpoint.source]):
             first[endpoint.source] = endpoint
 
-    served = {source for source, _ in wanted.published_in}
+    if not first:
+        return []
+
+    served = {source for source, _ in wanted.published_in}.union(group_by_source(existing))
     findings = []
     for source, endpoint in first.items():
-        if source in served or any(comes_from(record_set, source) for record_set in existing):
+        if source in served:
             continue
         findings += [(source, finding) for finding in _reasons(name, endpoint, table)]
     return findings

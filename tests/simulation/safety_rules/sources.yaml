@@ -142,8 +142,8 @@
   provider: short-races
 - rule: All types of a host wait at the barrier
   function: sources.records.reconciler:HostReconciler._defer_deletions
-  old: plan.actions = [action for action in plan.actions if action not in final]
-  new: plan.actions = [action for action in plan.actions if action not in final[:1]]
+  old: '{deletion.key for deletion in final}'
+  new: '{deletion.key for deletion in final[:1]}'
   provider: pipelines
   seed: 22
 
