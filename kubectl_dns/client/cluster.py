@@ -18,15 +18,18 @@ from urllib.parse import quote, urlencode
 import orjson
 
 from kubectl_dns.client.proxy import proxy
-from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
+from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ConnectionLostError, RequestError
 from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
 
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"
 FIELD_MANAGER = "dnsapi"
 """Our field manager. Its name must not begin with "kubectl", because Flux removes the fields of such managers."""
+MERGE = "application/merge-patch+json"
 PAGE = 1000
 ANSWER_SECONDS = 60
+KIND_SECONDS = 20
+"""The time for a kind of another project. With a dead conversion webhook, the server asks for retries for minutes."""
 SIGN_IN_SECONDS = 600
 """The time for a command's first request. kubectl signs in during it, which may need a person."""
 _SHORTEST_WAIT = 0.1
@@ -47,11 +50,16 @@ class Cluster:
 
     _deadline: float | None = None
     """The monotonic time at which `limit_time` gives up."""
+    _may_sign_in = False
+    """True until the first response, if kubectl may need a person for it."""
+    has_answered = False
+    """True once a request has succeeded. So the server's address and the user's credentials are right."""
 
     def __init__(self, path: Path, first_timeout: float = ANSWER_SECONDS) -> None:
         """Connect at the first request, which may take `first_timeout` seconds."""
         self.path = path
         self._connection = _UnixConnection(path, first_timeout)
+        self._may_sign_in = first_timeout > ANSWER_SECONDS
         self._date: tuple[str, float] | None = None
         """The Date header of the last response, and the monotonic time at which it arrived."""
 
@@ -61,7 +69,7 @@ class Cluster:
         The Date header has whole seconds. It is rounded up, so that no timestamp of the server lies in the future.
         """
         if self._date is None:
-            self.text("/version")
+            self._exchange("GET", "/version", None, "application/json")
         header, arrived = self._date or ("", 0)
         try:
             return parsedate_to_datetime(header).astimezone(UTC) + timedelta(seconds=1 + time.monotonic() - arrived)
@@ -118,21 +126,33 @@ class Cluster:
         self, method: str, path: str, body: object = None, content_type: str = "application/json"
     ) -> ClusterAnswer:
         """Send one request; raises RequestError with the server's own message if it refuses."""
-        return _answer(*self._exchange(method, path, body, content_type))
+        answer = _answer(*self._exchange(method, path, body, content_type))
+        self.has_answered = True
+        return answer
 
     @contextlib.contextmanager
     def limit_time(self, seconds: float) -> Iterator[None]:
-        """Let a request in this block raise RequestError with status 504 if the server is silent for so long."""
-        self._deadline = time.monotonic() + seconds
+        """Let a request in this block raise RequestError with status 504 if the server is silent for so long.
+
+        An outer limit still holds. The user's sign-in is never cut short.
+        """
+        outer = self._deadline
+        if not self._may_sign_in:
+            deadline = time.monotonic() + seconds
+            self._deadline = deadline if outer is None else min(outer, deadline)
         try:
             yield
         finally:
-            self._deadline = None
+            self._deadline = outer
 
     def text(self, path: str) -> str:
-        """Return a response without decoding it, or "" if the server refuses."""
+        """Return a response without decoding it, or "" if there is no such path. Raises RequestError."""
         response, content = self._exchange("GET", path, None, "application/json")
-        return content.decode(errors="replace") if response.status < 400 else ""  # noqa: PLR2004 — HTTP: errors
+        if response.status == NOT_FOUND:
+            return ""
+        if response.status >= HTTPStatus.BAD_REQUEST:
+            _answer(response, content)  # raises the server's message
+        return content.decode(errors="replace")
 
     def _exchange(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
         """Send a request, and again while a busy server asks for that. `kubectl proxy` repeats nothing."""
@@ -157,6 +177,7 @@ class Cluster:
         try:
             self._connection.request(method, path, None if body is None else orjson.dumps(body), headers)
             response = self._connection.getresponse()
+            self._may_sign_in = False
             self._date = response.headers.get("Date", ""), time.monotonic()
             self._connection.limit(self._count_seconds_left())
             return response, response.read()
@@ -164,7 +185,7 @@ class Cluster:
             self._connection.close()
             if isinstance(error, TimeoutError) and self._deadline is not None:
                 raise RequestError("no answer in time", HTTPStatus.GATEWAY_TIMEOUT) from error
-            raise CommandError("the connection to the cluster was lost", str(error)) from error
+            raise ConnectionLostError("the connection to the cluster was lost", str(error)) from error
         finally:
             self._connection.limit(ANSWER_SECONDS)
 

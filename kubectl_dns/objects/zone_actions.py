@@ -2,11 +2,10 @@
 
 from collections.abc import Mapping
 
-from kubectl_dns.client.cluster import Cluster, collection
+from kubectl_dns.client.cluster import MERGE, Cluster, collection
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
-MERGE = "application/merge-patch+json"
 PAUSE = {PAUSED_ANNOTATION: "true"}
 RESUME = {PAUSED_ANNOTATION: None}
 

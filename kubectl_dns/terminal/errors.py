@@ -29,7 +29,12 @@ class CommandError(Exception):
         self.code = code
 
 
+class ConnectionLostError(CommandError):
+    """A request got no response at all."""
+
+
 FORBIDDEN, NOT_FOUND, SERVER_FAULT = 403, 404, 500
+_UNAUTHORIZED, _TOO_SLOW, _TOO_MANY_REQUESTS = 401, 408, 429
 
 
 class RequestError(CommandError):
@@ -40,3 +45,8 @@ class RequestError(CommandError):
         super().__init__(message)
         self.status = status
         self.reason = reason
+
+    @property
+    def is_failure(self) -> bool:
+        """True if the server has not judged the request. That says nothing about objects or rights."""
+        return self.status >= SERVER_FAULT or self.status in {_UNAUTHORIZED, _TOO_SLOW, _TOO_MANY_REQUESTS}

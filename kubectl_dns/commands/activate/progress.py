@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.activate.comparison import find_obstacle
 from kubectl_dns.commands.activate.listing import Switch
 from kubectl_dns.objects import ledgers, reading, zone_actions
@@ -50,6 +51,7 @@ def run_switches(
     """Switch all Zones at once. A failed one loses its confirmation, so that it does not switch later by surprise."""
     runs: dict[ObjectKey, _Run] = {}
     until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, until)
     try:
         for switch in switches:
             runs[switch.key] = _Run(switch)

@@ -158,7 +158,9 @@ def name_unchecked(view: View, zones: Sequence[ObjectKey]) -> Iterator[Note]:
     """Say which warnings may be missing."""
     reader = view.context.reader
     kinds = [kind for kind in KINDS if kind is not CERTIFICATE]
-    unread = [kind.name for kind in kinds if reader.listed(kind.group, kind.resource, "") is None]
+    unread = [kind.name for kind in kinds if reader.is_forbidden(kind, "")]
+    for sentence in reader.describe_failures():
+        yield Note("unanswered", "", sentence)
     if names := ", ".join(unread if view.whole else ["RecordSet", *unread]):
         text = f"Not checked: missing addresses and refusals of objects that you may not list everywhere: {names}."
         yield Note("rights", "", text)

@@ -8,6 +8,7 @@ from dataclasses import asdict
 import click
 
 from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.check import acme_tokens, findings, pipelines, requirements, selectors, solver
 from kubectl_dns.commands.check.time_limits import LimitedCluster
 from kubectl_dns.inputs.options import ConnectionOptions, connected, namespace_of, seconds
@@ -51,7 +52,8 @@ def command(  # noqa: PLR0913 — one argument for each option
         raise click.UsageError("--pre and --rollback-to cannot be used together")
     namespace = namespace_of(connection)
     until = time.monotonic() + seconds("--wait", wait)
-    with connection.open() as cluster:
+    with connection.open() as opened:
+        cluster = PatientCluster(opened, until)
         while True:
             limited = LimitedCluster(cluster)
             if rollback_to:  # it needs every answer, because a gap could hide a hazard
@@ -71,7 +73,7 @@ def command(  # noqa: PLR0913 — one argument for each option
         _show_findings(found)
     failed = results[ExplanationResult.FAIL]
     warned = results[ExplanationResult.WAIT]
-    if limited.lacks_essentials and not failed:
+    if limited.unanswered and not failed:
         output.say("Cannot tell whether dnsapi works, because requests got no answer. Try again.")
         return ExitCode.UNKNOWN
     output.say(f"{output.count(warned, 'warning')}, {failed or 'nothing'} failed.")

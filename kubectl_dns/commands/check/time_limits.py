@@ -7,15 +7,15 @@ so the checks go on in the same way, but name the true cause. The last findings 
 import re
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import datetime
-from http import HTTPStatus
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.client.gaps import UnansweredError
 from kubectl_dns.commands.check import solver
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
-from kubectl_dns.terminal.errors import FORBIDDEN, SERVER_FAULT, RequestError
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.names import API_VERSION
 
 OPTIONAL_SECONDS = 6
@@ -24,7 +24,7 @@ ESSENTIAL_SECONDS = 11
 LEAST_SECONDS = 1
 """The limit once failed requests have used up the others."""
 _ESSENTIAL = frozenset({"leases", "zones", "recordsets"})
-"""Without these, `check` cannot say whether dnsapi works."""
+"""Most findings need these, so they get more time."""
 _FIRST_REQUESTS = frozenset({"/version", f"/apis/{API_VERSION}"})
 """No finding is possible without them, and kubectl may sign in meanwhile."""
 _OBJECTS = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<resource>[^/?]+)")
@@ -41,10 +41,11 @@ class LimitedCluster(Cluster):
         self.unanswered: dict[str, str] = {}
         """The cause for each resource that could not be read."""
 
-    @property
-    def lacks_essentials(self) -> bool:
-        """True if the findings are too few for a verdict."""
-        return not _ESSENTIAL.isdisjoint(self.unanswered)
+    @contextmanager
+    def limit_time(self, seconds: float) -> Iterator[None]:
+        """Add nothing, because each request has its own limit."""
+        del seconds
+        yield
 
     def now(self) -> datetime:
         """Return the API server's time."""
@@ -84,7 +85,7 @@ class LimitedCluster(Cluster):
         except RequestError as error:
             if error.status == FORBIDDEN:
                 self._forbidden.add(resource)
-            if error.status < SERVER_FAULT and error.status != HTTPStatus.TOO_MANY_REQUESTS:
+            if not error.is_failure:
                 raise
             self.unanswered[resource] = error.message
             raise UnansweredError(error.message) from error
@@ -96,7 +97,7 @@ class LimitedCluster(Cluster):
             with self._cluster.limit_time(max(seconds - self._lost_seconds, LEAST_SECONDS)):
                 return self._cluster.request(method, path, body, content_type)
         except RequestError as error:
-            if error.status >= HTTPStatus.TOO_MANY_REQUESTS:
+            if error.is_failure:
                 self._lost_seconds += time.monotonic() - started
             raise
 

@@ -83,7 +83,12 @@ def diagnose(cluster: Cluster, view: View, name: str, type_: str, servers: Seque
     else:
         notes += _describe_free_name(subject.name, view, others, offers)
         code = ExitCode.NO if view.whole and offers else ExitCode.UNKNOWN
-    unread = [kind.name for kind in view.context.reader.unread]
+    reader = view.context.reader
+    if reader.failed:  # an object of such a kind may ask for something else
+        notes += reader.describe_failures()
+        if code is ExitCode.DONE or not (explained or waiting):
+            code = ExitCode.UNKNOWN
+    unread = [kind.name for kind in (*reader.unread, *reader.failed)]
     return Diagnosis(
         subjects.known_part(subject.name), explained, waiting, offers, unread, notes, code, others, unmanaged
     )

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns.client.cluster import Cluster, collection
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.move import permission
 from kubectl_dns.commands.move.selection import Move, add_siblings
 from kubectl_dns.inputs import typed_names
@@ -107,14 +108,14 @@ def _hand_over(cluster: Cluster, moves: Sequence[Move]) -> None:
 
 def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
     """Wait until the old RecordSets are gone and the new ones are live, then remove `adoption` from the new ones."""
-    until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, time.monotonic() + patience)
     for move in moves:
         while (left := reading.find_object(cluster, RecordSet, move.old)) is not None:
-            if time.monotonic() > until:
+            if time.monotonic() > cluster.until:
                 return _report_timeout(move.old, summarise(left.document).message)
             time.sleep(PAUSE_SECONDS)
 
-    until = time.monotonic() + patience
+    cluster.until = time.monotonic() + patience
     for move in moves:
         while True:
             claim = reading.get_object(cluster, RecordSet, move.new)
@@ -122,7 +123,7 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
             if summary.state is State.LIVE:
                 break
             _check_adoption(cluster, claim, summary)
-            if time.monotonic() > until:
+            if time.monotonic() > cluster.until:
                 return _report_timeout(move.new, summary.message)
             time.sleep(PAUSE_SECONDS)
         patch(cluster, "recordsets", move.new, {"spec": {"adoption": None}})

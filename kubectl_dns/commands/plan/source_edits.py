@@ -11,7 +11,7 @@ from kubectl_dns.shared.plans import dry_run, forms, replies
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.plans.spelling import closest
 from kubectl_dns.shared.sources import stored
-from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
+from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi._sources.forecast.outcomes import UNKNOWN_ADDRESS
 from libdnsapi._sources.forecast.reading import ClusterReader, Edits
 from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint, entry_path
@@ -86,7 +86,7 @@ def check_endpoint(cluster: Cluster | None, key: ManifestKey, document: Document
     except TypeError as error:  # such as a number of more than 64 bits
         return [f"it cannot be sent as JSON: {error}"]
     except RequestError as error:
-        if error.status >= SERVER_FAULT:
+        if error.is_failure:
             raise
         return [] if error.status == NOT_FOUND else replies.reasons(error.message)  # the namespace may be new
     return []

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 import click
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
 from kubectl_dns.objects import drift, reading, zone_facts
@@ -41,7 +42,8 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     """
     until = time.monotonic() + seconds("--timeout", timeout)
     request = datetime.now(UTC).isoformat()
-    with connection.open() as cluster:
+    with connection.open() as opened:
+        cluster = PatientCluster(opened, until) if waits else opened
         key = typed_names.zone(cluster, zone, connection)
         before = reading.get_object(cluster, Zone, key)
         called = f"Zone {key}"

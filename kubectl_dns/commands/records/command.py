@@ -25,6 +25,7 @@ from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
@@ -93,7 +94,7 @@ def command(  # noqa: PLR0913 — one argument an option
     unmanaged: bool,
     ask: bool,
     servers: tuple[str, ...],
-) -> None:
+) -> int:
     """List records with their full names, values and states.
 
     PATTERN is a full name, with * for any part of it: '*.shop.example.com'. rset/NAME is one RecordSet. The column
@@ -136,6 +137,7 @@ def command(  # noqa: PLR0913 — one argument an option
     report.print_answer(answer, shape, is_search=bool(points_to), is_filtered=any((pattern, zone, type_)))
     if has_others:
         output.say("For the other namespaces, add --all-namespaces.")
+    return ExitCode.UNKNOWN if answer.failures else ExitCode.DONE
 
 
 def _read_answer(cluster: Cluster, namespace: str, query: Query, tests: Sequence[Test]) -> report.Answer:
@@ -176,8 +178,9 @@ def _excuse_delegated(answer: report.Answer, cluster: Cluster, home: str) -> rep
 
 def _keep_problems(answer: report.Answer, every: "ProblemList", query: Query) -> report.Answer:
     found = listing.keep_problems(answer.found, every)
+    answer = replace(answer, failures=every.failures)
     if query.is_about_record_sets or query.chosen.points_to:
-        return replace(answer, found=found)
+        return replace(answer, found=found, notes=[*answer.notes, *every.failures])
     return replace(answer, found=found, troubles=_choose_problems(every, query.chosen, found))
 
 

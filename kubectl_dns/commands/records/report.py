@@ -35,9 +35,11 @@ class Answer:
     only_unmanaged: bool
     unmanaged: Sequence[ClaimedRecord] = ()
     notes: Sequence[str] = ()
-    """Sentences about the unmanaged records that are not listed."""
+    """Sentences about what is not listed."""
     troubles: "ProblemList | None" = None
     """None without --problems, and with a filter that fits only RecordSets."""
+    failures: Sequence[str] = ()
+    """The sentences about kinds that the API server did not list."""
 
     @property
     def shown(self) -> list[ClaimedRecord]:
@@ -78,7 +80,9 @@ def print_answer(answer: Answer, shape: str, *, is_search: bool, is_filtered: bo
 
     if shape == "json":
         return
-    if has_no_problems:
+    if has_no_problems and answer.failures:
+        output.say(f"Cannot tell whether there are problems in {answer.namespace or 'any namespace'}. Try again.")
+    elif has_no_problems:
         _say_no_problems(answer.troubles, answer.namespace, is_filtered=is_filtered or answer.troubles is None)
     else:
         _say_counts(answer)

@@ -9,6 +9,7 @@ from functools import partial
 import click
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.restore import finishing, loading, next_steps
 from kubectl_dns.commands.restore.review import Action, Change, Review, read_reviews
 from kubectl_dns.commands.restore.taking_over import RestoreDialogue
@@ -238,9 +239,10 @@ def _read_file(file: str) -> bytes:
 
 def _await_reviews(dialogue: RestoreDialogue, only: Collection[ObjectKey] = ()) -> list[Review]:
     until = time.monotonic() + dialogue.patience
+    cluster = PatientCluster(dialogue.cluster, until)
     is_first = True
     while True:
-        found = read_reviews(dialogue.cluster, dialogue.namespace)
+        found = read_reviews(cluster, dialogue.namespace)
         if only:
             found = [review for review in found if review.ledger.key in only]
         is_settled = all(review.lacks_zone or review.obstacle or review.is_complete for review in found)

@@ -43,6 +43,8 @@ class Snapshot:
     """What the list of problems could not see."""
     untold: Sequence[str]
     """The names of which the user cannot see whether they are problems."""
+    has_failed_kinds: bool
+    """True if the API server did not list a kind of source objects."""
     zones: Sequence[ListedZone] | None
     grants: Sequence[Grant] | None
     limits: Sequence[str]
@@ -96,6 +98,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         problems=troubles.items,
         unchecked=troubles.unseen,
         untold=troubles.untold,
+        has_failed_kinds=bool(troubles.failures),
         zones=listed,
         grants=granted if has_grants else None,
         limits=[*_limits(view, found, is_narrowed=cluster.is_narrowed)],

@@ -3,10 +3,12 @@
 import time
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 
 import click
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.wait import report
 from kubectl_dns.commands.wait.arguments import Awaited, read_names
 from kubectl_dns.commands.wait.poll import Poll
@@ -15,6 +17,7 @@ from kubectl_dns.commands.wait.survey import Survey
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive
+from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -96,8 +99,12 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace = namespace_of(connection)
     begun = time.monotonic()
     until = begun + seconds("--timeout", timeout)
-    with connection.open() as cluster:
-        awaited = _read_files(cluster, files, namespace) if files else read_names(cluster, names, namespace)
+    with connection.open() as opened:
+        cluster = PatientCluster(opened, until)
+        if files:
+            awaited = _read_files(cluster, files, namespace)
+        else:
+            awaited = cluster.repeat(lambda: read_names(cluster, names, namespace))
         awaited.selector = selector
         ending = _wait(cluster, awaited, namespace, Goal(goal), servers, until)
         rows = report.add_problems(cluster, ending.rows)
@@ -112,14 +119,14 @@ def command(  # noqa: PLR0913 — one argument an option
     return ending.code
 
 
-def _read_files(cluster: Cluster, files: Sequence[str], namespace: str) -> Awaited:
+def _read_files(cluster: PatientCluster, files: Sequence[str], namespace: str) -> Awaited:
     from kubectl_dns.commands.wait.files import read_files  # noqa: PLC0415 — slow imports that the other ways do not need
 
     return read_files(cluster, files, namespace)
 
 
 def _wait(
-    cluster: Cluster, awaited: Awaited, namespace: str, goal: Goal, servers: Sequence[str], until: float
+    cluster: PatientCluster, awaited: Awaited, namespace: str, goal: Goal, servers: Sequence[str], until: float
 ) -> _Ending:
     """Poll until the result is known, or the monotonic clock has reached `until`."""
     survey = Survey(awaited, namespace)
@@ -127,18 +134,30 @@ def _wait(
     zones: set[ObjectKey] = set()
     rows: list[Row] = []
     changed_at = time.monotonic()
+    reader = SourceReader(cluster, skips_failed_kinds=True)
+
+    def look(*, is_stalled: bool) -> tuple[Poll, list[Row]]:
+        nonlocal reader
+        reader = reader.renew()
+        poll = Poll(cluster, reader, goal, servers, is_stalled=is_stalled)
+        return poll, survey.list_rows(poll)
+
     while True:
+        outages = cluster.repetitions
         started = time.monotonic()
         is_settled = started >= changed_at + SETTLE_SECONDS
         # A RecordSet on its way may be what answers for another object's name.
         is_writing = any(row.record_set is not None and row.state is State.PENDING for row in rows)
-        poll = Poll(cluster, goal, servers, is_stalled=is_settled and not is_writing)
         before = _list_progress(rows)
-        rows = survey.list_rows(poll)
+        poll, rows = cluster.repeat(partial(look, is_stalled=is_settled and not is_writing))
         if not rows and not awaited.selector and goal is not Goal.GONE:
             raise CommandError("no object in these files asks for a name that dnsapi publishes", *poll.notes)
         zones.update(row.record_set.zone_key for row in rows if row.record_set)
-        if _list_progress(rows) != before:
+        # In an outage the controllers could not write either, so their time begins anew.
+        was_interrupted = cluster.repetitions != outages
+        if was_interrupted:
+            started = time.monotonic()
+        if was_interrupted or _list_progress(rows) != before:
             changed_at = started
             is_settled = False
             if poll.is_stalled:  # a new cause gets its time too
@@ -146,8 +165,10 @@ def _wait(
 
         now = time.monotonic()
         code = decide(rows, goal, is_settled=is_settled, is_late=now >= until)
-        if code is not None:
-            return _Ending(code, rows, poll.notes, zones)
+        # A kind that failed in this poll may tell in the next.
+        may_learn_more = code is ExitCode.UNKNOWN and bool(reader.failed) and now < until
+        if code is not None and not may_learn_more:
+            return _Ending(code, rows, [*poll.notes, *reader.describe_failures()], zones)
         progress.show(rows)
         time.sleep(min(max(PAUSE_SECONDS, PAUSE_PER_POLL * (now - started)), until - now))
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.wait.arguments import Awaited, Need
 from kubectl_dns.objects import availability
 from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, SourceName
@@ -16,7 +17,7 @@ from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
 
 
-def read_files(cluster: Cluster, paths: Sequence[str], namespace: str) -> Awaited:
+def read_files(cluster: PatientCluster, paths: Sequence[str], namespace: str) -> Awaited:
     """Return what to wait for. Most Services ask for no name, and must not hold up the others."""
     found = manifests.read(paths, namespace)
     _check_names(found)
@@ -28,7 +29,7 @@ def read_files(cluster: Cluster, paths: Sequence[str], namespace: str) -> Awaite
         awaited.objects[SourceName(*key)] = Need.NAMED
 
     keys = [SourceKey(*key) for key in manifests.source_keys(found) if key.kind != DNS_ENDPOINT.name]
-    asking = _find_asking(cluster, found, keys) if keys else set()
+    asking = cluster.repeat(lambda: _find_asking(cluster, found, keys)) if keys else set()
     for source in keys:
         need = Need.IN_FILE if source in asking else Need.NONE
         awaited.objects[SourceName(source.kind, source.namespace, source.name)] = need
@@ -53,6 +54,7 @@ def _list_record_sets(found: Manifests) -> list[ObjectKey]:
 def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> set[SourceKey]:
     """Return the objects whose manifests ask for a name of ours."""
     edits = {(resource.group, resource.plural): documents for resource, documents in found.inputs.items()}
-    forecaster = Forecaster(SourceReader(cluster), [], availability.PlaceReader(cluster).read, edits)
+    reader = SourceReader(cluster, skips_failed_kinds=True)
+    forecaster = Forecaster(reader, [], availability.PlaceReader(cluster).read, edits)
     outcomes = forecaster.predict(keys).outcomes
     return {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}

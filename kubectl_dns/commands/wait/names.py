@@ -108,6 +108,11 @@ class _Hosts:
 
     def add_requests(self, name: str, rows: Sequence[Row]) -> list[Row]:
         """Return the rows of a name's RecordSets, corrected by what the objects ask for."""
+        # An object of a kind that failed may want more of the name. The poll is repeated.
+        failures = [*self._poll.reader.failed.values()]
+        if failures and not _has_address_by_hand(rows):
+            raise failures[0]
+
         asked: list[Row] = []
         for request in self._requests.get(name, ()):
             asked += self._judge_request(request)
@@ -137,13 +142,17 @@ class _Hosts:
 
     def _note_unread_kinds(self, name: str, rows: Sequence[Row]) -> None:
         """Say if an object that the user may not see could want more of a name than its RecordSets give."""
-        record_sets = [row.record_set for row in rows if row.record_set is not None]
-        is_by_hand = not any(map(marks.contributors, record_sets))
-        has_address = any(claim.spec.type in ADDRESS_TYPES for claim in record_sets)
         unread = ", ".join(kind.name for kind in self._poll.reader.unread)
-        if unread and not (has_address and is_by_hand):
+        if unread and not _has_address_by_hand(rows):
             note = f"Cannot tell whether these ask for {name}, because you may not list them in {self._namespace}"
             self._poll.notes.append(f"{note}: {unread}.")
+
+
+def _has_address_by_hand(rows: Sequence[Row]) -> bool:
+    record_sets = [row.record_set for row in rows if row.record_set is not None]
+    is_by_hand = not any(map(marks.contributors, record_sets))
+    has_address = any(claim.spec.type in ADDRESS_TYPES for claim in record_sets)
+    return is_by_hand and has_address
 
 
 def _keep_leaving(text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:

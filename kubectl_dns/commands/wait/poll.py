@@ -23,13 +23,15 @@ MOST_GETS = 10
 class Poll:
     """Reads the cluster for one round of `wait`."""
 
-    def __init__(self, cluster: Cluster, goal: Goal, servers: Sequence[str], *, is_stalled: bool) -> None:
+    def __init__(
+        self, cluster: Cluster, reader: SourceReader, goal: Goal, servers: Sequence[str], *, is_stalled: bool
+    ) -> None:
         """With `is_stalled`, the controllers have had their time to write what is missing."""
         self.cluster = cluster
         self.goal = goal
         self.servers = servers
         self.is_stalled = is_stalled
-        self.reader = SourceReader(cluster)
+        self.reader = reader
         self.record_sets = reading.ModelReader(cluster, RecordSet)
         self.notes: list[str] = []
         """What the user is told before the rows, if this poll is the last."""

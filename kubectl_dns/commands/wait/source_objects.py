@@ -129,6 +129,8 @@ def _read_objects(poll: Poll, needs: Needs) -> tuple[dict[SourceName, Source], s
     for name, namespace in {(key.kind, key.namespace) for key in needs}:
         kind = BY_NAME[name]
         listed = poll.reader.listed(kind.group, kind.resource, namespace)
+        if kind in poll.reader.failed:
+            raise poll.reader.failed[kind]
         if not listed and kind is DNS_ENDPOINT:
             stored.listed(poll.cluster, namespace)  # raises the error with the chart value, or with the missing right
         if listed is None:

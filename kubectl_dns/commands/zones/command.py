@@ -19,6 +19,7 @@ from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
+from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
@@ -31,7 +32,7 @@ GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")
 @output_option("table", "json", "yaml", "name")
 @all_namespaces
 @connected
-def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, shape: str) -> None:
+def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, shape: str) -> int:
     """List Zones with their domains, how many of their records are live, and what needs attention.
 
     For one namespace, it also lists the names and types that the namespace may use in the Zones of other namespaces. It
@@ -46,10 +47,11 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         if shape != "name":
             found = _read_problems(cluster, namespace_of(connection), namespace, listed, ask=ask)
             listed = listing.with_problems(listed, found)
+    code = ExitCode.UNKNOWN if found.failures else ExitCode.DONE
     if shape == "json":
         lists = {"items": [zone.as_json() for zone in listed], "grants": [grant.as_json() for grant in granted]}
         output.document("ZoneList", {**lists, **found.as_json(), "namespaces": [namespace or "*"]})
-        return
+        return code
     if shape == "name":
         for zone in listed:
             output.line(str(zone.key))
@@ -61,6 +63,7 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         _say_followers(listed, granted)
         _say_problems(found, listed, namespace)
     _say_counts(listed, granted, namespace)
+    return code
 
 
 def _say_counts(listed: Sequence[ListedZone], granted: Sequence[Grant], namespace: str) -> None:
@@ -93,7 +96,7 @@ def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: s
         is_own = namespace and all(problem.subject.namespace == namespace for problem in found.items)
         command = spell_dns("records", problems=True, namespace=namespace if is_own else "", all_namespaces=not is_own)
         output.say(f"{output.count(len(found.items), 'problem')}: {command}")
-    if listed or found.items or found.doubts:  # a mere list of grants says nothing of health
+    if listed or found.items or found.doubts or found.failures:  # a mere list of grants says nothing of health
         for sentence in found.unseen:
             output.say(sentence)
 

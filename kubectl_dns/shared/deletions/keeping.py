@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import claims, reading, waiting, zone_facts
 from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.models import Namespace, RecordSet, Zone
@@ -51,6 +52,7 @@ class Hold:
 def find_hold(cluster: Cluster, key: ObjectKey, patience: float) -> Hold:
     """Return the held deletions once Zone and RecordSets agree. Raises CommandError after `patience` seconds."""
     until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, until)
     is_first = True
     while True:
         zone = reading.get_object(cluster, Zone, key)

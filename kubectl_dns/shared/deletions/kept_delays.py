@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import ledgers, reading, zone_facts
 from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
 from kubectl_dns.objects.ledgers import Ledger, Row
@@ -83,18 +84,18 @@ def keep_waiting(cluster: Cluster, key: ObjectKey, waiting: Waiting, patience: f
     if not waiting.count:
         return 0
     asked = waiting.entries
-    until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, time.monotonic() + patience)
     while (zone := reading.find_object(cluster, Zone, key)) is not None:
         add_to_request(cluster, zone, asked, waiting.entries - asked)
         if waiting.ids:
             pending = _find_pending(cluster, key, asked)
             if pending != asked:
                 asked = pending
-                until = time.monotonic() + patience
+                cluster.until = time.monotonic() + patience
             left = len(asked)
         else:
             left = _count_left(cluster, zone, waiting)
-        if not left or time.monotonic() > until:
+        if not left or time.monotonic() > cluster.until:
             return left
         time.sleep(PAUSE_SECONDS)
     return 0

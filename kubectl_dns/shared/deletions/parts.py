@@ -9,6 +9,7 @@ from hashlib import sha256
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import ledgers, reading, unclaimed, waiting
 from kubectl_dns.objects.choices import NEEDS_LEDGER, Only
 from kubectl_dns.objects.claimed_record import KEPT
@@ -100,12 +101,12 @@ def _choose_unused_time(cluster: Cluster, zone: Zone, deletions: list[_Candidate
 def submit_part(cluster: Cluster, key: ObjectKey, part: Part) -> None:
     """Ask core for this part, and wait until the ledger has it. Raises CommandError if core makes no progress."""
     before = 0
-    until = 0.0
+    cluster = PatientCluster(cluster, time.monotonic() + PATIENCE_SECONDS)
     while left := advance_request(cluster, key, part):
         if left != before:
             before = left
-            until = time.monotonic() + PATIENCE_SECONDS
-        if time.monotonic() >= until:
+            cluster.until = time.monotonic() + PATIENCE_SECONDS
+        if time.monotonic() >= cluster.until:
             hint = f"The request stays in the Zone. Check that core runs and is up to date: {spell_dns('check')}"
             raise CommandError("core has not answered for all deletions", hint, code=ExitCode.TIMEOUT)
         time.sleep(keeping.PAUSE_SECONDS)

@@ -9,6 +9,7 @@ from collections.abc import Collection
 from collections.abc import Set as AbstractSet
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_actions import patch
@@ -26,7 +27,7 @@ CONFLICT = 409
 def release(cluster: Cluster, key: ObjectKey, uids: Collection[str], patience: float) -> int:
     """Keep the records of these RecordSets. Return how many are left after `patience` seconds without progress."""
     left = set(uids)
-    until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, time.monotonic() + patience)
     while True:
         began = time.monotonic()
         record_sets, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, key.namespace)
@@ -37,7 +38,7 @@ def release(cluster: Cluster, key: ObjectKey, uids: Collection[str], patience: f
         unreleased = {claim.metadata.uid for claim in record_sets if claims.has_finalizer(claim)}
         if not left <= unreleased:
             left &= unreleased
-            until = time.monotonic() + patience
+            cluster.until = time.monotonic() + patience
 
         # Another run's entry may belong to a RecordSet that we cannot list. Then only our own entries are removed.
         listed = _read_request(zone)
@@ -47,7 +48,7 @@ def release(cluster: Cluster, key: ObjectKey, uids: Collection[str], patience: f
         if not is_written:
             is_written = _write_request(cluster, zone, wanted)
 
-        if (is_written and not left) or time.monotonic() > until:
+        if (is_written and not left) or time.monotonic() > cluster.until:
             return len(left)
         time.sleep(max(PAUSE_SECONDS, time.monotonic() - began))  # long lists are expensive for the API server
 

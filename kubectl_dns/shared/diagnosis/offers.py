@@ -9,7 +9,7 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.terminal.errors import FORBIDDEN, SERVER_FAULT, RequestError
+from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import _rdata
@@ -60,13 +60,15 @@ def offer(cluster: Cluster, name: str, type_: str, namespace: str, place: Place)
     path = f"/apis/{API_VERSION}/namespaces/{namespace}/recordsets?dryRun=All"
     try:
         warnings = cluster.request("POST", path, _sample(relative, type_, namespace, place)).warnings
+        reason = next(filter(None, map(refusal, warnings)), None)
+        is_checked = bool(reason) or is_webhook_running(cluster, namespace)
     except RequestError as error:
         return _failed(relative, type_, namespace, place, error)
-    if reason := next(filter(None, map(refusal, warnings)), None):
+    if reason:
         if place.grant and not grants.find_refusal(place.grant, relative, type_):
             return f"The ZoneGrant of {namespace} allows {type_} at this name in {place}, but: {reason}"
         return _refused(namespace, place, reason)
-    if is_webhook_running(cluster, namespace):
+    if is_checked:
         of_type = "" if type_ == usual_type(name) else f" of type {type_}"
         return f"Namespace {namespace} may use this name: {place} would accept a RecordSet{of_type}."
     return _without_webhook(relative, type_, namespace, place)
@@ -92,9 +94,9 @@ def _sample(relative: str, type_: str, namespace: str, place: Place) -> Document
 
 
 def _failed(relative: str, type_: str, namespace: str, place: Place, error: RequestError) -> str:
-    if place.grant and (error.status == FORBIDDEN or error.status >= SERVER_FAULT):
+    if place.grant and (error.status == FORBIDDEN or error.is_failure):
         return _by_grant(relative, type_, namespace, place, f"The dry run failed: {error.message}")
-    if error.status >= SERVER_FAULT:
+    if error.is_failure:
         return f"It would be in {place}. Whether {namespace} may use it is not known: {error.message}"
     return _refused(namespace, place, error.message)
 

@@ -88,14 +88,14 @@ class View:
 
     def through(self, cluster: Cluster) -> "View":
         """Return the view for a later question, which reads source objects and Events anew."""
-        context = replace(self.context, reader=SourceReader(cluster))
+        context = replace(self.context, reader=SourceReader(cluster, skips_failed_kinds=True))
         page_reader = inventory.make_page_reader(cluster)
         return replace(self, context=context, cluster=cluster, page_reader=page_reader, silent_zones=set())
 
 
 def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
     """Read all namespaces, or only this one if that is forbidden."""
-    reader = SourceReader(cluster)
+    reader = SourceReader(cluster, skips_failed_kinds=True)
     documents = _list_record_sets(cluster, "")
     is_whole = not isinstance(documents, GapCause)
     if not is_whole:

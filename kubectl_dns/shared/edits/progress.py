@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable
 
 from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import active_passive, claims, inventory, reading, sharing
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.edits.results import WriteOptions
@@ -38,6 +39,7 @@ def follow(  # noqa: PLR0913 — the last three are keywords
     `writer` is the pipeline that reverts edits of this RecordSet.
     """
     until = time.monotonic() + options.patience
+    cluster = PatientCluster(cluster, until)
     stored = written
     while True:
         if not (has_edit and has_edit(stored)):

@@ -39,7 +39,10 @@ def has_webhook(cluster: Cluster, new: Manifests) -> bool:
     """Return False if the server stores RecordSets without asking the webhook."""
     for key, document in new.objects.items():
         if key.kind == "RecordSet" and not any(forms.head_problems(key.kind, document)):
-            return is_webhook_running(cluster, key.namespace)
+            try:
+                return is_webhook_running(cluster, key.namespace)
+            except RequestError as error:
+                raise _describe_outage(key, error) from error
     return True
 
 
@@ -153,9 +156,14 @@ def _send(key: ManifestKey, call: Callable[[], ClusterAnswer]) -> tuple[str, ...
     try:
         return call().warnings
     except RequestError as error:
-        if error.status >= SERVER_FAULT:
-            raise CommandError(f"the server cannot check {key.object_key}: {error.message}", *UNANSWERED) from error
+        if error.is_failure:
+            raise _describe_outage(key, error) from error
         raise
+
+
+def _describe_outage(key: ManifestKey, error: RequestError) -> CommandError:
+    hints = UNANSWERED if error.status >= SERVER_FAULT else ()
+    return CommandError(f"the server cannot check {key.object_key}: {error.message}", *hints)
 
 
 def _describe_failure(change: PlannedChange, error: RequestError, typos: Sequence[str]) -> PlannedChange:

@@ -1,10 +1,8 @@
 """Collects the problems of RecordSets and of source objects. Events expire, so they only add to what is found."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Kind, SourceName
@@ -40,6 +38,7 @@ def find_problems(
         items=sorted(items, key=lambda problem: (problem.actor, problem.name.split(".")[::-1], problem.type)),
         doubts=[*of_records.doubts, *of_requests.doubts],
         unread=_find_unread_kinds(view, namespace),
+        failures=view.context.reader.describe_failures(),
         limits=[*_find_closed_zones(view, pairs)],
         verdicts=of_requests.verdicts,
         excuses=of_records.excuses,
@@ -168,18 +167,14 @@ def _check_zone(zone: Zone) -> Iterator[Problem]:
 
 
 def _find_unread_kinds(view: View, namespace: str) -> list[UnreadKinds]:
-    names_by_cause = defaultdict[GapCause, list[str]](list)
+    names = []
     for kind in KINDS:
-        if kind is CERTIFICATE:
-            continue
-        cause = view.context.reader.find_gap(kind, namespace)
-        if cause is None:
+        if kind is CERTIFICATE or not view.context.reader.is_forbidden(kind, namespace):
             continue
         # Most teams may not list some kinds that they never use. Naming those would only raise doubts.
-        is_closed_to_team = cause is GapCause.NO_RIGHTS and bool(namespace)
-        if not is_closed_to_team or _may_be_used(kind, view, namespace):
-            names_by_cause[cause].append(kind.name)
-    return [UnreadKinds(cause, names, namespace) for cause, names in names_by_cause.items()]
+        if not namespace or _may_be_used(kind, view, namespace):
+            names.append(kind.name)
+    return [UnreadKinds(names, namespace)] if names else []
 
 
 def _may_be_used(kind: Kind, view: View, namespace: str) -> bool:

@@ -5,7 +5,6 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal.commands import spell_dns
@@ -66,9 +65,8 @@ class Doubt:
 
 @dataclass(frozen=True, slots=True)
 class UnreadKinds:
-    """The kinds of source objects that could not be listed for one cause."""
+    """The kinds of source objects that the user may not list."""
 
-    cause: GapCause
     names: Sequence[str]
     namespace: str
     """Empty for all namespaces."""
@@ -76,7 +74,7 @@ class UnreadKinds:
     def describe(self) -> str:
         """Return the sentence for people."""
         where = self.namespace or "all namespaces"
-        return f"Not checked, because {self.cause} list them in {where}: {', '.join(self.names)}."
+        return f"Not checked, because you may not list them in {where}: {', '.join(self.names)}."
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,6 +84,8 @@ class ProblemList:
     items: Sequence[Problem] = ()
     doubts: Sequence[Doubt] = ()
     unread: Sequence[UnreadKinds] = ()
+    failures: Sequence[str] = ()
+    """The sentences about kinds that the API server did not list. With one, the list is no answer."""
     limits: Sequence[str] = ()
     """The sentences about what only a Zone's owner can check. A team cannot act on them, so only scripts get them."""
     verdicts: Sequence["Verdict"] = ()
@@ -107,6 +107,7 @@ class ProblemList:
         unlisted = [doubt for doubt in self.doubts if (doubt.subject, doubt.name) not in listed]
         names = sorted({doubt.name for doubt in unlisted})
         unread = [kinds.describe() for kinds in self.unread]
+        unread += self.failures
         if not names:
             return unread
         shown = ", ".join(names[:SHOWN])

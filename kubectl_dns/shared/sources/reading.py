@@ -1,25 +1,32 @@
 """Reads source objects and what explains them, with the user's rights. Nothing is read twice."""
 
+import time
+from collections.abc import Callable
 from datetime import datetime
+from typing import TypeVar
 from urllib.parse import urlencode
 
-from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.client.gaps import GapCause
+from kubectl_dns.client.cluster import KIND_SECONDS, Cluster, Document, collection
+from kubectl_dns.client.gaps import UnansweredError
 from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects import claims, discovery, grants
 from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.reading import read_stored
-from kubectl_dns.objects.source_kinds import Kind, Source, SourceName
-from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
+from kubectl_dns.objects.source_kinds import KINDS, Kind, Source, SourceName
+from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP, VERSION
 
+T = TypeVar("T")
 MAX_LOOKUPS = 20
 """The maximum number of requests for the Events of objects."""
 _EVENTS = 500
+LEAST_SECONDS = 2
+"""The time for a kind once failed kinds have used up `KIND_SECONDS`."""
+_SOURCE_KINDS = {(kind.group, kind.resource): kind for kind in KINDS}
 _FIXED_VERSIONS = {
     "": "v1",
     **{group: f"{group}/v1" for group in ("apps", "networking.k8s.io", "discovery.k8s.io")},
@@ -29,11 +36,13 @@ _FIXED_VERSIONS = {
 
 
 class SourceReader:
-    """Reads for one command."""
+    """Reads for one command. It goes on without what the user may not read. Any other failure raises RequestError."""
 
-    def __init__(self, cluster: Cluster) -> None:
-        """Read nothing yet."""
+    def __init__(self, cluster: Cluster, *, skips_failed_kinds: bool = False) -> None:
+        """With `skips_failed_kinds`, it also goes on without a source kind that fails. The caller must report that."""
         self._cluster = cluster
+        self._skips_failed_kinds = skips_failed_kinds
+        self._lost_seconds = 0.0
         self._answers: dict[str, Document | int] = {}
         self._versions: dict[tuple[str, str], str] = {}
         self._kinds: dict[tuple[str, str], KindReader] = {}
@@ -43,6 +52,24 @@ class SourceReader:
         self._seen: set[SourceName] = set()
         self.unread: list[Kind] = []
         """The kinds that the cluster serves, but that the user may not list."""
+        self.failed: dict[Kind, RequestError] = {}
+        """The kinds that were skipped, because the API server did not list them."""
+
+    def renew(self) -> "SourceReader":
+        """Return a reader for the next poll. It knows the kinds, because a starting API server may omit some."""
+        reader = SourceReader(self._cluster, skips_failed_kinds=self._skips_failed_kinds)
+        reader._versions = {key: version for key, version in self._versions.items() if version}
+        return reader
+
+    def describe_failures(self) -> list[str]:
+        """Return a sentence for each cause for which kinds were skipped."""
+        names_by_cause: dict[str, list[str]] = {}
+        for kind, error in self.failed.items():
+            names_by_cause.setdefault(error.message, []).append(kind.name)
+        return [
+            f"Not checked, because the API server did not list {', '.join(names)}: {cause}"
+            for cause, names in names_by_cause.items()
+        ]
 
     def named(self, kind: Kind, text: str, namespace: str) -> Source:
         """Return the object `[NAMESPACE/]NAME`. Raises CommandError."""
@@ -52,7 +79,7 @@ class SourceReader:
         if not name or "/" in name:
             raise CommandError(f'"{text}" is not a name', f"Write {kind.name.lower()}/NAME.")
         try:
-            return Source(kind, self._cluster.get(kind.resource, name, namespace, version))
+            return Source(kind, self._read_in_time(lambda: self._cluster.get(kind.resource, name, namespace, version)))
         except RequestError as error:
             if error.status != NOT_FOUND:
                 raise
@@ -68,7 +95,7 @@ class SourceReader:
         is_wide = everywhere and self.listed(kind.group, kind.resource, "") is not None
         scope = "" if is_wide else namespace
         if (listed := self.listed(kind.group, kind.resource, scope)) is None:
-            if kind not in self.unread:
+            if kind not in self.unread and kind not in self.failed:
                 self.unread.append(kind)
             return []
         found = [Source(kind, document) for document in listed]
@@ -82,22 +109,34 @@ class SourceReader:
         return was_listed and key not in self._seen
 
     def listed(self, group: str, resource: str, namespace: str) -> list[Document] | None:
-        """Return the objects of a namespace ("" for all), or None if they may not be listed."""
-        found = self._list(group, resource, namespace)
-        return None if isinstance(found, GapCause) else found
+        """Return the objects of a namespace ("" for all), or None if they may not be listed or are skipped."""
+        kind = _SOURCE_KINDS.get((group, resource))
+        if kind in self.failed:
+            return None
+        try:
+            return self._read_in_time(lambda: self._list(group, resource, namespace))
+        except RequestError as error:  # also a broken conversion webhook of another project
+            if error.status == NOT_FOUND:
+                return []
+            if kind is not None and self._skips_failed_kinds and _has_failed(error):
+                self.failed[kind] = error
+            elif error.status != FORBIDDEN:
+                raise
+            return None
 
-    def find_gap(self, kind: Kind, namespace: str) -> GapCause | None:
-        """Return why a kind cannot be listed in a namespace ("" for all), or None if it can."""
-        found = self._list(kind.group, kind.resource, namespace)
-        return found if isinstance(found, GapCause) else None
+    def is_forbidden(self, kind: Kind, namespace: str) -> bool:
+        """Return True if the user may not list a kind in a namespace ("" for all)."""
+        return self.listed(kind.group, kind.resource, namespace) is None and kind not in self.failed
 
     def named_object(self, group: str, resource: str, key: ObjectKey) -> list[Document] | None:
         """Return a list with this object if it exists, or None if it may not be read."""
         if not (version := self._version(group, resource)):
             return []
         try:
-            found = self._open_kind(resource, version).find(key)
-        except RequestError:
+            found = self._read_in_time(lambda: self._open_kind(resource, version).find(key))
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
             return None
         return [] if found is None else [found]
 
@@ -152,14 +191,22 @@ class SourceReader:
                 return version
         return ""
 
-    def _list(self, group: str, resource: str, namespace: str) -> list[Document] | GapCause:
+    def _list(self, group: str, resource: str, namespace: str) -> list[Document]:
         if not (version := self._version(group, resource)):
             return []
         kind = self._open_kind(resource, version)
+        return kind.list_namespace(namespace) if namespace else kind.list_all(exact=False)
+
+    def _read_in_time(self, read: Callable[[], T]) -> T:
+        """Failed kinds share their time, because one webhook can serve several of them."""
+        started = time.monotonic()
         try:
-            return kind.list_namespace(namespace) if namespace else kind.list_all(exact=False)
-        except RequestError as error:  # also a broken conversion webhook of another project
-            return [] if error.status == NOT_FOUND else GapCause.of_error(error)
+            with self._cluster.limit_time(max(KIND_SECONDS - self._lost_seconds, LEAST_SECONDS)):
+                return read()
+        except RequestError as error:
+            if _has_failed(error):
+                self._lost_seconds += time.monotonic() - started
+            raise
 
     def _open_kind(self, resource: str, version: str) -> KindReader:
         if (resource, version) not in self._kinds:
@@ -167,9 +214,16 @@ class SourceReader:
         return self._kinds[resource, version]
 
     def _get(self, path: str) -> Document | int:
+        """Return the answer, or the status if the path is forbidden or does not exist."""
         if path not in self._answers:
             try:
                 self._answers[path] = self._cluster.request("GET", path).document
             except RequestError as error:
+                if error.status not in {FORBIDDEN, NOT_FOUND}:
+                    raise
                 self._answers[path] = error.status
         return self._answers[path]
+
+
+def _has_failed(error: RequestError) -> bool:
+    return isinstance(error, UnansweredError) or error.status not in {FORBIDDEN, NOT_FOUND}

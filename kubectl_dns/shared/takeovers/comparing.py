@@ -3,6 +3,7 @@
 import time
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import reading, zone_actions, zone_facts
 from kubectl_dns.objects.active_passive import needs_activation
 from kubectl_dns.objects.models import Zone
@@ -19,6 +20,7 @@ RECOVERY_SECONDS = 10.0
 def compare_zones(cluster: Cluster, keys: list[ObjectKey], patience: float) -> dict[ObjectKey, str]:
     """Request whole comparisons, and return why some are missing. A Zone that is down must not hold up the others."""
     began = time.monotonic()
+    cluster = PatientCluster(cluster, began + patience)
     for key in keys:
         zone_actions.annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: cluster.now().isoformat()})
 

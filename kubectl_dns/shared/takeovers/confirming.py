@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import ledgers, reading
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import Zone
@@ -83,6 +84,7 @@ def _await_results(
     cluster: Cluster, namespace: str, chosen: Sequence[Takeover], patience: float
 ) -> dict[Takeover, Result]:
     until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, until)
     results: dict[Takeover, Result] = {}
     while True:
         # What was live once is taken over. Later edits of teams must not keep the command waiting.

@@ -8,6 +8,7 @@ from functools import partial
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import claims, ledgers, reading, rivals, zone_facts
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import RecordSet, Zone
@@ -86,6 +87,7 @@ def await_survey(
 ) -> Survey:
     """Look until everything is compared, or the result `is_enough`. New objects are refused for a moment."""
     until = time.monotonic() + patience
+    cluster = PatientCluster(cluster, until)
     awaited = _AwaitedRecordSets()
     last = None
     is_announced = False

@@ -58,7 +58,6 @@ AFFECTED = {
     "pods": {"version"},
 }
 """Each optional request by its path or resource, with the findings that are about its answer."""
-ESSENTIAL = {"leases", "zones", "recordsets"}
 
 
 @dataclass
@@ -203,7 +202,7 @@ def test_a_request_costs_only_its_own_findings(check: Check, healthy: Run, subje
         (gap,) = run.select("unanswered")
         assert (gap["result"], subject in gap["message"]) == ("warn", True)
         assert "you may not" not in json.dumps(run.findings).lower()
-        assert run.status == (2 if subject in ESSENTIAL else 0)
+        assert run.status == 2
 
 
 def test_each_gap_has_its_own_cause(check: Check) -> None:
@@ -214,14 +213,14 @@ def test_each_gap_has_its_own_cause(check: Check) -> None:
         "check could not list Route53Identity",
     ]
     (unseen,) = run.select("unseen")
-    assert unseen["message"].endswith("Not checked, because check could not list them in all namespaces: Ingress.")
+    assert unseen["message"].endswith("Not checked, because the API server did not list Ingress: no answer in time")
 
 
 def test_a_forbidden_kind_beside_an_unanswered_one_is_called_forbidden(check: Check) -> None:
     run = check({"ingresses": "hangs", "services": "is forbidden"})
 
     (unseen,) = run.select("unseen")
-    assert "Not checked, because check could not list them in all namespaces: Ingress." in unseen["message"]
+    assert "Not checked, because the API server did not list Ingress: no answer in time" in unseen["message"]
     assert "Not checked, because you may not list them in all namespaces: Service." in unseen["message"]
 
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.migrate.progress import results
 from kubectl_dns.commands.migrate.progress.causes import with_causes
 from kubectl_dns.commands.migrate.progress.results import CHANGING, Result, Row
@@ -114,12 +115,14 @@ class Progress:
 
 def compare(cluster: Cluster, ref: PipelineRef, until: float) -> Comparison:
     """Return the result of a fresh comparison, or what is known at the time `until` of the monotonic clock."""
+    plain = cluster  # after Ctrl-C, the clean-up must not wait for the API server
+    cluster = PatientCluster(cluster, until)
     requests = ZoneRequests(cluster, pipelines.marker_request(ref.get(cluster)))
     progress = Progress()
     asked_for: object = None
     last: object = None
     since = time.monotonic()
-    with taken_back(cluster, LIST_MARKERS_ANNOTATION, requests.annotated):
+    with taken_back(plain, LIST_MARKERS_ANNOTATION, requests.annotated):
         while True:
             now = time.monotonic()
             found = _read_comparison(cluster, ref, requests)

@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.migrate.progress import comparison
 from kubectl_dns.commands.migrate.progress.zone_requests import taken_back
 from kubectl_dns.objects import reading
@@ -64,6 +65,7 @@ def remove(cluster: Cluster, keys: Collection[ObjectKey], request: str, until: f
     annotated: set[ObjectKey] = set()
     progress = comparison.Progress()
     with taken_back(cluster, REMOVE_MARKERS_ANNOTATION, annotated):
+        cluster = PatientCluster(cluster, until)
         for key in keys:
             annotated.add(key)
             annotate(cluster, "zones", key, {REMOVE_MARKERS_ANNOTATION: request})

@@ -39,6 +39,10 @@ def _no_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(release, "time", Time)
 
 
+def make_namespace(metadata: Document) -> Document:
+    return {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-a", **metadata}}
+
+
 def with_core(cluster: MemoryCluster) -> list[str]:
     """Let the listed RecordSets go after each write. Return the list that gets each value of the annotation."""
     values = []
@@ -201,13 +205,8 @@ def test_nothing_is_changed_unless_it_is_clear_what_is_held(
 def test_it_waits_until_a_terminating_namespace_has_deleted_all_its_record_sets(
     monkeypatch: pytest.MonkeyPatch, metadata: Document, status: int
 ) -> None:
-    cluster = MemoryCluster(
-        monkeypatch, holding(1), deleted("a"), claim("b", metadata__finalizers=[RECORDSET_FINALIZER])
-    )
-    get = cluster.get
-    monkeypatch.setattr(
-        cluster, "get", lambda kind, *key: {"metadata": metadata} if kind == "namespaces" else get(kind, *key)
-    )
+    staying = claim("b", metadata__finalizers=[RECORDSET_FINALIZER])
+    MemoryCluster(monkeypatch, holding(1), deleted("a"), staying, make_namespace(metadata))
 
     assert called(*KEEP, "--dry-run").status == status
 
@@ -236,11 +235,7 @@ ENDING = {"deletionTimestamp": NOW}
 def test_a_record_set_that_may_not_retain_is_kept_if_it_blocks_a_namespace_and_named_otherwise(
     monkeypatch: pytest.MonkeyPatch, *, objects: list[Document], namespace: Document, kept: list[str], is_named: bool
 ) -> None:
-    cluster = MemoryCluster(monkeypatch, *objects)
-    get, values = cluster.get, with_core(cluster)
-    monkeypatch.setattr(
-        cluster, "get", lambda kind, *key: {"metadata": namespace} if kind == "namespaces" else get(kind, *key)
-    )
+    values = with_core(MemoryCluster(monkeypatch, *objects, make_namespace(namespace)))
     ended = called(*KEEP, "--yes")
 
     assert (ended.status, names(ended.out), "".join(values)) == (0, kept, ",".join(kept))
