@@ -9,6 +9,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from kubectl_dns.commands.import_ import route53, routing
+from kubectl_dns.commands.import_.shapes import Part, check_parts, name_manifest, naming
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import (
     ALIAS,
@@ -57,6 +58,7 @@ _OF_PROVIDERS = ("aws-", "azure-", "cloudflare-", "webhook-")
 """Annotations that begin like this are options of a provider."""
 _FIELDS = KnownFields("dnsName recordType recordTTL targets setIdentifier labels providerSpecific")
 _OBJECT_FIELDS = KnownFields("apiVersion kind metadata status spec.endpoints")
+_PARTS = (Part("metadata", dict), Part("metadata.annotations", dict), Part("spec", dict), Part("spec.endpoints", list))
 _SPELLING = Spelling(text=_quoting.from_endpoint, rdata=route53.SPELLING.rdata)
 
 
@@ -64,17 +66,13 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     """Read all endpoints of all objects. Those of one name, type and set identifier are joined, with the lowest TTL."""
     reader = _Reader(options.default_ttl or DEFAULT_TTL)
     records: list[ImportedRecordSet] = []
-    for document in objects(documents):
-        given = (document.get("metadata") or {}).get("annotations") or {}
-        annotations = Annotations(
-            {name: single(value) for name, value in given.items() if name.startswith(ANNOTATION_PREFIXES)}
-        )
-        shared = {
-            name: annotations.even_blank(name) for name in map(_bare, given) if annotations.written(name) is not None
-        }
-        entries = list(
-            convert_entries((document.get("spec") or {}).get("endpoints") or (), partial(reader.record, shared))
-        )
+    for number, document in enumerate(objects(documents), 1):
+        with naming(document, number):
+            check_parts(document, *_PARTS)
+            shared = _read_annotations(document)
+        endpoints = (document.get("spec") or {}).get("endpoints") or ()
+        within = f"{name_manifest(document, number)}: "
+        entries = list(convert_entries(endpoints, partial(reader.record, shared), within))
         records += _with_differences(entries, document)
     found = list(merged(records))
     notes = list(_notes(found, reader, options))
@@ -85,6 +83,14 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     ]
     from_cloudflare = any(imported.options for imported in found)
     return Read("DNSEndpoint", found, options.domain, notes=notes, unread=unread, from_cloudflare=from_cloudflare)
+
+
+def _read_annotations(document: Document) -> dict[str, str | None]:
+    """Return the annotations that apply to all entries of an object, by their names without a prefix."""
+    given = _metadata(document)["annotations"]
+    names = [name for name in given if isinstance(name, str) and name.startswith(ANNOTATION_PREFIXES)]
+    annotations = Annotations({name: single(given[name]) for name in names})
+    return {name: annotations.even_blank(name) for name in map(_bare, names) if annotations.written(name) is not None}
 
 
 def _with_differences(entries: Sequence[ImportedRecordSet], document: Document) -> Iterator[ImportedRecordSet]:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.commands.import_ import dnsendpoint
+from kubectl_dns.commands.import_.shapes import Part, check_parts, naming
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.found import (
@@ -13,7 +14,6 @@ from kubectl_dns.readers.found import (
     Provider,
     Read,
     ReadOptions,
-    convert_entries,
     own_identifier,
     seconds,
 )
@@ -25,6 +25,13 @@ from libdnsapi.dns._rdata import body_field
 
 Document = Mapping[str, Any]
 KINDS = {"Zone", "RecordSet"}
+_HEAD = (Part("metadata", dict, is_required=True), Part("spec", dict, is_required=True))
+_ZONE_PARTS = (Part("spec.domainName", str), Part("spec.adoption", dict), Part("status", dict))
+_RECORD_PARTS = (
+    Part("spec.name", str, is_required=True),
+    Part("spec.type", str, is_required=True),
+    Part("spec.options", dict),
+)
 
 
 def among(documents: Sequence[Document]) -> bool:
@@ -37,27 +44,57 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     ours = list(_ours(documents))
     claims = [manifest for manifest in ours if manifest["kind"] == "RecordSet"]
     zones = [manifest for manifest in ours if manifest["kind"] == "Zone"]
-    keys = list(convert_entries(claims, lambda claim: _zone_key(claim, options)))
+    _check_heads(claims, zones)
+    keys = [_zone_key(claim, options) for claim in claims]
     key = _chosen(keys, options)
     zone = _zone(zones, key)
-    zone_spec = dict(zone["spec"]) if zone else {}
-    domain = options.domain or (canonical(zone_spec["domainName"]) if zone_spec else "")
+    domain = _read_domain(zone, zones.index(zone) + 1, options) if zone else options.domain
     if not domain:
         raise CommandError("the file does not have the Zone of its records: give the domain with --domain")
 
-    taken = [claim for claim, own in zip(claims, keys, strict=True) if own == key]
+    taken = []
+    found = []
+    for number, (claim, own) in enumerate(zip(claims, keys, strict=True), 1):
+        if own == key:
+            taken.append(claim)
+            with naming(claim, number):
+                found.append(_found(claim, domain))
     if claims:
-        found = list(convert_entries(taken, lambda claim: _found(claim, domain)))
         notes = list(_notes(key, options, len(claims) - len(taken)))
         unread = list(dnsendpoint.other_records(documents, claims))
         made = Read("RecordSets", found, domain, notes=notes, unread=unread, from_record_sets=True)
     else:
         made = dnsendpoint.read(documents, replace(options, domain=domain))
 
+    zone_spec = zone.get("spec") or {}
     made = _add_provider(made, [zone_spec, *(claim["spec"] for claim in taken)])
     zone_id = str((zone_spec.get("adoption") or {}).get("hostedZoneId", ""))
     is_private = (zone.get("status") or {}).get("visibility") == zone_facts.PRIVATE
     return replace(made, zone_id=zone_id, private=is_private)
+
+
+def _check_heads(claims: Sequence[Document], zones: Sequence[Document]) -> None:
+    """Check the parts that say which manifests are read. The rest may be broken in those of other Zones."""
+    for number, claim in enumerate(claims, 1):
+        with naming(claim, number):
+            check_parts(claim, *_HEAD, Part("spec.zoneRef", dict))
+    for number, zone in enumerate(zones, 1):
+        with naming(zone, number):
+            check_parts(zone, Part("metadata", dict, is_required=True))
+
+
+def _read_domain(zone: Document, number: int, options: ReadOptions) -> str:
+    """Check the Zone whose records are read. Return the domain of --domain, or else its own."""
+    with naming(zone, number):
+        check_parts(zone, *_HEAD, *_ZONE_PARTS)
+        if options.domain:
+            return options.domain
+        if not zone["spec"].get("domainName"):
+            raise FieldError("no `spec.domainName`: give the domain with --domain")
+        try:
+            return canonical(zone["spec"]["domainName"])
+        except ValueError as error:
+            raise FieldError("a `spec.domainName` that is not a domain name") from error
 
 
 def _add_provider(made: Read, specs: Sequence[Document]) -> Read:
@@ -92,8 +129,6 @@ def _namespace(claim: Document, options: ReadOptions) -> str:
 
 
 def _zone_key(claim: Document, options: ReadOptions) -> ObjectKey:
-    if not isinstance(claim["metadata"], dict):
-        raise FieldError("a `metadata` that is not an object with fields")
     reference = claim["spec"].get("zoneRef") or {}
     namespace = reference.get("namespace") or _namespace(claim, options)
     return ObjectKey(str(namespace), str(reference.get("name", "")))
@@ -126,10 +161,7 @@ def _notes(key: ObjectKey | None, options: ReadOptions, others: int) -> Iterator
 
 def _found(claim: Document, domain: str) -> ImportedRecordSet:
     spec = claim["spec"]
-    if not isinstance(spec["name"], str):
-        raise FieldError("a `spec.name` that is not a text: write numbers and words such as `no` in quotes")
-    if not isinstance(spec["type"], str) or not isinstance(spec.get("options") or {}, dict):
-        raise FieldError("`spec.type` or `spec.options` in the wrong form")
+    check_parts(claim, *_RECORD_PARTS)
     name = domain if spec["name"] == "@" else f"{spec['name']}.{domain}"
     body = spec.get(body_field(spec["type"]))
     options = spec.get("options")

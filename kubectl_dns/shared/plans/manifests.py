@@ -70,6 +70,7 @@ _INPUTS = {
 """By group and kind."""
 _SOURCE_KINDS = {(kind.group, kind.name) for kind in KINDS if kind.flag and kind.name != stored.KIND}
 """The source objects of other projects."""
+_NEEDS_NAME = "metadata.name: is required; write metadata: {name: NAME}"
 ENDINGS = {".yaml", ".yml", ".json"}
 
 
@@ -139,7 +140,7 @@ class _Sorter:
             labels = _object(metadata.get("labels"))
             self._labels[name] = {label: str(value) for label, value in labels.items()}
 
-        if _group_and_kind(document) in _SOURCE_KINDS and (problem := find_unquoted_name(document)):
+        if _group_and_kind(document) in _SOURCE_KINDS and (problem := _find_head_problem(document)):
             self._unnamed.append(Unnamed(ManifestKey(document["kind"], str(namespace), name), {}, file, problem))
             return
         self._add_input(document, str(namespace), file)
@@ -178,8 +179,7 @@ class _Sorter:
     def _add_planned(self, key: ManifestKey, document: Document, file: str) -> None:
         spec = spec_of(document)
         if not key.name:
-            problem = "metadata.name: is required; write metadata: {name: NAME}"
-            self._unnamed.append(Unnamed(key, spec, file, problem))
+            self._unnamed.append(Unnamed(key, spec, file, _NEEDS_NAME))
         elif key in self._objects:
             is_in_other_zone = spec.get("zoneRef") != spec_of(self._objects[key]).get("zoneRef")
             advice = OTHER_ZONE if is_in_other_zone else "give each its own name"
@@ -193,6 +193,16 @@ class _Sorter:
 def _make_scoped_key(kind: str, namespace: str, name: str) -> ManifestKey:
     """Return a key, without the namespace if the kind has none."""
     return ManifestKey(kind, "" if kind in _CLUSTER_SCOPED else namespace, name)
+
+
+def _find_head_problem(document: Document) -> str:
+    """Return why a source object cannot be told from others, or ""."""
+    if not isinstance(document.get("apiVersion"), str):
+        return "apiVersion: is required, and must be a text"
+    metadata = _object(document.get("metadata"))
+    if not {"name", "generateName"} & metadata.keys():
+        return _NEEDS_NAME
+    return find_unquoted_name(document)
 
 
 def find_unquoted_name(document: Document) -> str:

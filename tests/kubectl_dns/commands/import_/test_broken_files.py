@@ -60,7 +60,7 @@ def run(folder: Path, content: str, *command: object) -> Ended:
         (IMPORT, route53("TXT", 1), "record 1 has `ResourceRecords` with the wrong type"),
         (IMPORT, ENDPOINTS.replace("60", ".inf"), "record 1 has a TTL that is not a whole number of seconds"),
         (IMPORT, ENDPOINTS.replace("A, targets: [192.0.2.1]", "TXT, targets: abc"), "`targets` with the wrong type"),
-        (IMPORT, manifest(spec__name=False), "record 1 has a `spec.name` that is not a text"),
+        (IMPORT, manifest(spec__name=False), "record 1 (RecordSet www) has a `spec.name` that is not a text"),
         (IMPORT, "$GENERATE 1-9/0 h$ 60 A 192.0.2.1\n", "line 1: a number in $GENERATE cannot be read"),
         (IMPORT, "$GENERATE 1-9 ( h$ 60 A 192.0.2.1\n", "unbalanced parentheses"),
         (IMPORT, "www.example.org. 60 A 192.0.2.1\n", "1 name outside of example.com"),
