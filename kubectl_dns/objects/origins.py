@@ -3,7 +3,7 @@
 import re
 
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api.externaldns._generated import has_mark_of_sources
+from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_from_elsewhere
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 
 
@@ -22,7 +22,7 @@ def is_named_by_a_source(claim: RecordSet) -> bool:
 
 def pipeline(claim: RecordSet) -> str:
     """Return the pipeline that maintains a RecordSet, or ""."""
-    if ORPHANED_LABEL in claim.metadata.labels:
+    if ORPHANED_LABEL in claim.metadata.labels or is_stray_copy(claim):
         return ""
     return claim.metadata.annotations.get(PIPELINE_ANNOTATION, "")
 
@@ -33,6 +33,12 @@ def is_generated(claim: RecordSet) -> bool:
     return has_mark_of_sources(metadata.name, metadata.labels, metadata.annotations)
 
 
+def is_stray_copy(claim: RecordSet) -> bool:
+    """Return True if a RecordSet was made for objects of another namespace. The sources never delete such a copy."""
+    metadata = claim.metadata
+    return is_generated(claim) and is_from_elsewhere(metadata.namespace, metadata.annotations)
+
+
 def is_made_by_source(claim: RecordSet) -> bool:
     """Return True if a pipeline manages a RecordSet."""
-    return is_generated(claim) and ORPHANED_LABEL not in claim.metadata.labels
+    return is_generated(claim) and ORPHANED_LABEL not in claim.metadata.labels and not is_stray_copy(claim)

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from kubectl_dns.objects import zone_facts
+from kubectl_dns.objects import origins, zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api import _problem_warnings
@@ -19,6 +19,8 @@ from libdnsapi.dns._mail_texts import read_version
 from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
 
 MISLEADING = _problem_warnings.MISLEADING
+STRAY_COPY = "CopiedFromOtherNamespace"
+"""The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 NOT_AT_PROVIDER = {
@@ -83,6 +85,9 @@ def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, z
     """Return the reason why a RecordSet needs a person, or ""."""
     if claim.unclaimed == ORPHANED:
         return WarningReason.RECORD_SETS_MISSING.value
+    # Whether it is live or waits for the name, it will publish the values of the day on which it was copied.
+    if origins.is_stray_copy(claim) and not claim.metadata.deleting:
+        return STRAY_COPY
     if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
         return ""
 

@@ -99,7 +99,7 @@ def _say_no_problems(troubles: "ProblemList | None", namespace: str, *, is_filte
 
 def _say_next_steps(troubles: "ProblemList") -> None:
     """Say what to do for source objects. Many of them often lack the same thing."""
-    of_sources = [problem for problem in troubles.items if problem.sources or problem.record is None]
+    of_sources = [problem for problem in troubles.items if problem.is_about_sources]
     steps = {problem.next_step: problem for problem in reversed(of_sources) if problem.next_step}
     if len(steps) > STEPS_SHOWN:
         output.say(f"To see the next step for a name: {spell_dns('explain', 'NAME')}")

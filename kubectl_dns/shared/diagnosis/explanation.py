@@ -10,9 +10,10 @@ from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.waits import CONFIRM_PART, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
 from kubectl_dns.terminal import manual
-from kubectl_dns.terminal.commands import complete_advice, omit_identity, spell_dns
+from kubectl_dns.terminal.commands import complete_advice, omit_identity, spell_dns, spell_kubectl
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
+from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State
 
@@ -122,11 +123,19 @@ class Explanation:
         return actions
 
     def _list_own_actions(self) -> list[Action]:
+        if self.record.problem == problems.STRAY_COPY:
+            return [self._remove_copy()]
         with omit_identity(when=self.zone_unread):
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record
             remedies = self._remedies()
         return [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
+
+    def _remove_copy(self) -> Action:
+        owner = self.record.owner
+        delete = spell_kubectl("delete", "rset", owner.name, "--namespace", owner.namespace)
+        keep = f"To keep the record as your own, remove the RecordSet's label {MANAGED_BY_LABEL}."
+        return Action(AUTHOR, f"{keep} Otherwise delete it: {delete}")
 
     def _advise_waiting_record(self) -> list[Action]:
         """Return the advice if the record has lost its RecordSet, or the RecordSet waits for such a record."""

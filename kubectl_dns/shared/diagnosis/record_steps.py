@@ -26,6 +26,12 @@ _UNCLAIMED = {
     ),
     ORPHANED: Step("ledger", ExplanationResult.WARN, "the RecordSet does not exist, and the name is reserved for it"),
 }
+_STRAY_COPY = Step(
+    "source",
+    ExplanationResult.WARN,
+    "the RecordSet was copied or restored from another namespace, so it follows no object and is never deleted",
+    problems.STRAY_COPY,
+)
 _ONLY_WAITS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}
 """The reasons of a deleted Zone that still serves its records."""
 _ABOUT_NETWORKS = {Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CONFLICT, Reason.PROVIDER_INVALID_REQUEST}
@@ -55,6 +61,8 @@ def list_steps(claim: RecordSet, record: ClaimedRecord, zone: Zone | None) -> It
         yield Step("deletion", ExplanationResult.WAIT, f"the RecordSet was deleted. {record.summary.message}")
         return
 
+    if record.problem == problems.STRAY_COPY:
+        yield _STRAY_COPY
     if record.unclaimed in _UNCLAIMED:
         yield _UNCLAIMED[record.unclaimed]
     if claim.metadata.deleting:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kubectl_dns.objects import active_passive, zone_facts
+from kubectl_dns.objects import active_passive, problems, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Kind, SourceName
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
@@ -125,6 +125,8 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     action = actions[-1 if record.due_at else 0]  # the first advice for a waiting deletion is the way back
     warnings = (step for step in found.steps if step.result is ExplanationResult.WARN)
     cause = found.stopped or next(warnings, None)
+    if record.problem == problems.STRAY_COPY:  # a conflict is only its result
+        cause = next(step for step in found.steps if step.reason == record.problem)
     if not found.actions and cause is not None and cause.reason == WarningReason.SHARED_NAME:
         action = Action(ZONE_OWNER, cause.message)  # only the controller knows whose the other record is
     message = cause.message if cause else record.summary.message

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
+from kubectl_dns.objects.problems import STRAY_COPY
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.meta import ObjectKey
@@ -36,6 +37,11 @@ class Problem:
     """The objects that the RecordSet was made for."""
     next_step: str = ""
     """What the actor does. Empty if the message says it."""
+
+    @property
+    def is_about_sources(self) -> bool:
+        """True if no RecordSet's status has the next step, so that lists show it."""
+        return bool(self.sources) or self.record is None or self.reason == STRAY_COPY
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""

@@ -13,13 +13,13 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
-from libdnsapi._sources.records.published import SetKey, competes, contributors_of, has_record, is_ready
+from libdnsapi._sources.records.published import SetKey, competes, has_record, is_ready
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
+from libdnsapi.api.externaldns._generated import is_from_elsewhere
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.externaldns.names import (
-    CONTRIBUTORS_ANNOTATION,
     FIRST_OWNER_ANNOTATION,
     HOSTNAME_ANNOTATION,
     OWNER_ANNOTATION,
@@ -112,9 +112,8 @@ def is_as_made(record_set: RecordSet) -> bool:
 
     A copy has another name, or contributors in another namespace.
     """
-    named = CONTRIBUTORS_ANNOTATION in record_set.metadata.annotations
-    is_elsewhere = named and not contributors_of(record_set)
-    return has_own_name(record_set) and not is_elsewhere
+    metadata = record_set.metadata
+    return has_own_name(record_set) and not is_from_elsewhere(metadata.namespace, metadata.annotations)
 
 
 def first_owner(record_set: RecordSet) -> str:

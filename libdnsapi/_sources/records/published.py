@@ -7,7 +7,7 @@ from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._generated import has_mark_of_sources
+from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_object_of
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -94,7 +94,7 @@ def contributors_of(record_set: RecordSet) -> tuple[str, ...]:
     entries and those of other namespaces are ignored.
     """
     text = record_set.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
-    return tuple(part for part in text.split(",") if _is_object_of(part, record_set.metadata.namespace))
+    return tuple(part for part in text.split(",") if is_object_of(part, record_set.metadata.namespace))
 
 
 def sources_of(record_set: RecordSet) -> set[SourceKey]:
@@ -109,11 +109,6 @@ def group_by_source(record_sets: Iterable[RecordSet]) -> dict[SourceKey, list[Re
         for source in sources_of(record_set):
             found.setdefault(source, []).append(record_set)
     return found
-
-
-def _is_object_of(contributor: str, namespace: str) -> bool:
-    parts = contributor.split("/")
-    return len(parts) == 3 and all(parts) and parts[1] == namespace  # noqa: PLR2004 — kind, namespace, name
 
 
 def host_of(record_set: RecordSet) -> HostKey | None:

@@ -1,23 +1,21 @@
 """Reads from a RecordSet which objects and which pipeline it was made for."""
 
-import re
 from dataclasses import replace
 
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 from libdnsapi.api.externaldns import names
+from libdnsapi.api.externaldns._generated import is_object_of
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
 
-_KEY = re.compile("([^/]+)/([^/]+)/([^/]+)")
 _TOKEN_NAME_ANNOTATION = f"acme.{GROUP}/fqdn"
 
 
 def contributors(claim: RecordSet) -> list[SourceName]:
-    """Return the objects that the sources made a RecordSet for."""
+    """Return the objects that the sources made a RecordSet for. Like them, it ignores those of other namespaces."""
     entries = claim.metadata.annotations.get(names.CONTRIBUTORS_ANNOTATION, "").split(",")
-    matches = map(_KEY.fullmatch, entries)
-    return [SourceName(*match.groups()) for match in matches if match]
+    return [SourceName(*entry.split("/")) for entry in entries if is_object_of(entry, claim.metadata.namespace)]
 
 
 def is_made_for(claim: RecordSet, request: Request) -> bool:
