@@ -10,6 +10,14 @@ from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan.drafts import Draft
+from kubectl_dns.commands.plan.forecast_differences import (
+    apply_edit,
+    find_asked,
+    identify_request,
+    index_by_record_set,
+    sum_up,
+    wants,
+)
 from kubectl_dns.commands.plan.source_edits import find_unknown_fields
 from kubectl_dns.objects import claims, models, reading
 from kubectl_dns.objects.availability import KnownPlaces
@@ -22,7 +30,6 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanV
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.sources.forecasts import Forecaster
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi._sources.forecast.hosts import Forecast
 from libdnsapi._sources.forecast.outcomes import OTHER_CONTROLLER, Outcome, RequestOutcome
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.pipelines.routing import UNROUTED
@@ -87,7 +94,7 @@ class Comparison:
         self._doubts = {
             source: f"You may not read the {' or '.join(sorted(kinds))} that gives this object its address."
             for source, kinds in after.objects.unread_inputs.items()
-            if _asked(before, source) != _asked(after, source)
+            if find_asked(before, source) != find_asked(after, source)
         }
         """Why the effect of an edit on an object's published records cannot be told."""
         self._shown = set[ObjectKey]()
@@ -100,13 +107,13 @@ class Comparison:
 
     def draft_differences(self, *, discovers_zones: bool) -> Iterator[Draft]:
         """Yield only the lines in which the forecasts differ. With `discovers_zones`, any name may yet get a Zone."""
-        today = {_identify_request(outcome): _sum_up(outcome, self._today) for outcome in self._today.outcomes}
+        today = {identify_request(outcome): sum_up(outcome, self._today) for outcome in self._today.outcomes}
         differing = []
         for outcome in self._after.outcomes:
             lacks_zone = outcome.cause is not None and outcome.cause.reason in _WITHOUT_ZONE
             if discovers_zones and lacks_zone and not outcome.stored:
                 continue
-            if today.get(_identify_request(outcome), UNROUTED) != _sum_up(outcome, self._after):
+            if today.get(identify_request(outcome), UNROUTED) != sum_up(outcome, self._after):
                 differing.append(outcome)
         return self._draft_all(differing)
 
@@ -264,7 +271,7 @@ class Comparison:
         after = new.spec.to_json()
         today = self._today.after.get(new.key)
         if before is not None and today is not None:
-            after = _apply_edit(before, today.spec.to_json(), after)
+            after = apply_edit(before, today.spec.to_json(), after)
         if old is not None and is_preview(old.spec.adoption) and not is_preview(new.spec.adoption):
             before = None  # a preview has no record
         shown = self._shown_spec(after, new)
@@ -307,17 +314,17 @@ class Comparison:
         """Return True if a change of pipelines ends the updates of a record, and no refusal says so."""
         today = self._requests_today.get(old.key)
         after = self._requests_after.get(old.key)
-        if not self._forecaster.objects.after_grace or today is None or not _wants(today, old):
+        if not self._forecaster.objects.after_grace or today is None or not wants(today, old):
             return False
-        return after is None or not (_wants(after, old) or after.fate is RequestOutcome.REFUSED)
+        return after is None or not (wants(after, old) or after.fate is RequestOutcome.REFUSED)
 
     @cached_property
     def _requests_today(self) -> dict[ObjectKey, Outcome]:
-        return _index_by_record_set(self._today)
+        return index_by_record_set(self._today)
 
     @cached_property
     def _requests_after(self) -> dict[ObjectKey, Outcome]:
-        return _index_by_record_set(self._after)
+        return index_by_record_set(self._after)
 
     def _shown_spec(self, spec: Document, record_set: RecordSet) -> Document:
         """Return a spec without what the pipeline adds to all of them. Without a Zone, it has the full name."""
@@ -334,51 +341,12 @@ def _is_served(forecaster: Forecaster, namespace: str) -> bool:
     return forecaster.serves(namespace) or bool(forecaster.pipelines.table(namespace).candidates(namespace))
 
 
-def _identify_request(outcome: Outcome) -> tuple[object, ...]:
-    return outcome.source, outcome.name, outcome.type, outcome.identifier, outcome.entries
-
-
-def _sum_up(outcome: Outcome, forecast: Forecast) -> object:
-    """Return what a request gets, in a form that can be compared with the other forecast."""
-    if outcome.wanted:
-        results = [forecast.after.get(wanted.key) for wanted in outcome.wanted]
-        return [wanted.spec for wanted in outcome.wanted], [result and result.spec for result in results]
-    reason = outcome.cause.reason if outcome.cause else ""
-    # A name outside all pipelines stays a foreign one, also when the first pipeline appears.
-    return reason if reason == UNROUTED else (reason, outcome.fate)
-
-
-def _index_by_record_set(forecast: Forecast) -> dict[ObjectKey, Outcome]:
-    """Return a request for each stored RecordSet that has one. A request that still wants it comes first."""
-    requests: dict[ObjectKey, Outcome] = {}
-    for outcome in forecast.outcomes:
-        for old in outcome.stored:
-            if old.key not in requests or _wants(outcome, old):
-                requests[old.key] = outcome
-    return requests
-
-
-def _wants(outcome: Outcome, old: RecordSet) -> bool:
-    return any(wanted.key == old.key for wanted in outcome.wanted)
-
-
 def _draft_ignored(change: PlannedChange, outcome: Outcome, wanted: DesiredRecordSet) -> Iterator[Draft]:
     """Yield one line for an applied request of which the sources have made nothing, even if it has several Zones."""
     if outcome.is_asked and wanted is outcome.wanted[0]:
         explain = _spell_for_source("explain", outcome.source)
         note = f"It is applied already, but the sources have made no RecordSet. To see why: {explain}"
         yield Draft(change.with_notes(note), is_overlooked=True)
-
-
-def _apply_edit(stored: Document, predicted_today: Document, predicted_after: Document) -> Document:
-    """Return a stored spec with the fields in which the two forecasts differ. The other fields stay as they are."""
-    edited = {}
-    for name in stored | predicted_after:
-        is_edited = predicted_today.get(name) != predicted_after.get(name)
-        value = predicted_after.get(name) if is_edited else stored.get(name)
-        if value is not None:
-            edited[name] = value
-    return edited
 
 
 def _find_addresses_by_hand(new: Manifests, record_sets: Sequence[models.RecordSet]) -> set[RecordPlace]:
@@ -400,8 +368,3 @@ def _make_key(source: SourceKey) -> ManifestKey:
 
 def _spell_for_source(command: str, source: SourceKey) -> str:
     return spell_dns(command, f"{source.kind.lower()}/{source.name}", namespace=source.namespace)
-
-
-def _asked(forecaster: Forecaster, source: SourceKey) -> object:
-    evaluation = forecaster.objects.evaluations.get(source)
-    return evaluation and (evaluation.endpoints, evaluation.withheld)
