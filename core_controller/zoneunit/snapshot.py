@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import Enum, IntEnum
+from functools import cached_property
 from typing import NamedTuple
 
 from core_controller.zoneunit.facts.follower_partners import ServingPartner, ServingPartners
@@ -150,7 +151,7 @@ class ClaimFacts:
         return PublishedClaim(self.claim)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class NameGroup:
     """All claims and all items of one owner name."""
 
@@ -166,6 +167,14 @@ class NameGroup:
     """In a follower with an override here: the leader's items that have a record, or are about to get one."""
     awaits_followers: bool = False
     """True for the moment in which a follower has yet to act on a completed deletion here."""
+
+    def find_claim(self, key: ObjectKey | None) -> ClaimFacts | None:
+        """Return the claim with this key. Any number of rivals may wait for a name, and each asks for its owner."""
+        return self._claims_by_key.get(key)
+
+    @cached_property
+    def _claims_by_key(self) -> Mapping[ObjectKey | None, ClaimFacts]:
+        return {facts.claim.key: facts for facts in self.claims}
 
 
 @dataclass(frozen=True, slots=True)

@@ -226,7 +226,7 @@ def _has_refused_sibling(name: NameState, item: RecordSetItem) -> bool:
     """
     if not item.set_identifier:
         return False
-    groups = {(member.key.namespace, member.spec.type) for member in name.refused_members}
+    groups = {(key.namespace, member.spec.type) for key, member in name.refused_members.items()}
     return (item.key.namespace, item.type) in groups
 
 

@@ -82,14 +82,15 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
     A deleted claim whose record set is retained owns the name until its item is out of the ledger, so that nobody
     takes the record set over.
     """
-    going = evicted | {facts.claim.key for facts in group.claims if _goes(snapshot, facts)}
     owners = []
     for key, placed in newest_places(group.items).items():
         item = placed.item
         if item is None:
             continue
         state = group.owners.get(key, OwnerState.MISSING)
-        if key in going or state is OwnerState.DELETED or item.is_delayed:
+        facts = group.find_claim(key)
+        is_going = key in evicted or (facts is not None and _goes(snapshot, facts))
+        if is_going or state is OwnerState.DELETED or item.is_delayed:
             item = transitions.request_deletion(item)  # only in this list, so that its successors can enter
         owners.append(ItemOwner(item, state))
     return owners

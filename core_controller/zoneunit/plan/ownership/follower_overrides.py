@@ -33,14 +33,15 @@ def removal_verdict(name: NameState, facts: ClaimFacts) -> Verdict | None:
         return None  # an override that was accepted earlier stays
 
     override = desired_item(facts)
-    originals = {other.claim.key: other.claim.original_key for other in name.group.claims}
     removed = []
     for record in _find_leaders_records(name, override):
         if record.acme_tokens or can_replace(override.type, record.type):
             continue
         if _excludes(name, override, record):
             # The message names the leader's RecordSet, because that is the one to remove.
-            removed.append((record.type, originals.get(record.key) or record.key))
+            copy = name.group.find_claim(record.key)
+            original = copy.claim.original_key if copy is not None else None
+            removed.append((record.type, original or record.key))
     if not removed:
         return None
     return refused(Reason.RECORD_SET_CONFLICT, describe_removal(override.type, removed))

@@ -15,12 +15,13 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.meta import ObjectKey
 
 
-def refused_members(snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup) -> tuple[RecordSet, ...]:
+def refused_members(snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup) -> dict[ObjectKey, RecordSet]:
     """Return a DNS name's new or edited routing group members that the Zone allows, but whose content core refuses."""
     changed = (facts for facts in group.claims if _is_changed_member(facts) and zone_admits(snapshot, zone, facts))
-    return tuple(facts.claim for facts in changed if _is_refused(snapshot, zone, facts))
+    return {facts.claim.key: facts.claim for facts in changed if _is_refused(snapshot, zone, facts)}
 
 
 def _is_changed_member(facts: ClaimFacts) -> bool:

@@ -4,10 +4,10 @@ from dataclasses import dataclass, field
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.facts.quota_room import QuotaRoom
-from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
+from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts, record_verdict, zone_admits
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
-from core_controller.zoneunit.plan.ownership.items import newest_places
+from core_controller.zoneunit.plan.ownership.items import desired_item, newest_places
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
@@ -46,7 +46,7 @@ class NameState:
     """The claims that lose their item to a duplicate."""
     owners: list[ItemOwner] = field(default_factory=list)
     """The owners of the name. An admitted claim is added at once, so that the next claims see it."""
-    refused_members: tuple[RecordSet, ...] = ()
+    refused_members: dict[ObjectKey, RecordSet] = field(default_factory=dict)
     moves: tuple[Move, ...] = ()
     handovers: dict[ObjectKey, Handover] = field(default_factory=dict)
     kept: set[ObjectKey] = field(default_factory=set)
@@ -58,6 +58,33 @@ class NameState:
     decisions: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     entering: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     """The part of `decisions` about claims that had no item, whether they are admitted or not."""
+    _admitted: dict[ObjectKey, bool] = field(default_factory=dict)
+    _valid: dict[ObjectKey, bool] = field(default_factory=dict)
+    _wanted: dict[ObjectKey, RecordSetItem] = field(default_factory=dict)
+
+    # Each deleted member of a group asks the next three questions about each claim, so the answers are kept.
+
+    def is_admitted(self, facts: ClaimFacts) -> bool:
+        """Return `zone_admits` for a claim of this name."""
+        key = facts.claim.key
+        if key not in self._admitted:
+            self._admitted[key] = zone_admits(self.snapshot, self.zone, facts)
+        return self._admitted[key]
+
+    def is_valid(self, facts: ClaimFacts) -> bool:
+        """Return True if only a conflict could keep a claim out. A Zone without its provider refuses nobody."""
+        key = facts.claim.key
+        if key not in self._valid:
+            zone = ZoneVerdicts(self.zone.core, self.zone.core)
+            self._valid[key] = record_verdict(self.snapshot, zone, facts) is None
+        return self._valid[key]
+
+    def wanted_item(self, facts: ClaimFacts) -> RecordSetItem:
+        """Return `desired_item` for a claim of this name."""
+        key = facts.claim.key
+        if key not in self._wanted:
+            self._wanted[key] = desired_item(facts)
+        return self._wanted[key]
 
     def delayed_items(self) -> list[tuple[PlacedItem, RecordSetItem]]:
         """Return the items with a delay whose records are neither deleted nor kept."""
@@ -69,7 +96,7 @@ class NameState:
         if not claim.spec.set_identifier:
             return None
         group = claim.key.namespace, claim.spec.type
-        keys = [member.key for member in self.refused_members if (member.key.namespace, member.spec.type) == group]
+        keys = [key for key, member in self.refused_members.items() if (key.namespace, member.spec.type) == group]
         if claim.key in keys:
             return None
         return min(keys, default=None)

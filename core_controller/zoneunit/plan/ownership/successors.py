@@ -9,7 +9,6 @@ from collections.abc import Iterable, Sequence
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome
-from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts, record_verdict, zone_admits
 from core_controller.zoneunit.plan.ownership.acme_copies import may_replace
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner, age, name_conflict
 from core_controller.zoneunit.plan.ownership.follower_overrides import removal_verdict
@@ -82,8 +81,7 @@ def _find_foreign(name: NameState, old: RecordSetItem) -> list[ClaimFacts]:
     candidates = _find_candidates(name, old, foreign)
 
     # Another team's invalid RecordSet keeps no record alive. One in the ledger has a valid version there.
-    zone = ZoneVerdicts(name.zone.core, name.zone.core)  # a Zone that cannot reach its provider refuses nobody
-    valid = [new for new in candidates if live_place(new) or record_verdict(name.snapshot, zone, new) is None]
+    valid = [new for new in candidates if live_place(new) or name.is_valid(new)]
 
     # Nor does one that the provider refuses, if the record must go now and is not itself the cause of the refusal.
     if name.snapshot.has_no_delay(old) and _has_made_way(name, old):
@@ -101,7 +99,7 @@ def pipeline_successors(name: NameState, old: RecordSetItem) -> list[ClaimFacts]
     if old.reserved:
         return []  # the Zone's owner has kept the record for its own namespace only
 
-    old_claim = next((facts for facts in name.group.claims if facts.claim.key == old.key), None)
+    old_claim = name.group.find_claim(old.key)
     if old_claim is not None:
         namespace = _read_named_namespace(name, old_claim)
         asking = _list_claims_in(name, namespace) if namespace else []
@@ -191,7 +189,7 @@ def _find_candidates(name: NameState, old: RecordSetItem, claims: Iterable[Claim
             continue  # it publishes nothing, so the record would wait in vain
         if not may_replace(new.claim, old):
             continue  # the copy of a wildcard is temporary, and must not end a record's delay
-        if not zone_admits(snapshot, name.zone, new):
+        if not name.is_admitted(new):
             continue  # whoever may not have the name must not keep its record alive
         if snapshot.is_followers_copy(old) and removal_verdict(name, new) is not None:
             continue  # a refused override must not keep a copy that the leader has deleted
@@ -215,7 +213,7 @@ def _excludes(name: NameState, new: ClaimFacts, old: RecordSetItem) -> bool:
 
     # A leaving item blocks no successor, so the rules are asked as if it stayed.
     staying = ItemOwner(transitions.as_staying(old))
-    return name_conflict(name.snapshot, desired_item(new), [staying]) is not None
+    return name_conflict(name.snapshot, name.wanted_item(new), [staying]) is not None
 
 
 def _is_published(new: ClaimFacts) -> bool:
@@ -249,7 +247,7 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
         return True  # the hand-over to this member is under way
 
     members = _list_members(name.group, old.type)
-    wanted = desired_item(new)
+    wanted = name.wanted_item(new)
     place = live_place(new)
     if place is not None and _may_clash(place):
         return _is_in_the_way(old, wanted, members)
@@ -262,7 +260,7 @@ def _replaces_waiting_member(name: NameState, new: ClaimFacts, old: RecordSetIte
     if has_same_content(old, wanted):
         return True  # it is the old member under a new set identifier
     # While core refuses the new member, the old one stays for it. Otherwise the rest of the group gets its traffic.
-    return new.claim in name.refused_members
+    return new.claim.key in name.refused_members
 
 
 def _list_members(group: NameGroup, record_type: RecordType) -> list[RecordSetItem]:

@@ -19,13 +19,14 @@ def tell_who_is_next(name: NameState) -> None:
     leaving = {owner.key: owner for owner in name.owners if owner.leaving}
     staying = {owner.key: owner for owner in name.owners if not owner.leaving}
     next_owners: list[ItemOwner] = []
+    first_successors: dict[ObjectKey, ObjectKey | None] = {}
 
     for key, decision in name.entering.items():  # the oldest first
         if decision.owner not in leaving or not _competes(decision):
             continue
         item = desired_item(decision.facts)
         lost = entry_conflict(name.snapshot, item, [*staying.values(), *next_owners])
-        ahead = lost.owner if lost else _find_own_successor(name, leaving[decision.owner], key)
+        ahead = lost.owner if lost else _find_own_successor(name, leaving[decision.owner], key, first_successors)
         if ahead is None:
             next_owners.append(ItemOwner(item))
             continue
@@ -48,9 +49,16 @@ def _competes(decision: ClaimDecision) -> bool:
     return decision.verdict.reason == Reason.RECORD_SET_CONFLICT
 
 
-def _find_own_successor(name: NameState, old: ItemOwner, waiting: ObjectKey) -> ObjectKey | None:
-    """Return a successor in a waiting record's own namespace. It comes first, even while it is refused."""
+def _find_own_successor(
+    name: NameState, old: ItemOwner, waiting: ObjectKey, known: dict[ObjectKey, ObjectKey | None]
+) -> ObjectKey | None:
+    """Return a successor in a waiting record's own namespace. It comes first, even while it is refused.
+
+    `known` keeps the result for each record, because all who wait for it ask.
+    """
     if not old.item.is_delayed or old.key.namespace == waiting.namespace:
         return None
-    successors = own_successors(name, old.item)
-    return successors[0].claim.key if successors else None
+    if old.key not in known:
+        successors = own_successors(name, old.item)
+        known[old.key] = successors[0].claim.key if successors else None
+    return known[old.key]

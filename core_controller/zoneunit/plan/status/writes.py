@@ -70,7 +70,8 @@ def _plan_record_set_write(
     if status is None or status == claim.status:
         return None
 
-    owner = next((facts.claim for facts in group.claims if facts.claim.key == decision.owner), None)
+    owner_facts = group.find_claim(decision.owner)
+    owner = owner_facts.claim if owner_facts is not None else None
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
     events = (
         *record_set_events(snapshot, claim, status.conditions, owner),
