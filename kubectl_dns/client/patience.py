@@ -140,6 +140,11 @@ class PatientCluster(Cluster):
         self._statuses[method, path] = status
 
 
+def with_patience(cluster: Cluster, seconds: float) -> PatientCluster:
+    """Return a connection that repeats failed requests for so long from now."""
+    return PatientCluster(cluster, time.monotonic() + seconds)
+
+
 def _is_missing_object(path: str, error: RequestError) -> bool:
     """Return True if a 404 names the object. The API server then knows its kind, and has looked for it."""
     name = path.partition("?")[0].rpartition("/")[2]

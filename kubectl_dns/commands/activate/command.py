@@ -7,6 +7,7 @@ from functools import partial
 
 import click
 
+from kubectl_dns.client.patience import with_patience
 from kubectl_dns.commands.activate import leftovers, progress
 from kubectl_dns.commands.activate.reading import Activation, compare_and_read, list_zones_with_roles, read_activation
 from kubectl_dns.inputs import typed_names
@@ -67,9 +68,10 @@ def command(  # noqa: PLR0913 — one argument an option
     if not (dry_run or codes or sys.stdin.isatty()):
         raise CommandError("without a terminal, use --dry-run, and then --confirm")
     with connection.open() as cluster:
-        namespace, name = (connection.namespace, "") if zone is None else typed_names.zone(cluster, zone, connection)
-        keys = list_zones_with_roles(cluster, namespace, name)
-        shown = compare_and_read(cluster, namespace, keys, patience, replaces=replaces)
+        patient = with_patience(cluster, patience)
+        namespace, name = (connection.namespace, "") if zone is None else typed_names.zone(patient, zone, connection)
+        keys = list_zones_with_roles(patient, namespace, name)
+        shown = compare_and_read(patient, namespace, keys, patience, replaces=replaces)
         _show(shown, everything=everything, is_named=bool(name))
 
         dialogue = _SwitchDialogue(cluster, namespace, patience, replaces, everything, name, shown)

@@ -5,6 +5,7 @@ import sys
 import click
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.patience import with_patience
 from kubectl_dns.commands.keep import manifests
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
@@ -64,7 +65,7 @@ def command(  # noqa: PLR0913 — one argument an option
     if not (yes or dry_run or sys.stdin.isatty()):
         raise CommandError("without a terminal, use --yes")
     with connection.open() as cluster:
-        key = typed_names.zone(cluster, zone, connection)
+        key = typed_names.zone(with_patience(cluster, patience), zone, connection)
         hold = keeping.find_hold(cluster, key, patience)
         if only:
             hold = keeping.narrow_hold(cluster, hold, read_only(only, hold.zone))

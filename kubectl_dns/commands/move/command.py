@@ -6,7 +6,7 @@ from collections.abc import Sequence
 import click
 
 from kubectl_dns.client.cluster import Cluster, collection
-from kubectl_dns.client.patience import PatientCluster
+from kubectl_dns.client.patience import PatientCluster, with_patience
 from kubectl_dns.commands.move import permission
 from kubectl_dns.commands.move.selection import Move, add_siblings
 from kubectl_dns.inputs import typed_names
@@ -55,11 +55,12 @@ def command(
     if old.namespace == target:
         raise CommandError(f"RecordSet {old} is in that namespace already")
     with connection.open() as cluster:
+        patient = with_patience(cluster, patience)
         # If the target has a RecordSet of this name, an earlier run is resumed.
-        if "." in text and reading.find_object(cluster, RecordSet, ObjectKey(target, old.name)) is None:
-            old = typed_names.record_set(cluster, recordset, old.namespace)
+        if "." in text and reading.find_object(patient, RecordSet, ObjectKey(target, old.name)) is None:
+            old = typed_names.record_set(patient, recordset, old.namespace)
         new = ObjectKey(target, old.name)
-        moves = _list_moves(cluster, old, new, whole=whole)
+        moves = _list_moves(patient, old, new, whole=whole)
         if not moves:
             output.say(f"RecordSet {new} already exists. There is nothing to move.")
             return ExitCode.DONE

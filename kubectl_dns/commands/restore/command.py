@@ -9,7 +9,7 @@ from functools import partial
 import click
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.client.patience import PatientCluster
+from kubectl_dns.client.patience import PatientCluster, with_patience
 from kubectl_dns.commands.restore import finishing, loading, next_steps
 from kubectl_dns.commands.restore.review import Action, Change, Review, read_reviews
 from kubectl_dns.commands.restore.taking_over import RestoreDialogue
@@ -105,7 +105,8 @@ def command(  # noqa: PLR0913 — one argument an option
         dialogue = RestoreDialogue(cluster, connection.namespace, patience, replace_other_types, everything)
         compared = ExitCode.DONE
         if not dry_run:
-            compared = over_quota.compare_zones_with_refusals(cluster, connection.namespace, patience)
+            patient = with_patience(cluster, patience)
+            compared = over_quota.compare_zones_with_refusals(patient, connection.namespace, patience)
         if codes and not (yes or dry_run):
             code = _confirm_codes(dialogue, codes)
         else:

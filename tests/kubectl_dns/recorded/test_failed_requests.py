@@ -146,12 +146,25 @@ def test_a_dead_kind_does_not_hold_up_an_object_of_another(server: Server, folde
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("answers", [RESTART, pytest.param(RESTART[3:], marks=pytest.mark.repetition)])
+@pytest.mark.parametrize(
+    ("answers", "start"),
+    [
+        (RESTART, None),
+        pytest.param(RESTART[3:], None, marks=pytest.mark.repetition),
+        pytest.param([(429, "busy"), (503, "starting")], 0, marks=pytest.mark.repetition),
+    ],
+)
 @pytest.mark.parametrize("case", WAITERS)
 def test_a_wait_ends_as_without_a_restart(
-    recording: Recording, webhook: Webhook, folder: Path, case: str, answers: Sequence[tuple[int, str]]
+    recording: Recording,
+    webhook: Webhook,
+    folder: Path,
+    case: str,
+    answers: Sequence[tuple[int, str]],
+    *,
+    start: int | None,
 ) -> None:
-    outage = Outage("/", answers)
+    outage = Outage("/", answers, start)
     results = []
     for faults in ([], [outage]):
         server = Server(recording, OWNER, "dns", webhook)

@@ -8,6 +8,7 @@ from itertools import chain
 import click
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.client.patience import with_patience
 from kubectl_dns.commands.migrate.progress import report
 from kubectl_dns.commands.migrate.progress.comparison import Comparison, compare
 from kubectl_dns.commands.migrate.progress.removal import ZoneRemoval, read_report, remove
@@ -52,8 +53,9 @@ def command(connection: ConnectionOptions, *, pipeline: str, yes: bool, dry_run:
     """
     patience = seconds("--timeout", timeout)
     with connection.open() as cluster:
-        ref = pipelines.find(cluster, pipeline, connection)
-        request = _make_request(ref, ref.get(cluster))
+        patient = with_patience(cluster, patience)
+        ref = pipelines.find(patient, pipeline, connection)
+        request = _make_request(ref, ref.get(patient))
         if not (yes or dry_run or sys.stdin.isatty()):
             raise CommandError("without a terminal, use --yes", "--dry-run shows what would be removed.")
         found = compare(cluster, ref, time.monotonic() + patience)

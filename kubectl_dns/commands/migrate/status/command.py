@@ -4,6 +4,7 @@ import time
 
 import click
 
+from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.migrate.progress import report
 from kubectl_dns.commands.migrate.progress.comparison import compare
 from kubectl_dns.inputs.options import ConnectionOptions, connected, seconds
@@ -33,7 +34,8 @@ def command(connection: ConnectionOptions, *, pipeline: str, timeout: str, every
     """
     until = time.monotonic() + seconds("--timeout", timeout)
     with connection.open() as cluster:
-        found = compare(cluster, pipelines.find(cluster, pipeline, connection), until)
+        ref = pipelines.find(PatientCluster(cluster, until), pipeline, connection)
+        found = compare(cluster, ref, until)
     if shape == "json":
         output.document("MigrationStatus", report.as_json(found))
     else:
