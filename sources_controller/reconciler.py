@@ -27,6 +27,7 @@ from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.reconciler import Result
 from sources_controller.objects.grace import End, Grace
+from sources_controller.objects.long_work import LongWork
 from sources_controller.objects.lost_names import LostNames, Published
 from sources_controller.remarks import Remarks
 
@@ -70,6 +71,7 @@ class SourceReconciler:
         self._published = published
         self._enqueue = enqueue
         self._appeared = appeared
+        self._long_work = LongWork()
         self._uids: dict[SourceKey, str] = {}
         self._keeps_addresses = keeps_addresses
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
@@ -77,8 +79,15 @@ class SourceReconciler:
 
     async def reconcile(self, key: SourceKey) -> Result:
         """Evaluate an object and queue its host names, including those that it published before."""
+        async with self._long_work.keep_order(key.namespace, is_long=self._is_long_work(key)):
+            return await self._reconcile(key)
+
+    def _is_long_work(self, key: SourceKey) -> bool:
+        return self._adapters[key.kind].is_long_work(ObjectKey(key.namespace, key.name))
+
+    async def _reconcile(self, key: SourceKey) -> Result:
         try:
-            evaluation, ends = self._evaluate(key)
+            evaluation, ends = await self._evaluate(key)
         except Exception:
             # A fault of ours: the object keeps what it has published, and the withdrawals of others do not wait for it.
             self._evaluations.put(SourceEvaluation(key, hold=FAULT))
@@ -88,7 +97,8 @@ class SourceReconciler:
         if evaluation is not None:
             before = self._evaluations.get(key)
             evaluation = self._with_lost(evaluation, before)
-            if evaluation == before and not is_new:
+            # To compare two large evaluations costs their names times their annotations.
+            if not is_new and not self._is_long_work(key) and evaluation == before:
                 return Result(requeue_after=left)  # RecordSets that changed meanwhile have their names planned anyway
         hosts = set(self._published(key))
         if evaluation is not None:
@@ -133,28 +143,31 @@ class SourceReconciler:
         variants = tuple((reading, completed(reading)) for reading, _ in evaluation.variants)
         return replace(completed(DEFAULT), variants=variants) if variants else completed(DEFAULT)
 
-    def _evaluate(self, key: SourceKey) -> tuple[SourceEvaluation | None, dict[SourceHold, End]]:
+    async def _evaluate(self, key: SourceKey) -> tuple[SourceEvaluation | None, dict[SourceHold, End]]:
         """Return the evaluation and when the grace time of each cause that holds the object ends.
 
         Each cause has its own grace time, so an old cause does not shorten that of a new one.
         """
-        evaluation = found = self._look(key, frozenset())
+        evaluation = found = await self._look(key, frozenset())
         causes: dict[SourceHold, None] = {}
         while holds := _list_expiring(found, causes):
             causes |= dict.fromkeys(holds)
-            found = self._look(key, causes)
+            found = await self._look(key, frozenset(causes))
         ends = self._grace.ends(key, causes)
         over = frozenset(hold for hold, end in ends.items() if end.is_over)
-        if over and (evaluation := self._look(key, over)) is not None:
+        if over and (evaluation := await self._look(key, over)) is not None:
             evaluation = replace(evaluation, has_lapsed=True)
         return evaluation, ends
 
-    def _look(self, key: SourceKey, lapsed: Collection[SourceHold]) -> SourceEvaluation | None:
+    async def _look(self, key: SourceKey, lapsed: Collection[SourceHold]) -> SourceEvaluation | None:
         """Evaluate an object. An unreadable one keeps its records, one that a filter hides has no endpoints."""
         name = ObjectKey(key.namespace, key.name)
         adapter = self._adapters[key.kind]
         try:
-            found = adapter.evaluate(name, lapsed=lapsed)
+            if adapter.is_long_work(name):
+                found = await self._long_work.compute(lambda: adapter.prepare(name, lapsed=lapsed))
+            else:
+                found = adapter.evaluate(name, lapsed=lapsed)
         except UndecodableError as error:
             log.warning("source object cannot be read", source=str(key), error=str(error))
             return SourceEvaluation(key, hold=UNREADABLE)

@@ -8,14 +8,18 @@ from core_controller.zoneunit.facts.quota_room import MAX_CHALLENGE_RECORDS
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
 from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
+from libdnsapi._sources.objects import size_limits
+from libdnsapi._sources.objects.annotations import MOST_REPORTED
 from libdnsapi._sources.pipelines.status import MAX_ZONES
 from libdnsapi._sources.templates import lexer, parser, values
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns import _zoneinventory as inventory
+from libdnsapi.api.dns import bodies
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.zone import MAX_QUOTAS
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
+from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.contract import nesting
 from libdnsapi.contract._specs import payloads, zones
 from libdnsapi.contract.admission import MAX_WORDS
@@ -29,6 +33,7 @@ from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
 from route53_controller.aws.wire.values import TXT_VALUE_LIMIT
 from route53_controller.settings import Route53Settings
+from sources_controller.remarks import MOST_OF_ONE_REASON
 from tools.generated import ROOT, run
 from webhook.acme import orders
 from webhook.configuration import TIMEOUT_SECONDS
@@ -242,6 +247,27 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         ),
     ),
     "Sources": (
+        Limit(
+            "names of one object",
+            f"{size_limits.MOST_NAMES:,}",
+            "the Event `ObjectTooLarge`; the object's published records stay, and follow no edit",
+        ),
+        Limit(
+            "its names times its addresses, after the sources' filters", f"{size_limits.MOST_ADDRESSES:,}", "likewise"
+        ),
+        Limit(
+            f"the same for record sets with more than {bodies.MAX_VALUES} addresses before a pipeline's filter",
+            f"{size_limits.MOST_OVERFULL_ADDRESSES:,}",
+            "likewise",
+        ),
+        Limit("its names times the pipelines in its annotations", f"{size_limits.MOST_PIPELINE_CHOICES:,}", "likewise"),
+        Limit(
+            "entries of a DNSEndpoint, and those with a wrong form, name or type",
+            f"{MOST_ENTRIES:,}, {MOST_MISTAKES:,}",
+            "likewise",
+        ),
+        Limit("invalid names or targets that are reported for one list", f"{MOST_REPORTED}", "the first are reported"),
+        Limit("an object's findings of one reason, also in the metric", f"{MOST_OF_ONE_REASON:,}", "likewise"),
         Limit("the text of a Go template", _kibibytes(lexer.MAX_SOURCE), "the object says so in an Event"),
         Limit("parts of a template, and their depth", f"{parser.MAX_NODES:,}, {parser.MAX_DEPTH}", "likewise"),
         Limit("steps of one evaluation", f"{values.MAX_STEPS:,}", "likewise"),

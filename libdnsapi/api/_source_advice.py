@@ -273,6 +273,10 @@ SOURCES: dict[str, Advice] = {
         "The sources cannot read the object, or an entry of a DNSEndpoint.",
         "Correct it, or install the right version of its CRD.",
     ),
+    "ObjectTooLarge": Advice(
+        f"The object is past a [limit](limits.md#sources). {_KEPT}",
+        "Correct what the message names, or divide the names among several objects.",
+    ),
     "EvaluationFailed": Advice("The sources have a bug.", "Report it with the log lines that have the object's name."),
 }
 """On source objects, by the sources; some are only in the metric `dnsapi_sources_findings`."""

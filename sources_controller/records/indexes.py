@@ -12,6 +12,7 @@ from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store
 from sources_controller.pipelines.reconciler import BY_PIPELINE, REFUSED_BY_PIPELINE
 from sources_controller.records.finalizers import BY_OWNER_NAME, REFUSED_BY_NAMESPACE
+from sources_controller.records.heads import read_heads
 from sources_controller.records.outcomes import is_refused, may_have_faults, shares_record
 from sources_controller.records.reconciler import (
     BY_CONTRIBUTOR,
@@ -29,8 +30,11 @@ def by_zone(record_sets: Store[RecordSet], hosts: Iterable[HostKey]) -> list[Hos
     """Sort published names by Zone, then by age, as core fills its ledger objects. New names follow by domain."""
 
     def place(host: HostKey) -> tuple[bool, list[tuple[ObjectKey, str]], list[str]]:
-        published = filter(None, map(record_sets.get, record_sets.by_index(BY_HOST, str(host))))
-        places = sorted((record_set.zone_key, str(record_set.metadata.creation_timestamp)) for record_set in published)
+        places = []
+        for head in read_heads(record_sets, BY_HOST, str(host)):
+            zone = ObjectKey(head.spec.zone_ref.namespace or host.namespace, head.spec.zone_ref.name)
+            places.append((zone, str(head.metadata.creation_timestamp)))
+        places.sort()
         return not places, places, host.hostname.split(".")[::-1]
 
     return sorted(hosts, key=place)

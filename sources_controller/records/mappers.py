@@ -18,13 +18,12 @@ from libdnsapi._sources.records.published import (
     is_ready,
     leaves_alias_behind,
     pipeline_key,
-    settings_of,
 )
 from libdnsapi._sources.records.succession import progress
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, PIPELINE_LABEL, SETTINGS_ANNOTATION
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.dns._child_zones import is_gone
 from libdnsapi.dns._hostnames import domains_around
@@ -36,9 +35,12 @@ from sources_controller.pipelines.deletion_notice import deletion_notice
 from sources_controller.pipelines.differences import changed_domains
 from sources_controller.pipelines.reconciler import TABLE
 from sources_controller.records.bulks import Bulks
+from sources_controller.records.heads import read_heads
+from sources_controller.records.indexes import TROUBLED_BY_CONTRIBUTOR
 from sources_controller.records.outcomes import is_progress, is_refused, shares_record, still_stands
 from sources_controller.records.problems import RecordSetProblems
 from sources_controller.records.reconciler import BY_CONTRIBUTOR, BY_GROUP, BY_HOST, KEPT_BY_HOSTNAME
+from sources_controller.reminders import MOST_FAULTS
 
 STATUS_DELAY = timedelta(seconds=2)
 SEEN_DELAY = timedelta(seconds=1)
@@ -71,13 +73,12 @@ class PublicationMappers:
 
     def published(self, source: SourceKey) -> dict[HostKey, str]:
         """Return the host names of RecordSets that come from an object, with the settings that decided about them."""
-        keys = self._record_sets.by_index(BY_CONTRIBUTOR, str(source))
-        found = (self._record_sets.get(key) for key in keys)
-        return {
-            host: settings_of(record_set)
-            for record_set in found
-            if record_set is not None and (host := host_of(record_set)) is not None
-        }
+        published = {}
+        for head in read_heads(self._record_sets, BY_CONTRIBUTOR, str(source)):
+            annotations = head.metadata.annotations
+            if hostname := annotations.get(HOSTNAME_ANNOTATION):
+                published[HostKey(source.namespace, hostname)] = annotations.get(SETTINGS_ANNOTATION, "")
+        return published
 
     def add_with_rivals(self, host: HostKey, delay: timedelta = timedelta()) -> None:
         """Queue a host name in its namespace, and in others whose kept RecordSets may have to give it up."""
@@ -133,7 +134,7 @@ class PublicationMappers:
 
     def repeat_warnings(self, source: SourceKey, created: datetime, events: SourceEvents) -> None:
         """Warn an object of the RecordSets that it has from an earlier one of its name. Their status may not change."""
-        for key in self._record_sets.by_index(BY_CONTRIBUTOR, str(source)):
+        for key in self._record_sets.by_index(TROUBLED_BY_CONTRIBUTOR, str(source))[:MOST_FAULTS]:
             record_set = self._record_sets.get(key)
             if record_set is None or record_set.metadata.deleting:
                 continue

@@ -65,6 +65,9 @@ class Broken:
     def find(self, key: ObjectKey) -> PartialObject | None:
         return None
 
+    def is_long_work(self, key: ObjectKey) -> bool:
+        return False
+
     def evaluate(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> SourceEvaluation | None:
         raise ZeroDivisionError
 

@@ -1,13 +1,24 @@
 """The largest source objects: their work grows with their size, and past a limit their records stay."""
 
 import hashlib
+import threading
+from datetime import timedelta
 
 import pytest
 
+from libdnsapi._sources.kinds.ingress import source as ingress_source
+from libdnsapi._sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
+from libdnsapi._sources.objects import size_limits
+from libdnsapi._sources.objects.adapters import LARGE_BYTES
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceEvaluation
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
+from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.dns._endpoint_entries import digests
 from libdnsapi.dns._hostnames import canonical
-from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES, PREFIX, Document, World
+from sources_controller.objects import long_work
+from sources_controller.settings import SourcesSettings
+from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES, PREFIX, SERVICES, Document, World, load_balancer
 from tests.yardstick import Stopwatch, least_seconds
 
 LONG_LABEL = "".join(chr(0x4E00 + number) for number in range(240))
@@ -44,7 +55,7 @@ def entry(number: int, **fields: object) -> Document:
 @pytest.mark.slow
 async def test_a_typo_in_each_of_thousands_of_entries_is_reported_soon(world: World) -> None:
     world.install(DNS_ENDPOINTS)
-    world.put(DNS_ENDPOINTS, dns_endpoint([entry(number, recordType="a") for number in range(3000)]))
+    world.put(DNS_ENDPOINTS, dns_endpoint([entry(number, recordType="a") for number in range(2000)]))
 
     with Stopwatch() as watch:
         await world.start()
@@ -92,3 +103,134 @@ def test_a_label_that_is_too_long_is_not_encoded() -> None:
 def test_a_long_spelling_of_a_short_label_is_encoded(written: str, plain: str) -> None:
     assert canonical(written) == canonical(plain)
     assert canonical(written).startswith("xn--")
+
+
+PAST_A_LIMIT = {
+    "overfull record sets": ({"hostname": names(1500), "target": addresses(1500)}, "at most 400 values"),
+    "names times addresses": ({"hostname": names(2500), "target": addresses(400)}, "the limit is 1,000,000"),
+    "names times pipelines": ({"hostname": names(500), "provider": names(500)}, "times its pipelines are 250,500"),
+    "names": ({"hostname": names(3000)}, "more than 3,000 names"),
+}
+
+
+@pytest.fixture
+def lower_limits(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Lower the limits that take seconds to reach."""
+    monkeypatch.setattr(size_limits, "MOST_NAMES", 3000)
+    monkeypatch.setattr(size_limits, "MOST_ADDRESSES", 1_000_000)
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("lower_limits")
+@pytest.mark.parametrize(("annotations", "note"), PAST_A_LIMIT.values(), ids=PAST_A_LIMIT)
+async def test_past_a_limit_the_records_stay_also_over_a_restart(
+    world: World, annotations: dict[str, str], note: str
+) -> None:
+    published = {"apps/x A": ["192.0.2.1"], "apps/old A": ["192.0.2.1"]}
+    world.settings = SourcesSettings(gateway_address_grace=timedelta(seconds=2))
+    world.put(INGRESSES, ingress(hostname="old.example.com", target="192.0.2.1"))
+    await world.start()
+
+    world.put(INGRESSES, ingress(**{"target": "192.0.2.2", **annotations}))
+    await world.settle(6)
+    assert world.records() == published
+    assert world.events().count(("Ingress/x", "ObjectTooLarge")) == 1
+    assert note in world.notes()
+
+    await world.stop()
+    await world.start()
+    await world.settle(6)
+    assert world.records() == published
+
+    world.put(INGRESSES, ingress(target="192.0.2.3"))
+    await world.settle(6)
+    assert world.records() == {"apps/x A": ["192.0.2.3"]}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("entries", "note"),
+    [([{}] * 40_000, "more than 40,000 entries"), ([7] * 10_500, "more than 10,000 entries have a wrong form")],
+    ids=["entries", "mistakes"],
+)
+async def test_a_dns_endpoint_that_is_not_read_to_its_end_loses_no_record(
+    world: World, entries: list[Document], note: str
+) -> None:
+    last = entry(1, dnsName="last.example.com")
+    world.install(DNS_ENDPOINTS)
+    world.put(DNS_ENDPOINTS, dns_endpoint([last]))
+    await world.start()
+
+    world.put(DNS_ENDPOINTS, dns_endpoint([entry(2), *entries, last]))
+    await world.settle(10)
+
+    assert world.records() == {"apps/last A": [address(1)]}
+    assert note in world.notes()
+
+
+async def test_targets_count_after_the_filter_of_a_pipeline(world: World) -> None:
+    world.cluster_provider("main", "example-com", targetNetFilter={"include": ["10.0.0.0/31"]})
+    world.put(INGRESSES, ingress(target=addresses(1500)))
+    await world.start()
+
+    assert world.records() == {"apps/x A": [address(0), address(1)]}
+
+
+async def test_targets_count_after_the_filter_of_the_sources(world: World, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(size_limits, "MOST_OVERFULL_ADDRESSES", 1000)
+    world.settings = SourcesSettings(target_net_filter=("10.0.0.0/31",))
+    world.put(INGRESSES, ingress(target=addresses(1500)))
+    await world.start()
+
+    assert world.records() == {"apps/x A": [address(0), address(1)]}
+
+
+async def test_a_large_object_follows_the_object_that_it_takes_its_target_from(world: World) -> None:
+    reference = "services/svc#{{ (index .status.loadBalancer.ingress 0).ip }}"
+    world.put(SERVICES, load_balancer("svc.example.net", ip="192.0.2.1"))
+    world.put(INGRESSES, ingress(**{"target-from": reference, "cloudflare-record-comment": "x" * LARGE_BYTES}))
+    await world.start()
+    assert world.records() == {"apps/x A": ["192.0.2.1"]}
+
+    world.put(SERVICES, load_balancer("svc.example.net", ip="192.0.2.2"))
+    await world.settle()
+
+    assert world.records() == {"apps/x A": ["192.0.2.2"]}
+
+
+async def test_other_teams_pass_a_long_evaluation_and_its_own_team_does_not(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    may_end = threading.Event()
+
+    def evaluate_slowly(claimant: Claimant, found: Ingress, rules: Rules) -> SourceEvaluation:
+        if found.metadata.name == "large":
+            assert may_end.wait(60)
+        return evaluate_ingress(claimant, found, rules)
+
+    def put(namespace: str, name: str, **annotations: str) -> None:
+        head = metadata({"target": "192.0.2.1", **annotations}) | {"namespace": namespace, "name": name}
+        world.put(INGRESSES, {"metadata": head})
+
+    monkeypatch.setattr(ingress_source, "evaluate_ingress", evaluate_slowly)
+    monkeypatch.setattr(long_work, "SLICE_SECONDS", 0.001)
+    put("apps", "small", hostname="moves.example.com")
+    put("apps", "large")
+    may_end.set()
+    await world.start()
+    uid = world.record_sets()[0]["metadata"]["uid"]
+
+    may_end.clear()
+    put("apps", "large", hostname="moves.example.com", **{"cloudflare-record-comment": "x" * LARGE_BYTES})
+    put("apps", "small")
+    put("default", "other", hostname="other.example.com")
+    await world.settle()
+    meanwhile = set(world.records())
+    may_end.set()
+    monkeypatch.undo()
+    await world.settle()
+
+    assert meanwhile == {"apps/moves A", "default/other A"}
+    moved = next(record_set for record_set in world.record_sets() if record_set["spec"]["name"] == "moves")
+    assert moved["metadata"]["uid"] == uid
+    assert moved["metadata"]["annotations"][CONTRIBUTORS_ANNOTATION] == "Ingress/apps/large"

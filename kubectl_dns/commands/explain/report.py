@@ -56,7 +56,7 @@ def request_headline(request: Unserved) -> str:
     """Say in one line what has become of an object's request for a name."""
     title = f"{request.name} {request.type}".strip()
     if not request.name:
-        return f"{request.source} has no RecordSet."
+        return f"{request.source} asks for something that cannot be published."
     if request.result is not None:
         return f"{title} {HEADLINES[request.result]}. {request.source} asks for it."
     if request.idle:

@@ -27,6 +27,7 @@ from libdnsapi._sources.objects.endpoints import (
     SourceKey,
 )
 from libdnsapi._sources.objects.metadata import SourceMetadata
+from libdnsapi._sources.objects.size_limits import TOO_LARGE
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi._sources.records.plan import Action, Create, Delete, HostSnapshot, Mark, Update
 from libdnsapi._sources.records.previews import plan_host
@@ -113,8 +114,9 @@ class _Run:
         evaluation = self._objects.evaluations.get(source)
         if evaluation is None:
             return
-        if evaluation.hold == UNREADABLE:
-            cause = SourceFinding(UNREADABLE.reason, UNREADABLE.note)
+        hold = evaluation.hold
+        if hold is not None and hold.reason in (UNREADABLE.reason, TOO_LARGE) and not evaluation.names:
+            cause = SourceFinding(hold.reason, hold.note)
             self.result.outcomes.append(Outcome(source, cause=cause, fault=cause))
         if evaluation.names or evaluation.findings:
             self._add_requests(source, evaluation)

@@ -44,7 +44,7 @@ _ANY_PIPELINE = frozenset(
         *(INVALID_HOSTNAME, INVALID_TARGET, "Unreadable", "RecordTypeNotSupported", "InvalidRecord", "TargetIsItself"),
         *("RecordTypesConflict", "RoutingPolicyConflict", "SeveralHostnameTargets", "ApexNeedsAlias", "NoGateway"),
         *("RouteNotAccepted", "RouteNotAdmitted", "NameNotServed", "NotAdmitted", "GatewayNotFound", "NoTarget"),
-        *("TargetFromUnresolved", "RouteStatusOutdated", *_NO_ADDRESS),
+        *("TargetFromUnresolved", "RouteStatusOutdated", "ObjectTooLarge", *_NO_ADDRESS),
     }
 )
 """The reasons for which no pipeline that reads the object would publish it."""

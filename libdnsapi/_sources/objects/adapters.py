@@ -1,8 +1,9 @@
 """Gathers the input for an object's evaluation from the caches, and passes it to the pure code of its kind."""
 
 from collections.abc import Callable, Container
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 from typing import Any, Generic, Protocol, TypeVar
 
 import orjson
@@ -13,7 +14,16 @@ from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold, S
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.public_fields import KINDS_OF_OWN_WORK, read_field
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
-from libdnsapi._sources.objects.target_from import Limited, Reference, View, declared_targets, resolve
+from libdnsapi._sources.objects.size_limits import TooLargeError, limit_size
+from libdnsapi._sources.objects.target_from import (
+    Limited,
+    Reference,
+    Unseen,
+    View,
+    declared_targets,
+    parse_reference,
+    resolve,
+)
 from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.objects.variants import with_hidden_fields, with_variants
 from libdnsapi._sources.objects.watches import Watch
@@ -22,6 +32,7 @@ from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
 from libdnsapi.api.selectors import LabelSelector
 
 T = TypeVar("T", bound=KubernetesObject)
+Evaluate = Callable[[Claimant, T, Rules], SourceEvaluation]
 
 SOLVER_LABEL = "acme.cert-manager.io/http01-solver"
 """The label on cert-manager's temporary Ingresses, routes and Services for an ACME HTTP-01 challenge."""
@@ -43,6 +54,25 @@ class References(Protocol):
 
     def shows_all_fields(self, reference: Reference) -> bool:
         """Return True if the operator lets every team read the objects of a reference's kind."""
+
+
+@dataclass(frozen=True, slots=True)
+class _ReadReference:
+    """The one object that a source object refers to, as it was read before the evaluation."""
+
+    view: View = Unseen.NOT_SYNCED
+    is_granted: bool = False
+
+    def begin(self, source: SourceKey) -> None:
+        del source
+
+    def look(self, source: SourceKey, namespace: str, reference: Reference) -> View:
+        del source, namespace, reference
+        return self.view
+
+    def shows_all_fields(self, reference: Reference) -> bool:
+        del reference
+        return self.is_granted
 
 
 class Claimants:
@@ -117,6 +147,17 @@ class Claimants:
         self._references.begin(key)
         self.needs_private_fields = False
 
+    def detach(self, key: SourceKey, source: KubernetesObject) -> "Claimants":
+        """Read the reference of one object now, and return a copy for that object which reads no cache."""
+        annotations = Annotations(source.metadata.annotations)
+        text = None if annotations.items("target") else annotations.written("target-from")
+        reference = parse_reference(text) if text is not None else None
+        read = _ReadReference()
+        if isinstance(reference, Reference):
+            view = self._references.look(key, key.namespace, reference)
+            read = _ReadReference(view, self._references.shows_all_fields(reference))
+        return Claimants(read, self.rules, (self._labels, self._annotations))
+
     def _look(self, key: SourceKey, namespace: str, reference: Reference, reading: Reading) -> View:
         """Return the object of a reference, as far as an annotation in this namespace may see it."""
         view = self._references.look(key, namespace, reference)
@@ -144,20 +185,23 @@ class Adapter(Generic[T]):
         self,
         watch: Watch[T],
         claimants: Claimants,
-        evaluate: Callable[[Claimant, T, Rules], SourceEvaluation],
+        evaluate: Evaluate[T],
         needs: tuple[Watch[Any], ...] = (),
         *,
         legacy_ingress: bool = False,
+        detach: Callable[[T], Evaluate[T]] | None = None,
     ) -> None:
         """Set up one kind of source. No object is evaluated before the kinds in `needs` are completely listed.
 
-        With `legacy_ingress`, the annotation `ingress` provides targets.
+        With `legacy_ingress`, the annotation `ingress` provides targets. `detach` reads all that one object needs from
+        the caches, and returns an `evaluate` for it that can run in a thread. It cannot be used with `legacy_ingress`.
         """
         self.kind = watch.kind.kind
         self.watched = watch.kind
         self._watch = watch
         self._claimants = claimants
         self._evaluate = evaluate
+        self._detach = detach
         self._needs = needs
         self._legacy_ingress = legacy_ingress
         self._large_heads: dict[ObjectKey, tuple[bytes, PartialObject]] = {}
@@ -198,23 +242,51 @@ class Adapter(Generic[T]):
 
         `lapsed` are holds whose grace time is over.
         """
+        return self._prepare(key, lapsed, None)()
+
+    def is_long_work(self, key: ObjectKey) -> bool:
+        """Return True if an object is large, and can be evaluated in a thread."""
+        return self._detach is not None and len(self._watch.raw(key) or b"") >= LARGE_BYTES
+
+    def prepare(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> Callable[[], SourceEvaluation | None]:
+        """Read all that an object needs, and return the rest of `evaluate`. Only for one that `is_long_work`."""
+        return self._prepare(key, lapsed, self._detach)
+
+    def _prepare(
+        self, key: ObjectKey, lapsed: Container[SourceHold], detach: Callable[[T], Evaluate[T]] | None
+    ) -> Callable[[], SourceEvaluation | None]:
         source = SourceKey(self.kind, *key)
         self._claimants.begin(source)
         found = self._watch.get(key)
         if found is None or not self._claimants.admits(found):
-            return None
+            return lambda: None
         if not self._is_ready():
-            return SourceEvaluation(source, hold=NOT_READ)
-        raw = self._watch.raw(key)
+            return lambda: SourceEvaluation(source, hold=NOT_READ)
+
+        claimants = self._claimants
+        evaluate = self._evaluate
+        if detach is not None:
+            claimants = claimants.detach(source, found)
+            evaluate = detach(found)
+        return partial(self._read_variants, found, self._watch.raw(key), claimants, evaluate, lapsed)
+
+    def _read_variants(
+        self, found: T, raw: bytes | None, claimants: Claimants, evaluate: Evaluate[T], lapsed: Container[SourceHold]
+    ) -> SourceEvaluation:
+        source = SourceKey(self.kind, *found.key)
 
         def read(reading: Reading) -> SourceEvaluation:
-            claimant = self._claimants.claimant(
+            claimant = claimants.claimant(
                 source, found, raw, lapsed=lapsed, legacy_ingress=self._legacy_ingress, reading=reading
             )
-            return replace(self._evaluate(claimant, found, self._claimants.rules), metadata=claimant.metadata)
+            try:
+                evaluation = limit_size(evaluate(claimant, found, claimants.rules))
+            except TooLargeError as error:
+                evaluation = SourceEvaluation(source, hold=error.hold, findings=error.findings)
+            return replace(evaluation, metadata=claimant.metadata)
 
-        if self._claimants.skips_solver(found):
+        if claimants.skips_solver(found):
             asked = read(DEFAULT)
             return SourceEvaluation(source, metadata=asked.metadata).omitting(asked.names, Difference.ACME_SOLVERS)
         evaluation = with_variants(read)
-        return with_hidden_fields(evaluation, read) if self._claimants.needs_private_fields else evaluation
+        return with_hidden_fields(evaluation, read) if claimants.needs_private_fields else evaluation

@@ -26,6 +26,7 @@ from libdnsapi._sources.objects.endpoints import (
 from libdnsapi._sources.objects.go_fields import with_go_fields
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.size_limits import check_names
 from libdnsapi._sources.objects.targets import TargetNets, Targets, change_targets, sort_targets
 from libdnsapi._sources.templates import MissingKey, TemplateError, TextTemplate
 from libdnsapi._sources.templates.values import as_value
@@ -110,7 +111,9 @@ class Claimant:
 
     def legal(self, names: Iterable[str]) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
         """Return the canonical host names that are valid under `spec.compatibility`, and a finding for each other."""
-        return legal_hostnames(names, allows_any_name=self.reading.is_compatible)
+        legal, findings = legal_hostnames(names, allows_any_name=self.reading.is_compatible)
+        check_names(len(legal))
+        return legal, findings
 
     def targets(self, values: Iterable[str]) -> tuple[Targets, tuple[SourceFinding, ...]]:
         """Return the targets that are valid under `spec.compatibility`, and a finding for each other one."""

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
+from functools import lru_cache
 from typing import Self
 
 from libdnsapi._sources.objects.annotations import yes_or_no
@@ -52,7 +53,8 @@ def with_options(
     settings = NOTHING
     for layer in layers:
         settings = settings.over(layer)
-    settings, adjusted = _fitted(settings)
+    settings, changes = _fitted(settings)
+    adjusted = list(changes)
     options: JsonObject = {}
     is_proxied = settings.proxied and type_ in PROXIABLE
     if is_proxied or fields.get("ttl") == AUTOMATIC_TTL:
@@ -70,7 +72,8 @@ def with_options(
     return {**fields, "options": options} if options else fields, adjusted
 
 
-def _fitted(settings: CloudflareOptions) -> tuple[CloudflareOptions, list[str]]:
+@lru_cache(maxsize=8)  # all names of an object have the same settings, which can be long
+def _fitted(settings: CloudflareOptions) -> tuple[CloudflareOptions, tuple[str, ...]]:
     """Return settings that a RecordSet may have, and what had to be adjusted."""
     comment = re.sub(r"[\r\n]+", " ", settings.comment)[:MAX_COMMENT].rstrip()
     valid = [
@@ -83,4 +86,4 @@ def _fitted(settings: CloudflareOptions) -> tuple[CloudflareOptions, list[str]]:
             f"{len(left)} of {TAGS} are left out, such as {left[0][:40]!r}: write at most {MAX_TAGS} tags as"
             " name:value, with up to 32 letters, digits, - and _ in a name, and up to 100 characters in a value"
         )
-    return CloudflareOptions(settings.proxied, comment, tags), adjusted
+    return CloudflareOptions(settings.proxied, comment, tags), tuple(adjusted)

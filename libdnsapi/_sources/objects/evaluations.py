@@ -18,7 +18,8 @@ class Evaluations:
     def __init__(self) -> None:
         """Start with no evaluated source objects."""
         self._evaluations: dict[SourceKey, SourceEvaluation] = {}
-        self._by_host: dict[HostKey, set[SourceKey]] = {}
+        self._by_host: dict[HostKey, tuple[SourceKey, ...]] = {}
+        """Most names have one object, and a set would need four times the memory."""
         self._namespaces_by_name: Counter[str] = Counter()
         """How many namespaces ask for each host name."""
         self._fresh: set[SourceKey] = set()
@@ -52,7 +53,7 @@ class Evaluations:
         for host in now:
             if host not in self._by_host:
                 self._namespaces_by_name[host.hostname] += 1
-            self._by_host.setdefault(host, set()).add(key)
+            self._by_host[host] = (*self._by_host.get(host, ()), key)
         return before | now
 
     def remove(self, key: SourceKey) -> set[HostKey]:
@@ -64,9 +65,8 @@ class Evaluations:
         self.addresses.remove(endpoint for version in old.versions for endpoint in version.endpoints)
         hosts = _hosts(old)
         for host in hosts:
-            sources = self._by_host[host]
-            sources.discard(key)
-            if not sources:
+            self._by_host[host] = tuple(source for source in self._by_host[host] if source != key)
+            if not self._by_host[host]:
                 self._forget_host(host)
         return hosts
 

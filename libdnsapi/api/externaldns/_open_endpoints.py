@@ -8,6 +8,10 @@ CHART_VALUE = "sources.dnsEndpoints.enabled"
 CONTROLLER = "dns-controller"
 """An object whose annotation `controller` has another value is not ours."""
 UNKNOWN_TYPE = "?"
+MOST_ENTRIES = 40_000
+"""More than the 1.5 MiB of an object have room for, if each entry has a name and a target."""
+MOST_MISTAKES = 10_000
+"""Of entries whose form, name or type is wrong. Each can cost twenty times as much as a good one."""
 _FORMS = {
     "dnsName": "a string, such as www.example.com",
     "recordType": "a string, such as A",
@@ -38,6 +42,29 @@ class OpenDNSEndpoint(DNSEndpoint):
     """A DNSEndpoint whose entries are read one by one."""
 
     spec: OpenSpec = Field(default_factory=OpenSpec)
+    """The record sets."""
+
+
+class _BoundedSpec(DNSEndpointSpec):
+    @field_validator("endpoints", mode="before")
+    @classmethod
+    def _up_to_limits(cls, value: object) -> object:
+        if not isinstance(value, list):
+            return value
+        entries = []
+        mistakes = 0
+        for written in value[: MOST_ENTRIES + 1]:
+            entries.append(_entry(written))
+            mistakes += isinstance(entries[-1], UnfitEntry)
+            if mistakes > MOST_MISTAKES:
+                break
+        return tuple(entries)
+
+
+class BoundedDNSEndpoint(DNSEndpoint):
+    """Like `OpenDNSEndpoint`, but it ends with the first entry past a limit. Only for readers that then refuse it."""
+
+    spec: _BoundedSpec = Field(default_factory=_BoundedSpec)
     """The record sets."""
 
 

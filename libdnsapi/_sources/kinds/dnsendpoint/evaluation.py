@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import (
+    MOST_REPORTED,
     NOTE_MAX_LENGTH,
     TTL_MAX,
     Annotations,
@@ -30,9 +31,11 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.readings import COMPATIBLE, WITH_OPT_IN, Reading
 from libdnsapi._sources.objects.routing_options import PROPERTY, SETTINGS, RoutingOptions
+from libdnsapi._sources.objects.size_limits import TooLargeError
 from libdnsapi._sources.objects.targets import Targets, unite_targets
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.dns._endpoint_entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
@@ -58,6 +61,7 @@ PROPERTIES = frozenset(
     }
 )
 """The supported names in providerSpecific."""
+_MISTAKES = frozenset({INVALID_HOSTNAME, "RecordTypeNotSupported", "Unreadable"})
 
 
 def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> SourceEvaluation:
@@ -66,6 +70,8 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     if (dismissed := claimant.dismissed) is not None:
         names, _ = legal_hostnames((entry.dns_name for entry in entries), allows_any_name=True)
         return dismissed.omitting(names, Difference.ENDPOINT_CONTROLLER)
+    if len(entries) > MOST_ENTRIES:
+        raise TooLargeError(f"the object has more than {MOST_ENTRIES:,} entries")
     if claimant.annotations.ask_for_dns:
         claimant = claimant.differing(Difference.ENDPOINT_ANNOTATIONS)
 
@@ -74,6 +80,7 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     endpoints: list[SourceEndpoint] = []
     incomplete: set[Subject] = set()
     lost_types: set[RecordType] = set()
+    mistakes = 0
     known_options: dict[tuple[object, ...], EndpointOptions] = {}
     for index, (written, digest) in enumerate(zip(entries, digests(source), strict=True)):
         entry = _spell_out_properties(written) if claimant.reading.is_compatible else written
@@ -95,8 +102,13 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
         findings += [replace(problem, entry=index) for problem in problems]
         endpoints += of_entry
         incomplete.update(_subject(endpoint) for endpoint in of_entry if _may_have_lost_values(endpoint, entry))
-        if any(problem.reason == INVALID_HOSTNAME for problem in problems):
+        reasons = {problem.reason for problem in problems}
+        if INVALID_HOSTNAME in reasons:
             lost_types.update(_types(entry))
+        mistakes += not reasons.isdisjoint(_MISTAKES)
+        if mistakes > MOST_MISTAKES:
+            first = [finding for finding in findings if finding.reason in _MISTAKES][:MOST_REPORTED]
+            raise TooLargeError(f"more than {MOST_MISTAKES:,} entries have a wrong form, name or type", tuple(first))
 
     # Several entries can make one record set. The good ones alone must not withdraw the values of a bad one.
     for position, endpoint in enumerate(endpoints):

@@ -4,12 +4,17 @@ from libdnsapi._sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoin
 from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.sources import SourceWatches
 from libdnsapi._sources.objects.watches import WatchedKind
-from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint
+from libdnsapi.api.externaldns._open_endpoints import BoundedDNSEndpoint
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
 
-DNS_ENDPOINTS = WatchedKind("DNSEndpoint", EXTERNALDNS_GROUP, "dnsendpoints", OpenDNSEndpoint)
+DNS_ENDPOINTS = WatchedKind("DNSEndpoint", EXTERNALDNS_GROUP, "dnsendpoints", BoundedDNSEndpoint)
 
 
-def dns_endpoints(sources: SourceWatches) -> Adapter[OpenDNSEndpoint]:
+def dns_endpoints(sources: SourceWatches) -> Adapter[BoundedDNSEndpoint]:
     """Return the source for DNSEndpoints. They depend on no other kind."""
-    return Adapter(sources.watch_sources(DNS_ENDPOINTS), sources.claimants, evaluate_dns_endpoint)
+    return Adapter(
+        sources.watch_sources(DNS_ENDPOINTS),
+        sources.claimants,
+        evaluate_dns_endpoint,
+        detach=lambda _: evaluate_dns_endpoint,
+    )

@@ -10,4 +10,6 @@ INGRESSES = WatchedKind("Ingress", "networking.k8s.io", "ingresses", Ingress, tr
 
 def ingresses(sources: SourceWatches) -> Adapter[Ingress]:
     """Return the source for Ingresses. They depend on no other kind."""
-    return Adapter(sources.watch_sources(INGRESSES), sources.claimants, evaluate_ingress)
+    return Adapter(
+        sources.watch_sources(INGRESSES), sources.claimants, evaluate_ingress, detach=lambda _: evaluate_ingress
+    )

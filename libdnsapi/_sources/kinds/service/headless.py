@@ -9,6 +9,7 @@ from libdnsapi._sources.kinds.service.view import ServiceView
 from libdnsapi._sources.objects.annotations import Annotations, SourceFinding
 from libdnsapi._sources.objects.endpoints import SourceHold
 from libdnsapi._sources.objects.readings import NEEDS_COMPATIBILITY, WITH_OPT_IN
+from libdnsapi._sources.objects.size_limits import check_names
 from libdnsapi._sources.objects.targets import Targets, sort_targets, unite_targets
 
 ENDPOINTS_TYPE = "endpoints-type"
@@ -47,6 +48,7 @@ def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targe
     wanted = dict.fromkeys(names, unite_targets(chain.from_iterable(by_hostname.values())))
     by_hostname.pop("", None)
     parents = [name for name in names if not name.startswith("*")]
+    check_names(len(parents) * len(by_hostname))
     for hostname, parts in by_hostname.items():
         own = unite_targets(parts)
         for parent in parents:

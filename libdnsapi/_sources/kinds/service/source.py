@@ -15,7 +15,7 @@ from libdnsapi._sources.kinds.service.model import (
 )
 from libdnsapi._sources.kinds.service.pods import Pods
 from libdnsapi._sources.kinds.service.view import HEADLESS, ServiceView
-from libdnsapi._sources.objects.adapters import NOT_READ, Adapter
+from libdnsapi._sources.objects.adapters import NOT_READ, Adapter, Evaluate
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import SourceEvaluation
 from libdnsapi._sources.objects.sources import SourceWatches
@@ -47,7 +47,7 @@ class _Services:
         for watch in (self._slices, self._nodes):
             watch.on_seen(lambda: sources.evaluate_all(self._services))
         self._pods = Pods(sources, self._pod_changed, lambda: sources.evaluate_all(self._services))
-        self.adapter = Adapter(self._services, sources.claimants, self._evaluate)
+        self.adapter = Adapter(self._services, sources.claimants, self._evaluate, detach=self._detach)
 
     def _slice_changed(self, change: Change[EndpointSlice]) -> None:
         """Queue the Service that a slice belongs or belonged to."""
@@ -69,17 +69,38 @@ class _Services:
 
     def _evaluate(self, claimant: Claimant, service: KubernetesService, rules: Rules) -> SourceEvaluation:
         """Evaluate a Service; while its EndpointSlices or nodes cannot be read, its records stay."""
-        at_nodes = needs_nodes(service)
-        needs_slices = service.spec.cluster_ip == HEADLESS or at_nodes
-        if (needs_slices and not self._slices.seen) or (at_nodes and not self._nodes.seen):
+        members = self._read_members(service)
+        if members is None:
             return SourceEvaluation(claimant.key, hold=NOT_READ)
-        slices = self._slices.objects(self._slices.by_index(BY_SERVICE, str(service.key)) if needs_slices else ())
-        nodes = self._nodes.objects(None if at_nodes else ())
-        view = ServiceView(claimant, service, tuple(slices), tuple(nodes))
+        view = ServiceView(claimant, service, *members)
         if claimant.reading.is_compatible and view.has_pods:
             self._pods.ask(service.metadata.namespace)
             view = replace(view, pods=self._pods.of(view.slices))
         return evaluate_service(view, rules)
+
+    def _detach(self, service: KubernetesService) -> Evaluate[KubernetesService]:
+        """Return `_evaluate` for one Service, with all that any reading may need from the caches."""
+        members = self._read_members(service)
+        if members is None:
+            return lambda claimant, _service, _rules: SourceEvaluation(claimant.key, hold=NOT_READ)
+        slices, nodes = members
+        pods = None
+        if service.spec.cluster_ip == HEADLESS and any(piece.pods for piece in slices):
+            self._pods.ask(service.metadata.namespace)
+            pods = self._pods.of(slices)
+        return lambda claimant, _, rules: evaluate_service(ServiceView(claimant, service, slices, nodes, pods), rules)
+
+    def _read_members(
+        self, service: KubernetesService
+    ) -> tuple[tuple[EndpointSlice, ...], tuple[KubernetesNode, ...]] | None:
+        """Return the EndpointSlices and nodes that a Service needs, or None if they cannot be read."""
+        at_nodes = needs_nodes(service)
+        needs_slices = service.spec.cluster_ip == HEADLESS or at_nodes
+        if (needs_slices and not self._slices.seen) or (at_nodes and not self._nodes.seen):
+            return None
+        slices = self._slices.objects(self._slices.by_index(BY_SERVICE, str(service.key)) if needs_slices else ())
+        nodes = self._nodes.objects(None if at_nodes else ())
+        return tuple(slices), tuple(nodes)
 
 
 def _slice_service(piece: EndpointSlice) -> Iterable[str]:

@@ -31,6 +31,7 @@ Act = Document | Callable[[Installation], None]
 """An object that is applied, or something else that happens in the cluster."""
 
 OTHER_ADDRESS = "192.0.2.99"
+MANY_NAMES = ",".join(f"h{number}.example.net" for number in range(500))
 LISTENER_SETS = ResourceType(kinds.GATEWAY_GROUP, "v1", "ListenerSet", "listenersets")
 
 
@@ -441,6 +442,12 @@ OF_OBJECTS = {
         "targets must be a list of strings",
         [endpoint(HOST, "A", ADDRESS)],
         "dnsendpoint",
+    ),
+    "the object has too many names and pipelines": Story(
+        "ObjectTooLarge",
+        [ingress(HOST, ADDRESS, hostname=MANY_NAMES, provider=MANY_NAMES)],
+        "Correct what the message names",
+        [ingress(HOST, ADDRESS)],
     ),
 }
 STORIES = OF_PIPELINES | OF_THE_CLUSTER | OF_OBJECTS
