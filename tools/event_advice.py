@@ -84,6 +84,11 @@ WARNINGS: dict[str, Advice] = {
         "the provider are not undone, and deletions are held.",
         "[Add the field](active-passive.md#a-zone-without-the-field). If no other cluster is left, delete that record.",
     ),
+    WarningReason.NOT_REBUILDABLE: Advice(
+        "The Zone has `activation: Automatic`, but a rebuilt cluster would not get all its names back. Records are "
+        "published as usual.",
+        "Do what the message says. The most common cause is a missing `global.clusterName`.",
+    ),
     WarningReason.HIDDEN_BY_DELEGATION: Advice(
         "The name is below a delegation or a DNAME, so resolvers look for it elsewhere.",
         "Create the record in the other zone, or remove the delegation or DNAME.",

@@ -3,7 +3,8 @@
 
 global:
   # A readable name for this cluster, such as blue. A Zone with spec.activePassive publishes it in a TXT record while
-  # this cluster is active. Empty: other clusters show a hash.
+  # this cluster is active. Empty: other clusters show a hash. With activation: Automatic, a new cluster of the same
+  # name takes over.
   clusterName: ""
   image:
     # Registry and path of the images. Empty: the registry for which the chart was packaged, which `helm show chart`

@@ -4,6 +4,8 @@ from enum import StrEnum
 
 ACTIVE_RECORD_PREFIX = "_dnsapi-active-"
 """With the group, the name of the TXT record that names the active ledger. It lies directly below the apex."""
+RECEIPT_PAGE_PREFIX = f"{ACTIVE_RECORD_PREFIX}_"
+"""The beginning of the names of the TXT records with receipts. No group begins with an underscore."""
 CLUSTER_NAME = r"[A-Za-z0-9._-]{0,63}"
 
 
@@ -17,5 +19,5 @@ class Role(StrEnum):
 
 
 def is_active_record(name: str, type_: str, domain: str) -> bool:
-    """Return True for the record of any group. `name` is a full name without a final dot."""
+    """Return True for the record, or a page of receipts, of any group. `name` is a full name without a final dot."""
     return type_ == "TXT" and name.startswith(ACTIVE_RECORD_PREFIX) and name.partition(".")[2] == domain

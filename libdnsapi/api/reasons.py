@@ -263,6 +263,7 @@ class WarningReason(StrEnum):
     LIKELY_MISTAKE = "LikelyMistake"
     NAMES_IN_USE = "NamesInUse"
     OTHER_CLUSTER_ACTIVE = "OtherClusterActive"
+    NOT_REBUILDABLE = "NotRebuildable"
     HIDDEN_BY_DELEGATION = "HiddenByDelegation"
     BELONGS_TO_OTHER_ZONE = "BelongsToOtherZone"
     DELEGATION_OUTDATED = "DelegationOutdated"

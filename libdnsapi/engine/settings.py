@@ -68,7 +68,7 @@ class EngineSettings(RuntimeSettings):
     """Log the old and new values of each record that is written. Readers of the log then see the zones' contents."""
 
     cluster_name: str = Field("", pattern=f"^{CLUSTER_NAME}$")
-    """This cluster's name for people, in Zones with spec.activePassive. It is published in a TXT record."""
+    """This cluster's name in Zones with spec.activePassive. It is public. A rebuilt cluster needs the same name."""
     secret_namespaces: Names = ()
     """Namespaces from which Secrets with credentials are read. The controller needs the right to read them."""
     credential_check_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=10))

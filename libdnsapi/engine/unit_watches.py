@@ -30,6 +30,7 @@ from libdnsapi.engine._zone.gather.stores import (
     index_role,
     name_group,
 )
+from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine.watches import BY_PROVIDER, Add, SharedCaches, add_all, same_generation
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.store import Change
@@ -167,11 +168,19 @@ def _facts(found: KubernetesObject | None) -> tuple[object, ...]:
     return metadata.uid, metadata.generation, metadata.deleting, tuple(sorted(metadata.annotations.items()))
 
 
+def _describe_role(unit: ZoneUnit) -> tuple[object, ...]:
+    """Return all that the other Zones of a unit's group read from it."""
+    state = unit_state(unit)
+    role = state.find_role(unit.metadata.uid)
+    own = role and (role.role, role.own_turn)
+    return name_group(unit), index_role(unit), own, state.role_read_for
+
+
 def _find_group_with_new_role(change: Change[ZoneUnit]) -> str:
     """Return the unit's value in the index BY_GROUP if its role has come, changed or gone. Otherwise return ""."""
     if b'"activePassive"' not in (change.before or b""):
         return ""  # the old unit need not be parsed
     old, new = change.old, change.new
-    if old is None or (new is not None and index_role(new) == index_role(old)):
+    if old is None or (new is not None and _describe_role(new) == _describe_role(old)):
         return ""
     return name_group(old)

@@ -576,6 +576,16 @@ spec:
                     type: string
                     description: 'The names that a cluster publishes even while it is passive: an RE2 expression
                       for the whole relative name.'
+                  activation:
+                    enum:
+                    - Manual
+                    - Automatic
+                    type: string
+                    description: 'Manual, the default: a person switches clusters with `kubectl dns activate`.
+
+
+                      Automatic: a new cluster with the active one''s global.clusterName takes over what that one
+                      published.'
                 required:
                 - group
                 type: object

@@ -102,6 +102,10 @@ spec:
                         then approximate or absent.'
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+                    leftOver:
+                      type: boolean
+                      description: True if the cluster published it before a rebuild. It may lead to an address
+                        that is gone.
                   required:
                   - name
                   - type

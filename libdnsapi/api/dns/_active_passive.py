@@ -1,8 +1,11 @@
 """`spec.activePassive` and its status: several clusters have the same Zone, and one of them publishes."""
 
+from typing import Literal
+
 from pydantic import Field
 
 from libdnsapi.api._active_passive import Role
+from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.meta import WireModel
 
 MAX_GROUP = 48
@@ -16,6 +19,16 @@ class ActivePassive(WireModel):
     """A name for these clusters. The TXT record _dnsapi-active-GROUP says which of them is active."""
     own_names: str | None = Field(default=None, min_length=1, max_length=1024)
     """The names that a cluster publishes even while it is passive: an RE2 expression for the whole relative name."""
+    activation: Literal["Manual", "Automatic"] | None = None
+    """Manual, the default: a person switches clusters with `kubectl dns activate`.
+
+    Automatic: a new cluster with the active one's global.clusterName takes over what that one published.
+    """
+
+    @property
+    def is_automatic(self) -> bool:
+        """True if a rebuilt cluster gets its names back without a command."""
+        return self.activation == "Automatic"
 
 
 class ActivePassiveStatus(WireModel):
@@ -35,6 +48,10 @@ class ActivePassiveStatus(WireModel):
     """Another group that has a record in the zone, while this group has none. The group may be mistyped."""
     token: str | None = Field(default=None, max_length=64)
     """In the annotation confirm-adoptions, it makes this cluster active. It works once."""
+    left_over: int | None = Field(default=None, ge=0)
+    """After a rebuild: how many record sets the lost cluster published that no RecordSet has taken over."""
+    rebuild_problem: str | None = Field(default=None, max_length=WARNING_MAX_LENGTH)
+    """With Automatic: why a rebuilt cluster would not get all names back. It is also the warning NotRebuildable."""
 
     @property
     def needs_activation(self) -> bool:

@@ -32,6 +32,8 @@ class UnmanagedRecordSet(WireModel):
 
     If no RecordSet can say exactly this content, `text` describes it. The other fields are then approximate or absent.
     """
+    left_over: bool | None = None
+    """True if the cluster published it before a rebuild. It may lead to an address that is gone."""
 
 
 class ZoneInventorySpec(WireModel):

@@ -23,7 +23,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta, OwnerReference
 from libdnsapi.api.names import GROUP
 from libdnsapi.engine._inventory.pages import describe_record_set, divide_entries
 from libdnsapi.engine._zone.model.unowned import Unowned
-from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.adapter import Dialect, RecordKey
 from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime.backoff import doubled
 from libdnsapi.runtime.errors import ForbiddenError, KubernetesError, NotFoundError, describe
@@ -52,6 +52,7 @@ class _Listed:
 
     unowned: Unowned
     occasion: tuple[str, str | None]
+    left_over: frozenset[RecordKey]
 
 
 class InventoryWriter:
@@ -73,16 +74,22 @@ class InventoryWriter:
         self._failures: dict[ObjectKey, int] = {}
         queue.add(ALL)
 
-    def note(self, unit: ZoneUnit, unowned: Unowned | None, request: str | None) -> None:
+    def note(
+        self,
+        unit: ZoneUnit,
+        unowned: Unowned | None,
+        request: str | None,
+        left_over: frozenset[RecordKey] = frozenset(),
+    ) -> None:
         """Take the result of a plan. `request` is the last reconcile request that was answered."""
         key, known = unit.key, self._zones.get(unit.key)
         if not _asks(unit):
             self.forget(key)
         elif unowned is not None:
-            self._zones[key] = listed = _Listed(unowned, (unit.metadata.uid, request))
+            self._zones[key] = listed = _Listed(unowned, (unit.metadata.uid, request), left_over)
             if known is None or known.occasion != listed.occasion:
                 self._queue.add(key)
-            elif known.unowned is not unowned and known.unowned != unowned:
+            elif (known.unowned, known.left_over) != (unowned, left_over):
                 self._queue.add_after(key, DELAY)
 
     def forget(self, key: ObjectKey) -> None:
@@ -117,7 +124,7 @@ class InventoryWriter:
         if unit is not None and _asks(unit):
             if listed is None:
                 return
-            wanted = await self._describe_pages(listed.unowned)
+            wanted = await self._describe_pages(listed.unowned, listed.left_over)
         selector = f"{INVENTORY_LABEL}={history_label(key.name)}"
         stored = {page.name: page for page in await self._list_pages(key.namespace, selector)}
         if unit is not None:
@@ -129,10 +136,12 @@ class InventoryWriter:
             async with unless_gone(self._kubernetes, ZONE_INVENTORIES, page_key):
                 await self._kubernetes.delete(ZONE_INVENTORIES, page_key)
 
-    async def _describe_pages(self, unowned: Unowned) -> list[JsonObject]:
+    async def _describe_pages(self, unowned: Unowned, left_over: frozenset[RecordKey]) -> list[JsonObject]:
         entries = []
         for number, record_set in enumerate(unowned, 1):
-            entries.append((record_set.key.name, describe_record_set(record_set, unowned.domain, self._dialect)))
+            is_left_over = record_set.key in left_over
+            entry = describe_record_set(record_set, unowned.domain, self._dialect, is_left_over=is_left_over)
+            entries.append((record_set.key.name, entry))
             if number % _AT_ONCE == 0:
                 await asyncio.sleep(0)
         return divide_entries(entries)

@@ -191,7 +191,8 @@ class ZoneUnitReconciler:
         since = memory.ledger_cache.imminent_since or snapshot.now
         memory.planned(snapshot, plan)
         if self._inventory is not None and not snapshot.foreign:
-            self._inventory.note(snapshot.unit, memory.content.unowned, memory.comparison.request)
+            left_over = plan.receipts.left_over if plan.receipts else frozenset()
+            self._inventory.note(snapshot.unit, memory.content.unowned, memory.comparison.request, left_over)
         next_check = self._dangling.find_next_check(unit.key)
         plan = replace(plan, wake_at=earliest(plan.wake_at, memory.content.rereads.due_at, next_check))
         if plan.waiting is not None and service is not None:
@@ -297,7 +298,7 @@ def _basis(snapshot: ZoneSnapshot) -> tuple[object, ...]:
     metadata, adoption = snapshot.unit.metadata, snapshot.unit.spec.zone.adoption
     permissions = snapshot.allows_adoption, snapshot.permitted_markers
     scope = in_scope(snapshot), permissions, confirmations(snapshot), _waits_for_core(snapshot)
-    group = snapshot.group and (snapshot.group, snapshot.zone_generation)
+    group = snapshot.group and (snapshot.group, snapshot.zone_generation, snapshot.role_asked_at)
     return metadata.uid, metadata.deleting, scope, group, snapshot.state, adoption, circumstances_of(snapshot)
 
 

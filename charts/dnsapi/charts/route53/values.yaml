@@ -116,7 +116,7 @@ settings:
   # Log the old and new values of each record that is written. Readers of the log then see the zones' contents. Default:
   # false.
   logRecordValues: null
-  # This cluster's name for people, in Zones with spec.activePassive. It is published in a TXT record.
+  # This cluster's name in Zones with spec.activePassive. It is public. A rebuilt cluster needs the same name.
   clusterName: null
   # Namespaces in which identities may use Secrets. The controller can read Secrets only there.
   secretNamespaces: []

@@ -25,7 +25,7 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapsho
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.api._held_deletions import FOR_PREVIEWS, advise_choice, deleted_before
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.dns._active_passive import OtherActive
+from libdnsapi.api.dns._active_passive import ActivePassiveStatus, OtherActive
 from libdnsapi.api.dns.annotations import annotation_problems, is_true
 from libdnsapi.api.dns.notices import MAX_WARNINGS, WARNING_MAX_LENGTH, Delegation, Pause, StatusWarning
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
@@ -142,6 +142,7 @@ def zone_with_notices(snapshot: UnitSnapshot, zone: Zone, status: ZoneStatus) ->
     about_zone = (
         *expiry,
         *_other_cluster_advice(target.other_active if target is not None else None),
+        *_rebuild_advice(found.active_passive),
         *_zone_advice(zone, found),
         *delegation_advice(snapshot, zone, found),
         *unsigned_advice(snapshot),
@@ -261,6 +262,11 @@ def _deletion_advice(facts: ClaimFacts) -> Iterator[Advice | StatusWarning]:
 def _annotation_advice(kind: str, annotations: Mapping[str, str]) -> Iterator[Advice]:
     for text in annotation_problems(kind, annotations):
         yield Advice(WarningReason.ANNOTATION_WITHOUT_EFFECT, text)
+
+
+def _rebuild_advice(role: ActivePassiveStatus | None) -> Iterator[Advice]:
+    if role is not None and role.rebuild_problem:
+        yield Advice(WarningReason.NOT_REBUILDABLE, role.rebuild_problem)
 
 
 def _other_cluster_advice(other: OtherActive | None) -> Iterator[Advice]:

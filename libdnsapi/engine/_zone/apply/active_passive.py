@@ -1,10 +1,11 @@
-"""Reads the record that names the active ledger before each write, and changes that record."""
+"""Reads the record that names the active ledger before each write, and changes that record and the receipts."""
 
 from collections.abc import Awaitable, Callable
 
+from libdnsapi.engine._pacing_limits import IMMINENT
 from libdnsapi.engine._txt_reads import read_txt
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
-from libdnsapi.engine._zone.model.actions import ChangeActiveRecord
+from libdnsapi.engine._zone.model.actions import ChangeActiveRecord, ChangeReceiptPages
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.adapter import NameChange, Priority, Service
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -45,3 +46,32 @@ async def change_active_record(
     known.note_write(failure, snapshot.now, snapshot.settings)
     if not action.after:
         memory.content.names_in_doubt([known.name])  # or the last list would show it as left over
+
+
+async def change_receipt_pages(
+    action: ChangeReceiptPages, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, may_write: RoleCheck
+) -> None:
+    """Send the changes if the budget allows that at once. A wait would hold up the zone's records."""
+    size = sum(len(change.before) + len(change.after) for change in action.changes)
+    if not service.reserve(memory.zone_id, size):
+        wait = service.allowance(memory.zone_id, size).wait
+        memory.content.receipts.note_budget(snapshot.now + max(wait, IMMINENT))
+        return
+    try:
+        if await may_write():
+            await _send_pages(action, snapshot, memory, service)
+    finally:
+        service.give_back(memory.zone_id)
+
+
+async def _send_pages(action: ChangeReceiptPages, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service) -> None:
+    receipts = memory.content.receipts
+    memory.comparison.batch_sent(change.name for change in action.changes)
+    try:
+        await service.submit(memory.zone_id, action.changes)
+    except ServiceError as error:
+        receipts.note_failure(action.changes, error, snapshot.now, snapshot.settings)
+    else:
+        receipts.note_sent(action.changes, snapshot.now)
+        memory.comparison.batch_accepted()
+    memory.content.names_in_doubt(receipts.take_unread())

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import partial
 
 from libdnsapi.engine._history.recorder import HistoryRecorder
-from libdnsapi.engine._zone.apply.active_passive import change_active_record, confirm_role
+from libdnsapi.engine._zone.apply.active_passive import change_active_record, change_receipt_pages, confirm_role
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
 from libdnsapi.engine._zone.apply.live_checks import LiveChecks
 from libdnsapi.engine._zone.apply.notices import ClaimEvents, ProgressLimit, outside_bulks
@@ -20,6 +20,7 @@ from libdnsapi.engine._zone.model.actions import (
     ChangeActiveRecord,
     ChangeApex,
     ChangeNetwork,
+    ChangeReceiptPages,
     ChangeTags,
     CreateProviderZone,
     DeleteProviderZone,
@@ -263,6 +264,9 @@ class Applier:
             case ChangeActiveRecord():
                 if await may_write():
                     await change_active_record(action, snapshot, memory, service)
+                return state, []
+            case ChangeReceiptPages():
+                await change_receipt_pages(action, snapshot, memory, service, may_write)
                 return state, []
             case SubmitChanges():
                 return await self._submit(action, snapshot, state, memory, service)

@@ -8,7 +8,6 @@ from dataclasses import replace
 from datetime import UTC, datetime
 from typing import TypeVar
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
@@ -17,16 +16,9 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._zone.gather.active_passive import find_cluster_role, find_group_zones
 from libdnsapi.engine._zone.gather.relatives import Relatives
-from libdnsapi.engine._zone.gather.stores import (
-    BY_DOMAIN,
-    BY_PROVIDER_ZONE,
-    BY_ROLE,
-    BY_UNIT,
-    Stores,
-    name_group,
-    name_role,
-)
+from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.active_passive_items import apply_role
 from libdnsapi.engine._zone.model.item_versions import item_versions, unchanged_items
@@ -105,7 +97,8 @@ class Gatherer:
             if unit.metadata.deleting
             else {},
             parents=self.relatives.reports_on(unit.spec.zone.domain_name),
-            cluster_role=self._find_cluster_role(unit, state),
+            cluster_role=find_cluster_role(self._stores.units, unit, state),
+            group_zones=find_group_zones(self._stores.units, unit, state),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),
@@ -149,19 +142,6 @@ class Gatherer:
             return ParametersProblem(ConditionStatus.UNKNOWN, Reason.ZONE_CLASS_NOT_RESOLVED, message)
         provider = self._stores.providers.get(ObjectKey("", zone_class.spec.provider.name))
         return await self._parameters.read(zone_class, provider)
-
-    def _find_cluster_role(self, unit: ZoneUnit, state: UnitState) -> Role | None:
-        """Return the role on which the other Zones of the namespace and group agree, if this one has none yet."""
-        group = name_group(unit)
-        own = state.find_role(unit.metadata.uid)
-        if not group or (own is not None and own.role is not Role.UNKNOWN):
-            return None
-        roles = []
-        for role in Role:
-            keys = self._stores.units.by_index(BY_ROLE, name_role(group, role))
-            if any(key != unit.key for key in keys):
-                roles.append(role)
-        return roles[0] if len(roles) == 1 else None
 
     def _holder(self, unit: ZoneUnit, state: UnitState) -> ObjectKey | None:
         """Return another unit that already manages the provider's zone that this unit uses or wants to adopt.

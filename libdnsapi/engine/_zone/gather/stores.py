@@ -31,6 +31,7 @@ BY_DELETING = "deleting"
 BY_IDENTITY = "identity"
 BY_GROUP = "group"
 BY_ROLE = "role"
+BY_OWN_TURN = "own-turn"
 _LONGEST_SOURCE = 350
 """The maximum cached length of a RecordSet's pipeline annotation, into which a tenant can write anything."""
 
@@ -71,6 +72,13 @@ def index_role(unit: ZoneUnit) -> tuple[str, ...]:
     return (name_role(group, role.effective),)
 
 
+def index_own_turn(unit: ZoneUnit) -> tuple[str, ...]:
+    """Return the unit's namespace and group while it waits to make itself active."""
+    group = name_group(unit)
+    role = unit_state(unit).find_role(unit.metadata.uid) if group else None
+    return (group,) if role is not None and role.awaits_own_turn else ()
+
+
 UNIT_INDEXES: Indexers[ZoneUnit] = {
     BY_CLASS: lambda unit: (str(unit.spec.zone.zone_class_ref.key),),
     BY_PROVIDER_ZONE: _zone_of,
@@ -79,6 +87,7 @@ UNIT_INDEXES: Indexers[ZoneUnit] = {
     BY_NAMESPACE: lambda unit: (unit.metadata.namespace,),
     BY_GROUP: lambda unit: (name_group(unit),) if unit.spec.zone.active_passive else (),
     BY_ROLE: index_role,
+    BY_OWN_TURN: index_own_turn,
     BY_DELETING: lambda unit: (DELETING,) if unit.metadata.deleting else (),
 }
 SLICE_INDEXES: Indexers[ZoneUnitSlice] = {BY_UNIT: lambda held: (str(held.unit_key),)}

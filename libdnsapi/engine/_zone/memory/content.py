@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.engine._zone.memory.active_passive import ActiveRecordMemory
+from libdnsapi.engine._zone.memory.active_passive_receipts import ReceiptMemory
 from libdnsapi.engine._zone.memory.dirty_names import Attention
 from libdnsapi.engine._zone.memory.follower_apex import ApexMemory
 from libdnsapi.engine._zone.memory.listing import RecordListing
@@ -65,6 +66,7 @@ class ZoneContent:
     """The names that were stale at the last decision about records."""
     apex: ApexMemory = field(default_factory=ApexMemory, kw_only=True)
     active_record: ActiveRecordMemory = field(default_factory=ActiveRecordMemory, kw_only=True)
+    receipts: ReceiptMemory = field(default_factory=ReceiptMemory, kw_only=True)
     rechecks: Rechecks = field(default_factory=Rechecks, kw_only=True)
     above_tokens: set[str] = field(default_factory=set, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
@@ -194,6 +196,7 @@ class ZoneContent:
         if plan.open_names is not None:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
             self.known_stale_names, self.neighbours = frozenset(self.stale_names), set()
+        self.receipts.note_survey(plan.receipts)
         self.rechecks.note_edits(snapshot)
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)
 

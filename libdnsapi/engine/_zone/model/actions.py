@@ -12,6 +12,7 @@ from libdnsapi.api.dns._dnssec import SigningReport
 from libdnsapi.api.dns._followers import ApexServers, UnmanagedRecords, ZoneAnswers
 from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.dnssec import SigningCall
 from libdnsapi.engine._zone.model.items import ConditionValue
@@ -19,7 +20,7 @@ from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
-from libdnsapi.engine.adapter import Network, NetworkAction, RecordSet
+from libdnsapi.engine.adapter import NameChange, Network, NetworkAction, RecordSet
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,6 +56,13 @@ class ChangeActiveRecord:
 
     before: tuple[RecordSet, ...]
     after: tuple[RecordSet, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeReceiptPages:
+    """Create, replace or delete some pages of receipts, with one call."""
+
+    changes: tuple[NameChange, ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +120,7 @@ ProviderCall = (
     | ChangeNetwork
     | ChangeApex
     | ChangeActiveRecord
+    | ChangeReceiptPages
     | SubmitChanges
     | DeleteProviderZone
 )
@@ -215,6 +224,8 @@ class Plan:
     """A call to make once the status is stored. No record waits for it."""
     settles_role: bool = field(default=False, kw_only=True)
     """True if the stored role may be wrong, so that nothing else is decided."""
+    receipts: ReceiptSurvey | None = field(default=None, kw_only=True)
+    """The survey of receipts that the next plan continues from."""
 
     @property
     def writes_outside(self) -> bool:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, CLUSTER_NAME, Role
 from libdnsapi.api.dns._adoptable import adoption_token
-from libdnsapi.api.meta import WireModel
+from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.engine.adapter import RecordSet
 
 SECOND_COMPARISON = timedelta(minutes=1)
@@ -19,7 +19,7 @@ _VALUE = re.compile(rf"v=1 ledger=([0-9a-f]{{16}}) turn=(\d{{1,15}})(?: name=({C
 
 
 class ActiveLedger(NamedTuple):
-    """The content of the record. Each activation raises `turn`. `name` is only for people."""
+    """The content of the record. Each activation raises `turn`. A rebuilt cluster recognises its `name`."""
 
     ledger: str
     turn: int
@@ -68,6 +68,13 @@ class StoredRole(WireModel):
     """When the role or the turn last changed."""
     distrusted: tuple[str, ...] = ()
     """The digests of what a RecordSet may have written at the record's name, before the Zone had a group."""
+    own_turn: int = 0
+    """With `Automatic`: the turn that the ledger takes, or has taken, without a person. 0: none."""
+
+    @property
+    def awaits_own_turn(self) -> bool:
+        """True if the ledger is passive only until it has made itself active."""
+        return self.role is Role.PASSIVE and bool(self.own_turn)
 
     @property
     def effective(self) -> Role:
@@ -89,6 +96,17 @@ class StoredRole(WireModel):
         if self.effective is Role.ACTIVE:
             return self.turn
         return max(self.turn, FIRST_TURN) + 1
+
+
+class GroupZones(NamedTuple):
+    """The other Zones of a namespace and group, while one of the group waits for its own turn."""
+
+    asked_at: datetime | None = None
+    """For a ledger that does not wait: when the newest waiting one first read its record."""
+    has_passive: bool = False
+    """For a waiting ledger: True if another one is passive, and does not wait."""
+    unread: ObjectKey | None = None
+    """For a waiting ledger: a Zone that has yet to read its record again."""
 
 
 def hash_ledger(uid: str) -> str:

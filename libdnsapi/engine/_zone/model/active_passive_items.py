@@ -6,12 +6,13 @@ from libdnsapi.api._active_passive import Role
 from libdnsapi.dns._active_passive import is_own_name
 from libdnsapi.dns.names import APEX
 from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
+from libdnsapi.engine._zone.model.active_passive_receipts import is_page
 from libdnsapi.engine._zone.model.items import Item
 
 
 def apply_role(item: Item, role: StoredRole, domain: str) -> Item:
     """Return the item as a ledger in this role may use it."""
-    if item.name == name_active_record(role.group, domain):
+    if item.name == name_active_record(role.group, domain) or is_page(item.name, role.group, domain):
         return replace(item, preview=True, passive=True, allowed=False)
     if role.role is not Role.PASSIVE or item.preview or is_per_cluster(item, role, domain):
         return item

@@ -16,9 +16,10 @@ from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns._targets import Target
+from libdnsapi.engine._zone.model.active_passive_receipts import hash_record, make_receipt
 from libdnsapi.engine._zone.model.restored import Restored
 from libdnsapi.engine._zone.model.state import item_hash
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.ledger._zone_size import record_hash
 
 _TRUE = ConditionStatus.TRUE.value
@@ -308,6 +309,21 @@ class LedgerObject:
     def published(self) -> frozenset[str]:
         """The hashes of the record sets that are ours, without ACME challenges and disposable ones."""
         return frozenset(item.record_hash for item in self.items if item.facts.mark and not item.is_transient)
+
+    @cached_property
+    def receipts(self) -> Mapping[bytes, Item]:
+        """The items that own a record set, by its receipt. Those of ACME Challenges belong to one cluster alone."""
+        found = {}
+        for item in self.items:
+            mark = item.facts.mark
+            if mark is None or item.acme_tokens or item.zones_own:
+                continue
+            # A mark of an earlier release may have no digest. It covers the declared content once that is programmed.
+            digest = mark.digest or (item.digest if item.is_settled else "")
+            if digest:
+                key = RecordKey(mark.record_name, mark.record_type, mark.set_identifier)
+                found[make_receipt(hash_record(mark.zone_id, key, digest), item.key.namespace)] = item
+        return found
 
     @cached_property
     def owned_by_namespace(self) -> Mapping[str, int]:

@@ -15,7 +15,7 @@ from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, CONFIRM_ADOPTIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
-from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
+from libdnsapi.engine._zone.model.active_passive import FIRST_TURN, GroupZones, StoredRole, name_active_record
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine._zone.model.state import UnitState
@@ -70,6 +70,7 @@ class ZoneSnapshot:
     """For a deleted unit: the delegations in Zones that another cluster publishes, so core cannot withdraw them."""
     cluster_role: Role | None = field(default=None, kw_only=True)
     """The role of the other Zones in this namespace and group, if they agree. Set only until the unit has its own."""
+    group_zones: GroupZones = field(default=GroupZones(), kw_only=True)
     holder: ObjectKey | None = None
     """Another, older unit that manages the zone that this unit wants."""
     rival: ObjectKey | None = None
@@ -184,6 +185,26 @@ class ZoneSnapshot:
         """The group of `spec.activePassive`, or "". It outlasts that field until the ledger has left the group."""
         source = role if (role := self.role) and role.group else self.unit.spec.zone.active_passive
         return source.group if source else ""
+
+    @property
+    def activates_itself(self) -> bool:
+        """True if the Zone asks for `activation: Automatic` in the group that the ledger is in."""
+        spec = self.unit.spec.zone.active_passive
+        return spec is not None and spec.is_automatic and spec.group == self.group
+
+    @property
+    def inherits(self) -> bool:
+        """True if the ledger has succeeded a lost one by itself, so that the receipts of that one count."""
+        role = self.role
+        if role is None or role.effective is not Role.ACTIVE:
+            return False
+        # The first cluster has no predecessor. Pages that it finds may be a RecordSet's.
+        return self.activates_itself and role.own_turn > FIRST_TURN
+
+    @property
+    def role_asked_at(self) -> datetime | None:
+        """The last time after which a new Zone of the group needed a read of this ledger's record."""
+        return max(filter(None, (self.group_zones.asked_at, self.state.role_read_for)), default=None)
 
     @property
     def active_record_name(self) -> str:

@@ -302,6 +302,10 @@ class UnitState(WireModel):
     """Without `spec.activePassive`: the cluster that the zone's records name as active. Plans follow only this copy."""
     own_active_values: tuple[str, ...] = ()
     """The digests of the records that seem to name an active cluster, but were written by RecordSets."""
+    new_ledger: str = ""
+    """The hash of the ZoneUnit's uid, while it has no role and has always had `activation: Automatic`."""
+    role_read_for: datetime | None = None
+    """The last `GroupZones.asked_at` after which this ledger has read that it is still active."""
 
     @classmethod
     def parse(cls, stored: JsonObject | None) -> Self:

@@ -10,8 +10,10 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType, find_condit
 from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.actions import Action, Notice, ReadAgain, Waiting
+from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.dnssec import Chain
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.ledger import fact
@@ -22,8 +24,10 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine._zone.model.unsettled import ItemTest, matching, short_hashes, summaries
-from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.ledger._restores import is_in_review
+
+OWN_RECORD_TTL = 60
 
 
 @dataclass(slots=True)
@@ -54,6 +58,8 @@ class ZoneWork:
     """The delegations to child Zones that concern DNSSEC, by domain."""
     apex: ApexServers | None = field(default=None, kw_only=True)
     unowned: Unowned | None = field(default=None, kw_only=True)
+    receipts: ReceiptSurvey | None = field(default=None, kw_only=True)
+    """None if this plan has not looked at the receipts."""
 
 
 def paused(snapshot: ZoneSnapshot) -> bool:
@@ -178,6 +184,14 @@ def zone_condition(snapshot: ZoneSnapshot, type_: ConditionType) -> ConditionVal
 def zone_notice(snapshot: ZoneSnapshot, reason: str, note: str, action: str) -> Notice:
     """Return a Normal Event about the unit's Zone."""
     return Notice("Zone", snapshot.zone_key, reason, note, action)
+
+
+def build_text_record(snapshot: ZoneSnapshot, label: str, text: str) -> RecordSet:
+    """Return a TXT record of the engine's own, directly below the apex, as the provider spells it."""
+    owner = {"recordSetNamespace": snapshot.zone_key.namespace, "recordSetName": snapshot.zone_key.name}
+    content = {"name": label, "type": "TXT", "ttl": OWN_RECORD_TTL, "txt": {"values": [text]}}
+    item = RecordSetItem.model_validate(owner | content)
+    return snapshot.dialect.desired(item, snapshot.unit.spec.zone.domain_name)
 
 
 def circumstances_of(snapshot: ZoneSnapshot) -> tuple[object, ...]:

@@ -49,8 +49,9 @@ def _reread_before_takeovers(snapshot: ZoneSnapshot, memory: ZoneMemory) -> None
     memory.note_permission(allows_adoption=snapshot.allows_adoption)
     memory.note_permitted_markers(snapshot.permitted_markers)
 
-    has_changed = content.note_confirmations(confirmations(snapshot))
-    if has_changed and snapshot.confirmed_adoptions and content.records:
+    confirmed = confirmations(snapshot)
+    has_changed = content.note_confirmations(confirmed)
+    if has_changed and confirmed is not None and content.records:
         content.names_in_doubt(unowned_names(snapshot, content.records, content.marker_index))
 
 
@@ -100,4 +101,6 @@ def _follow_role(snapshot: ZoneSnapshot, memory: ZoneMemory, circumstances: obje
     if role is not None and compared_at is not None and compared_at < role.since + SECOND_COMPARISON <= snapshot.now:
         memory.comparison.make_due()
     # A new generation may be the Zone's deletion, and core then relies on the role.
-    memory.content.active_record.follow(snapshot.active_record_name, (snapshot.zone_generation, circumstances))
+    # A new Zone of the group relies on it too, before it makes itself active.
+    occasion = (snapshot.zone_generation, circumstances, snapshot.role_asked_at)
+    memory.content.active_record.follow(snapshot.active_record_name, occasion)

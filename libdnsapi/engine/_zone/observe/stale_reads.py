@@ -40,9 +40,12 @@ def waiting_adoptions(snapshot: ZoneSnapshot, records: Records) -> set[str]:
     return {name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect))}
 
 
-def confirmations(snapshot: ZoneSnapshot) -> tuple[frozenset[str], bool, bool] | None:
+def confirmations(snapshot: ZoneSnapshot) -> tuple[object, ...] | None:
     """Return the confirmed takeovers, and whether they must wait. After a pause, the records are read once more."""
     tokens = snapshot.confirmed_adoptions
+    if snapshot.inherits:
+        # Receipts are confirmations too. In a shared zone, they wait for the permission.
+        return tokens, paused(snapshot), snapshot.allows_adoption, snapshot.permitted_markers
     return (tokens, paused(snapshot), snapshot.is_passive) if tokens else None
 
 

@@ -38,6 +38,7 @@ from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
 from libdnsapi.engine._zone.plan.zone.active_passive import can_write_record, plan_role
 from libdnsapi.engine._zone.plan.zone.active_passive_leftovers import report_leftovers
 from libdnsapi.engine._zone.plan.zone.active_passive_problems import report_role_problem
+from libdnsapi.engine._zone.plan.zone.active_passive_receipts import has_removable_pages, remove_pages
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
 from libdnsapi.engine._zone.plan.zone.follower_apex import work_on_apex
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
@@ -252,6 +253,9 @@ def _delete_zone(
     if not is_sent:
         if message := _wait_for_resolvers(snapshot, observation, work, zone):
             return _waiting(snapshot, observation, acceptance, work, message)
+        if has_removable_pages(snapshot, observation):
+            remove_pages(snapshot, observation, work)
+            return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
         if found := observation.active_record.found:
             # Only an empty zone can be deleted, and the record that names the active ledger goes last.
             if can_write_record(snapshot, observation):

@@ -31,6 +31,8 @@ from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
 from libdnsapi.engine._zone.plan.zone.active_passive import plan_role
 from libdnsapi.engine._zone.plan.zone.active_passive_problems import report_role_problem
+from libdnsapi.engine._zone.plan.zone.active_passive_receipts import work_on_receipts
+from libdnsapi.engine._zone.plan.zone.active_passive_succession import note_new_ledger
 from libdnsapi.engine._zone.plan.zone.assembly import (
     assemble,
     is_unread_news,
@@ -72,7 +74,7 @@ def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
 
 
 def _plan(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance) -> Plan:
-    work = ZoneWork(snapshot.state, {}, [], [])
+    work = ZoneWork(note_new_ledger(snapshot), {}, [], [])
     if snapshot.unit.metadata.deleting and not waits_for_claims(snapshot):
         return clean_up(snapshot, observation, acceptance, work)
     accepted = zone_fact(snapshot, acceptance.accepted)
@@ -201,6 +203,7 @@ def _plan_in_zone(
 
     networks = work_on_networks(snapshot, observation, work, zone) if tends_zone else None
     work_on_apex(snapshot, observation, work, zone, serving=serving, ends=False)
+    work_on_receipts(snapshot, observation, work, serving=serving)
 
     obstacle = report_role_problem(snapshot, observation) or untagged
     programmed = _decide_programmed(snapshot, observation, work, zone, obstacle, networks)

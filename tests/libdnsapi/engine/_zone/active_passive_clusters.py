@@ -48,9 +48,10 @@ def fail(name: str, failure: Failure) -> Hook:
 
 
 class Cluster(ZoneWorld):
-    def __init__(self, name: str, site: "Site", cluster_name: str = "") -> None:
+    def __init__(self, name: str, site: "Site", cluster_name: str | None = None) -> None:
         self.calls = Calls(site.service)
-        settings, identity = replace(SETTINGS, cluster_name=cluster_name or name), {"account": ACCOUNT}
+        settings = replace(SETTINGS, cluster_name=name if cluster_name is None else cluster_name)
+        identity = {"account": ACCOUNT}
         super().__init__(
             site.dialect, self.calls, settings=settings, parameters=site.parameters, identity=identity, uid=name
         )
@@ -133,7 +134,7 @@ class Site:
         name: str,
         *items: JsonObject,
         group: str = "prod",
-        cluster_name: str = "",
+        cluster_name: str | None = None,
         beside: Sequence[str] = (),
         **field: str,
     ) -> Cluster:

@@ -11,15 +11,23 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.writes import NO_EVIDENCE
+from libdnsapi.engine._zone.plan.names.confirmations import has_receipt
 
 
 def note_adoptions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
     for key, result in work.items.items():
         item = snapshot.items[key]
         known = item.facts.mark is not None or bool(context.evidence.get(key, NO_EVIDENCE).contents)
-        if result.mark is not None and not known and not item.leaving and (item.adopts or item.facts.adoptable):
+        if result.mark is not None and not known and not item.leaving and _may_have_adopted(item, context):
             note = f"The existing record set {item.name} {item.type} is managed from now on."
             work.notices.append(Notice("RecordSet", key, "ExternalResourceAdopted", note, "Adopt"))
+
+
+def _may_have_adopted(item: Item, context: ZoneContext) -> bool:
+    if item.adopts or item.facts.adoptable:
+        return True
+    found = same_set(item, context.records.get(item.name, ()))
+    return found is not None and has_receipt(item, found, context)
 
 
 def note_deletions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
-from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine._zone.model.actions import ChangeActiveRecord, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.active_passive import (
     FIRST_TURN,
@@ -20,15 +19,21 @@ from libdnsapi.engine._zone.model.active_passive_items import may_own
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
-from libdnsapi.engine._zone.model.work import ZoneWork, is_paused_by_owner, is_shared, zone_notice
+from libdnsapi.engine._zone.model.work import ZoneWork, build_text_record, is_paused_by_owner, is_shared, zone_notice
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
 from libdnsapi.engine._zone.plan.zone.active_passive_first_role import may_create_record
+from libdnsapi.engine._zone.plan.zone.active_passive_receipts import has_removable_pages
+from libdnsapi.engine._zone.plan.zone.active_passive_succession import (
+    answer_new_zones,
+    find_own_turn,
+    may_take_own_turn,
+    update_own_turn,
+)
 from libdnsapi.engine._zone.plan.zone.active_passive_without_field import follow_active_records
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, zone_fact, zone_failed
 from libdnsapi.engine.adapter import RecordSet
 
-TTL = 60
 Found = tuple[RecordSet, ...]
 
 
@@ -50,6 +55,8 @@ def plan_role(
         elif wanted != found and can_write_record(snapshot, observation):
             work.actions.append(ChangeActiveRecord(found, wanted))
         else:
+            if found:
+                work.state = answer_new_zones(snapshot, work.state)
             return None
 
     # The record is not read yet, or the role or the record changes.
@@ -71,7 +78,8 @@ def _plan_without_field(
 def _store_role(state: UnitState, old: StoredRole | None, role: StoredRole | None) -> UnitState:
     """Return the state with a new role. The spare must still be known as such if a reverted commit comes back."""
     is_spare = old is not None and old.role is Role.PASSIVE and bool(old.predecessor)
-    return state.model_copy(update={"role": role, "was_passive": role is None and is_spare, "other_active": None})
+    was_passive = role is None and is_spare
+    return state.model_copy(update={"role": role, "was_passive": was_passive, "other_active": None, "new_ledger": ""})
 
 
 def _settle_first(
@@ -95,9 +103,12 @@ def _decide_role(
     """
     old = _follow_spec(snapshot, found)
     role = _note_changes(old, _read_role(snapshot, old, found), snapshot.now)
+    role = update_own_turn(snapshot, role)
 
     spec = snapshot.unit.spec.zone.active_passive
     if spec is None or spec.group != role.group:
+        if not ends and has_removable_pages(snapshot, observation):
+            return role, found  # afterwards, no ledger would delete them
         return _leave_group(snapshot, old, role, found)
 
     # A passive ledger creates no missing record, or deleting the record would undo a switch.
@@ -111,10 +122,10 @@ def _decide_role(
             snapshot, role, role.turn or FIRST_TURN
         )
 
-    if may_activate and _is_activation_confirmed(snapshot, observation, role):
+    if may_activate and (turn := _find_activation(snapshot, observation, role)):
         if not _has_let_go(snapshot):
             return role, found  # an old mark would take a record over that nobody has confirmed
-        return role, _build_record(snapshot, role, role.takeover_turn)
+        return role, _build_record(snapshot, role, turn)
 
     # Right after the switch, the read may only lag.
     if _must_correct(snapshot, found, role) and snapshot.now >= role.since + SECOND_COMPARISON:
@@ -152,14 +163,23 @@ def _leave_group(
     return role.model_copy(update={"group": ""}), found  # the next round reads the new group's record
 
 
-def _is_activation_confirmed(snapshot: ZoneSnapshot, observation: Observation, role: StoredRole) -> bool:
-    """Return True if the Zone's owner asks for this ledger to become active now."""
+def _find_activation(snapshot: ZoneSnapshot, observation: Observation, role: StoredRole) -> int:
+    """Return the turn in which this ledger is to become active now, or 0."""
+    turn = find_wanted_turn(snapshot, role)
+    # An activation takes records over, and in a shared zone they may be a third cluster's.
+    if turn > FIRST_TURN and not snapshot.allows_adoption and is_shared(snapshot, observation.zone):
+        return 0
+    return turn
+
+
+def find_wanted_turn(snapshot: ZoneSnapshot, role: StoredRole) -> int:
+    """Return the turn that the Zone's owner has confirmed for this ledger, or that it may take by itself, or 0."""
     if role.effective is Role.ACTIVE:
-        return False
-    if not snapshot.allows_adoption and is_shared(snapshot, observation.zone):
-        return False  # an activation takes records over, and in a shared zone they may be a third cluster's
+        return 0
     # The token changes with each activation, so an annotation that stays behind cannot take the names back.
-    return role.activation_token in snapshot.confirmed_adoptions
+    if role.activation_token in snapshot.confirmed_adoptions:
+        return role.takeover_turn
+    return role.own_turn if may_take_own_turn(snapshot, role) else 0
 
 
 def _follow_spec(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
@@ -178,11 +198,12 @@ def _join_group(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
     state = snapshot.state
     role = Role.UNKNOWN
     turn = 0
+    own_turn = find_own_turn(snapshot, found)
     if snapshot.role is not None:
         role = snapshot.role.role
         # A group that has a record already counts its own turns.
         turn = 0 if ActiveLedger.parse(found) else snapshot.role.turn
-    elif state.was_passive or state.other_active is not None:
+    elif state.was_passive or state.other_active is not None or own_turn:
         role = Role.PASSIVE
     return StoredRole(
         ledger=hash_ledger(snapshot.unit.metadata.uid),
@@ -191,6 +212,7 @@ def _join_group(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
         turn=turn,
         since=snapshot.now,
         distrusted=_list_distrusted(snapshot, found),
+        own_turn=own_turn,
     )
 
 
@@ -229,7 +251,10 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         role = Role.PASSIVE
         predecessor = named.ledger
         # With this cluster's name, the record is about an earlier ledger of this Zone, which no longer publishes.
-        active = "" if own_name and named.name == own_name else named.title
+        # But if this ledger was active itself, the other one is the rebuilt cluster.
+        is_replaced = snapshot.activates_itself and (old.role is Role.ACTIVE or old.active == own_name)
+        is_own_cluster = bool(own_name) and named.name == own_name and not is_replaced
+        active = "" if is_own_cluster else named.title
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
         # The record names this ledger. But an old read, or an old copy of the zone, activates nobody.
         # Nor does a ledger become active with marks of an earlier turn, which would need no confirmation.
@@ -284,16 +309,13 @@ def can_write_record(snapshot: ZoneSnapshot, observation: Observation) -> bool:
 
 def _build_record(snapshot: ZoneSnapshot, role: StoredRole, turn: int) -> Found:
     value = ActiveLedger(role.ledger, turn, snapshot.settings.cluster_name).value
-    owner = {"recordSetNamespace": snapshot.zone_key.namespace, "recordSetName": snapshot.zone_key.name}
-    content = {"name": ACTIVE_RECORD_PREFIX + role.group, "type": "TXT", "ttl": TTL, "txt": {"values": [value]}}
-    item = RecordSetItem.model_validate(owner | content)
-    return (snapshot.dialect.desired(item, snapshot.unit.spec.zone.domain_name),)
+    return (build_text_record(snapshot, ACTIVE_RECORD_PREFIX + role.group, value),)
 
 
 def _tell_of_role(snapshot: ZoneSnapshot, role: StoredRole | None) -> list[Notice]:
-    if role is None or role.role is Role.UNKNOWN:
+    if role is None or role.role is Role.UNKNOWN or role.awaits_own_turn:
         return []
-    if snapshot.role is not None and snapshot.role.role is role.role:
+    if snapshot.role is not None and snapshot.role.role is role.role and not snapshot.role.awaits_own_turn:
         return []
     note = f"This cluster is {role.role.lower()} in turn {role.turn}. The active cluster: {role.active or 'none'}."
     return [zone_notice(snapshot, "RoleChanged", note, "Activate")]

@@ -3,11 +3,12 @@
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._zone.model.active_passive import ActiveLedger, StoredRole
+from libdnsapi.engine._zone.model.active_passive import FIRST_TURN, ActiveLedger, StoredRole
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ObservedActiveRecord
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.work import is_paused_by_owner, is_shared, pause_message
+from libdnsapi.engine._zone.plan.zone.active_passive import find_wanted_turn
 from libdnsapi.engine._zone.plan.zone.assembly import zone_unprogrammed
 from libdnsapi.engine.failures import consequence, failure_message
 
@@ -27,8 +28,8 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
     if role is None:
         return None
 
-    is_asked = role.activation_token in snapshot.confirmed_adoptions
-    if is_asked and is_shared(snapshot, observation.zone) and not snapshot.allows_adoption:
+    takes_over = find_wanted_turn(snapshot, role) > FIRST_TURN
+    if takes_over and is_shared(snapshot, observation.zone) and not snapshot.allows_adoption:
         message = f'The zone is shared, so an activation needs the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".'
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, message)
     if not (role.is_unclear or _lacks_publisher(snapshot, role)):
@@ -36,6 +37,12 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
 
     if record.is_awaited:
         message = f"Changes wait until the provider shows the new TXT record {name}."
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    if role.awaits_own_turn and snapshot.group_zones.unread is not None:
+        message = (
+            f"This cluster becomes active once Zone {snapshot.group_zones.unread} of the same group has read its role "
+            "again. If this lasts, see that Zone's status."
+        )
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if role.is_unclear and not record.found:
         message = pause_message(snapshot, f"the TXT record {name} is not created")

@@ -7,22 +7,29 @@ from libdnsapi.api._active_passive import Role
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._active_passive import ActivePassiveStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.unsettled import summaries
+from libdnsapi.engine._zone.plan.zone.active_passive_rebuild_status import report_rebuild
 from libdnsapi.engine._zone.plan.zone.active_passive_without_field import list_active_records
 
 
 def report_role(
-    snapshot: ZoneSnapshot, observation: Observation, news: Mapping[ObjectKey, RecordOutcome]
+    snapshot: ZoneSnapshot,
+    observation: Observation,
+    news: Mapping[ObjectKey, RecordOutcome],
+    receipts: ReceiptSurvey | None,
 ) -> ActivePassiveStatus | None:
     """Return the status for the stored role. So a new role shows together with its items' results."""
     if (role := snapshot.role) is None:
         return None
     token = None if role.effective is Role.ACTIVE else role.activation_token
     status = ActivePassiveStatus(role=role.effective.value, active=role.active or None, token=token)
+    if snapshot.activates_itself:
+        status = report_rebuild(status, snapshot, observation, receipts)
     if not snapshot.is_passive:
         return status
     causes = sum(summaries(snapshot.unsettled_items, _count_causes), Counter[WaitCause | None]())

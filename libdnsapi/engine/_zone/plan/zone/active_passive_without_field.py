@@ -6,7 +6,7 @@ record that names the active ledger comes with each comparison.
 
 from collections.abc import Mapping
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, is_active_record
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX, is_active_record
 from libdnsapi.api.dns._active_passive import MAX_GROUP, OtherActive
 from libdnsapi.engine._zone.model.active_passive import ActiveLedger, hash_ledger
 from libdnsapi.engine._zone.model.active_passive_items import may_own
@@ -60,6 +60,8 @@ def list_active_records(snapshot: ZoneSnapshot, observation: Observation) -> dic
     about_apex = observation.hosts.names.get(domain, ())
     names = {}
     for name in sorted(name for name in about_apex if is_active_record(name, "TXT", domain)):
+        if name.startswith(RECEIPT_PAGE_PREFIX):
+            continue
         group = name.partition(".")[0].removeprefix(ACTIVE_RECORD_PREFIX)
         names[group[:MAX_GROUP]] = name
     return names

@@ -83,12 +83,13 @@ def assemble(
         for key, result in work.items.items()
         if key in snapshot.items and not outcomes.says_nothing_new(snapshot.items[key], result)
     }
+    receipts = work.receipts or observation.receipts.survey
     zone = replace(
         zone,
         private=_is_private(snapshot, work),
         shared=_is_shared(snapshot, observation, work),
         apex=apex_report(snapshot, work),
-        role=report_role(snapshot, observation, news),
+        role=report_role(snapshot, observation, news, receipts),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     served = snapshot.select_unsettled(news, is_served)
@@ -121,6 +122,7 @@ def assemble(
         waiting=work.waiting,
         open_names=work.open_names,
         read_again=work.read_again,
+        receipts=receipts if snapshot.role is not None and not snapshot.is_passive else None,
     )
 
 

@@ -1,0 +1,71 @@
+"""Reports what a rebuild has left over, and why the next one would need a person. Pure."""
+
+from libdnsapi.api._active_passive import Role
+from libdnsapi.api.dns._active_passive import ActivePassiveStatus
+from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.engine._zone.model.active_passive_receipts import MOST_RECEIPTS, ReceiptSurvey, name_pages
+from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
+from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine.errors import Failure
+from libdnsapi.engine.failures import Recovery, consequence, failure_message
+
+_BY_HAND = "After a rebuild, a person must confirm"
+_TRIES = 2
+
+
+def report_rebuild(
+    status: ActivePassiveStatus, snapshot: ZoneSnapshot, observation: Observation, survey: ReceiptSurvey | None
+) -> ActivePassiveStatus:
+    """Return the status with the fields of `activation: Automatic`."""
+    problem = _check_setup(snapshot)
+    if status.role != Role.ACTIVE:
+        return status.model_copy(update={"rebuild_problem": problem})
+
+    if survey is not None:
+        left_over = len(survey.left_over) or None
+        problem = problem or _check_pages(snapshot, survey, observation.receipts.failure)
+    elif stored := snapshot.zone_status.active_passive:
+        # The process has just started, and has yet to read the zone.
+        left_over = stored.left_over
+        problem = problem or stored.rebuild_problem
+    else:
+        left_over = None
+    return status.model_copy(update={"left_over": left_over, "rebuild_problem": problem})
+
+
+def _check_setup(snapshot: ZoneSnapshot) -> str | None:
+    if not snapshot.settings.cluster_name:
+        return (
+            "This cluster has no name, so a rebuilt one would stay passive. Set the chart value global.clusterName, "
+            "and use the same name for each rebuild."
+        )
+    finds_zone = snapshot.unit.spec.zone.adoption is not None or snapshot.dialect.traits.grants_zones
+    if not finds_zone:
+        zone = snapshot.dialect.words.zone
+        return (
+            f"A rebuilt cluster would not use this {zone}, because the Zone does not name it. Add spec.adoption with "
+            f"{zone} {snapshot.state.zone_id} to the Zone's manifest."
+        )
+    return None
+
+
+def _check_pages(snapshot: ZoneSnapshot, survey: ReceiptSurvey, failure: RetryAfter | None) -> str | None:
+    if failure is not None and survey.changes and _is_lasting(failure):
+        refusal = "".join(f": {refusal.message}" for refusal in failure.error.refusals[:1])
+        message = (
+            f"{_BY_HAND} the newest records, because their receipts cannot be written to the TXT records "
+            f"{name_pages(snapshot.group)}NUMBER. {failure_message(failure.error)}{refusal}"
+        )
+        return message[:WARNING_MAX_LENGTH]
+    if survey.omitted:
+        return (
+            f"{_BY_HAND} some records, because a Zone has at most {MOST_RECEIPTS:,} receipts. Move records to a child "
+            "Zone."
+        )
+    return None
+
+
+def _is_lasting(failure: RetryAfter) -> bool:
+    """Return False for a first failure that the next try usually mends, such as a page that had changed."""
+    may_pass = consequence(failure.error).mends is Recovery.SOON or failure.error.failure is Failure.BATCH_REFUSED
+    return not may_pass or failure.failures >= _TRIES
