@@ -281,6 +281,16 @@ _OF_THE_PLATFORM = (
         "If you let a team write DNSProviders, it chooses their `policy` and `compatibility` itself.",
     ),
     TrustRow(
+        ("Zone", *PIPELINES),
+        Form.FIELD,
+        ("spec.activePassive.activation",),
+        Writer.OWNER,
+        "A receipt lets a namespace take over only the content that it published before a rebuild. No RecordSet may "
+        "have the name of a page of receipts, and a cluster that starts them replaces the pages that it finds.",
+        "A page that a team forged while the lost cluster lacked `Automatic` cannot be recognised. With it, that team "
+        "can take an unmanaged record among its names.",
+    ),
+    TrustRow(
         ("Zone",),
         Form.ANNOTATION,
         _prefix(

@@ -189,8 +189,9 @@ async def test_an_active_zone_answers_a_new_one_only_after_a_read(*, is_replaced
     assert (old.status.role, has_answered) == (("Passive", False) if is_replaced else ("Active", True))
 
 
-async def test_a_zone_that_does_not_name_its_hosted_zone_says_so() -> None:
+async def test_a_rebuilt_cluster_finds_the_zone_that_the_first_one_has_created() -> None:
     site = Site()
-    first = await site.add("lab", a("www"), activation="Automatic")
-    assert (first.status.role, await site.values("www")) == ("Active", [BLUE])
-    assert f"Add spec.adoption with hosted zone {first.zone_id}" in first.status.rebuild_problem
+    first = await site.add("lab", a("www", BLUE), activation="Automatic")
+    await first.work(SETTLED)
+    new = await site.add("new", a("www", GREEN), cluster_name="lab", activation="Automatic")
+    assert (new.zone_id, new.status.role, await site.values("www")) == (first.zone_id, "Active", [GREEN])

@@ -10,6 +10,10 @@ from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
 
 _BY_HAND = "After a rebuild, a person must confirm"
+_NO_NAME = (
+    "This cluster has no name, so a rebuilt one would stay passive. Set the chart value global.clusterName, and use "
+    "the same name for each rebuild."
+)
 _TRIES = 2
 
 
@@ -17,7 +21,7 @@ def report_rebuild(
     status: ActivePassiveStatus, snapshot: ZoneSnapshot, observation: Observation, survey: ReceiptSurvey | None
 ) -> ActivePassiveStatus:
     """Return the status with the fields of `activation: Automatic`."""
-    problem = _check_setup(snapshot)
+    problem = None if snapshot.settings.cluster_name else _NO_NAME
     if status.role != Role.ACTIVE:
         return status.model_copy(update={"rebuild_problem": problem})
 
@@ -31,22 +35,6 @@ def report_rebuild(
     else:
         left_over = None
     return status.model_copy(update={"left_over": left_over, "rebuild_problem": problem})
-
-
-def _check_setup(snapshot: ZoneSnapshot) -> str | None:
-    if not snapshot.settings.cluster_name:
-        return (
-            "This cluster has no name, so a rebuilt one would stay passive. Set the chart value global.clusterName, "
-            "and use the same name for each rebuild."
-        )
-    finds_zone = snapshot.unit.spec.zone.adoption is not None or snapshot.dialect.traits.grants_zones
-    if not finds_zone:
-        zone = snapshot.dialect.words.zone
-        return (
-            f"A rebuilt cluster would not use this {zone}, because the Zone does not name it. Add spec.adoption with "
-            f"{zone} {snapshot.state.zone_id} to the Zone's manifest."
-        )
-    return None
 
 
 def _check_pages(snapshot: ZoneSnapshot, survey: ReceiptSurvey, failure: RetryAfter | None) -> str | None:
