@@ -248,6 +248,7 @@ init|--pipeline||Add a pipeline: a ClusterDNSProvider that publishes Ingresses, 
 init|--dnssec||Have the provider sign the zone. For your own DNS server, dnsapi only watches the server's signing.
 init|--kms-key|text|The AWS KMS key to sign with. At AWS, --dnssec needs it.
 init|--follows|text|Print a follower: a Zone that copies all records of the Zone NAME in the same namespace.
+init|--rebuildable||Let a rebuilt cluster take its names back without a command. Any new cluster with this Zone, its credentials and the same cluster name then takes them.
 init|--name|text|The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.
 init|-n|namespace|The Zone's namespace.
 init|--namespace|namespace|The Zone's namespace.

@@ -657,6 +657,10 @@ Options:
   --follows NAME                  Print a follower: a Zone that copies all
                                   records of the Zone NAME in the same
                                   namespace.
+  --rebuildable                   Let a rebuilt cluster take its names back
+                                  without a command. Any new cluster with this
+                                  Zone, its credentials and the same cluster
+                                  name then takes them.
   --name TEXT                     The name of the Zone. Default: its domain;
                                   with --follows, DOMAIN-PROVIDER.
   -n, --namespace NAMESPACE       The Zone's namespace.  [default: dns-

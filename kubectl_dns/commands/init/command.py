@@ -87,6 +87,12 @@ def _provider_options(function: F) -> F:
     metavar="NAME",
     help="Print a follower: a Zone that copies all records of the Zone NAME in the same namespace.",
 )
+@click.option(
+    "--rebuildable",
+    is_flag=True,
+    help="Let a rebuilt cluster take its names back without a command. Any new cluster with this Zone, its credentials "
+    "and the same cluster name then takes them.",
+)
 @click.option("--name", help="The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."

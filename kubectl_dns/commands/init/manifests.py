@@ -77,6 +77,8 @@ def _zone(request: ZoneRequest, class_name: str) -> Document:
         spec["adoption"] = ids.adoption(request, request.zone_id)
     if request.follows:
         spec["follows"] = {"name": request.follows, "aliases": "CNAME"}
+    if request.is_rebuildable:
+        spec["activePassive"] = {"group": "main", "activation": "Automatic"}
     if request.dnssec:
         spec["dnssec"] = SETUPS[request.provider].dnssec
     if rules := _rules(request):

@@ -12,6 +12,7 @@ from kubectl_dns.readers.target import ImportOwner, given_provider
 from kubectl_dns.shared.accounts.model import ZoneRequest
 from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
 from kubectl_dns.terminal import manual
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
@@ -43,6 +44,7 @@ class InitOptions:
     dnssec: bool
     kms_key: str | None
     follows: str | None
+    rebuildable: bool
     config: Mapping[str, str]
 
 
@@ -62,6 +64,7 @@ def read(options: InitOptions) -> ZoneRequest:
     request = _request(options, row, domain, owners)
     problems += [*_provider_problems(options, request), *_signing_problems(request), *_config_problems(request)]
     problems += _follower_problems(request)
+    problems += _rebuild_problems(request)
     if problems:
         raise _refusal(problems)
     return request
@@ -103,6 +106,7 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
         dnssec=options.dnssec,
         kms_key=options.kms_key,
         follows=options.follows,
+        is_rebuildable=options.rebuildable,
         has_pipeline=options.pipeline,
         creates_namespace=options.create_namespace and not has_namespace,
     )
@@ -175,6 +179,19 @@ def _follower_problems(request: ZoneRequest) -> Iterator[str]:
         yield "the output would replace the Zone that --follows names; give the follower another --name"
     if request.has_pipeline:
         yield "--pipeline is not for a follower, which gets the records of its leader's pipeline"
+
+
+def _rebuild_problems(request: ZoneRequest) -> Iterator[str]:
+    if not request.is_rebuildable:
+        return
+    way_out = f"After a rebuild, run `{spell_dns('restore')}` instead"
+    if not request.provider.can_be_passive:
+        yield (
+            f"--rebuildable is not for the provider {request.provider.name}, which does not support "
+            f"spec.activePassive. {way_out}"
+        )
+    elif request.follows is not None:
+        yield f"--rebuildable is not for a follower: neither it nor its leader can have spec.activePassive. {way_out}"
 
 
 def _config_problems(request: ZoneRequest) -> Iterator[str]:

@@ -36,6 +36,7 @@ class ZoneRequest:
     dnssec: bool
     kms_key: str | None
     follows: str | None
+    is_rebuildable: bool
 
     @property
     def as_pipeline(self) -> PipelineSpec:
