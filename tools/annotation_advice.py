@@ -104,7 +104,8 @@ ANNOTATIONS: dict[str, Marking] = {
     LIST_UNMANAGED_ANNOTATION: Marking(
         "Zone",
         "`true`",
-        "The records that no RecordSet owns are stored in the Zone's namespace, for `kubectl dns`. `init` sets it.",
+        "The records that no RecordSet owns are stored in the Zone's namespace, for `kubectl dns`. `init` and "
+        "managed pipelines set it on new Zones.",
     ),
     REMOVE_TOKENS_ANNOTATION: Marking(
         "Zone",

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -43,7 +44,7 @@ async def test_a_deleted_pipeline_leaves_its_zone_protected_and_says_how_to_go_o
 
 async def test_only_the_owner_lets_a_protected_pipeline_adopt_equal_records(managed: World) -> None:
     await manage(managed, "main", protection={}, adoption="Matching")
-    assert not every(managed, ZONES)[0]["metadata"].get("annotations")
+    assert read_annotations(managed) == {}
 
     edit_zone(managed, metadata__annotations={ALLOW_ADOPTION_ANNOTATION: "true"})
     await manage(managed, "main", protection={"deletionDelay": "1h"}, adoption="Matching")
@@ -51,8 +52,10 @@ async def test_only_the_owner_lets_a_protected_pipeline_adopt_equal_records(mana
 
 
 def read_annotations(world: World) -> dict[str, str]:
+    """Return the Zone's annotations, except the one that each new Zone has."""
     (zone,) = every(world, ZONES)
-    return zone["metadata"].get("annotations") or {}
+    annotations = zone["metadata"].get("annotations") or {}
+    return {name: value for name, value in annotations.items() if name != LIST_UNMANAGED_ANNOTATION}
 
 
 async def test_the_permission_of_a_takeover_is_only_for_its_markers_and_ends_with_it(managed: World) -> None:
@@ -159,15 +162,30 @@ async def test_a_record_set_whose_deletion_failed_gets_the_whole_delay_again(wor
 
 
 async def test_the_zones_of_a_pipeline_follow_its_group(managed: World) -> None:
-    for value in ({"group": "prod", "ownNames": "blue"}, {"group": "prod"}, None):
+    automatic = {"group": "prod", "activation": "Automatic"}
+    for value in ({"group": "prod", "ownNames": "blue"}, automatic, {"group": "prod"}, automatic, None):
         await manage(managed, "main", activePassive=value)
         assert [one["spec"].get("activePassive") for one in every(managed, ZONES)] == [value]
 
 
-async def test_a_new_zone_has_the_group_in_its_first_generation(managed: World) -> None:
-    await manage(managed, "own", "apps", activePassive={"group": "prod"}, credentialsRef={"name": "aws"})
+@pytest.mark.parametrize("value", [{"group": "prod"}, {"group": "prod", "activation": "Automatic"}])
+async def test_a_new_zone_has_the_group_in_its_first_generation(managed: World, value: dict) -> None:
+    await manage(managed, "own", "apps", activePassive=value, credentialsRef={"name": "aws"})
     (zone,) = (one for one in every(managed, ZONES) if one["metadata"]["namespace"] == "apps")
-    assert (zone["metadata"]["generation"], zone["spec"]["activePassive"]) == (1, {"group": "prod"})
+    assert (zone["metadata"]["generation"], zone["spec"]["activePassive"]) == (1, value)
+
+
+async def test_only_a_new_zone_gets_the_list_of_its_unmanaged_records(managed: World) -> None:
+    (zone,) = every(managed, ZONES)
+    assert zone["metadata"]["annotations"] == {LIST_UNMANAGED_ANNOTATION: "true"}
+
+    of_earlier_release = changed(zone, metadata__annotations={})
+    managed.put(ZONES, of_earlier_release)
+    await manage(managed, "main", protection={})
+
+    (zone,) = every(managed, ZONES)
+    assert "protection" in zone["spec"]
+    assert not zone["metadata"].get("annotations")
 
 
 async def test_an_unclear_role_is_no_cause_to_advise_deleting_the_zone(managed: World) -> None:

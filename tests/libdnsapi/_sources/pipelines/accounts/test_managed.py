@@ -229,10 +229,11 @@ async def test_only_a_zone_that_a_preview_makes_is_previewed_and_adoption_is_all
         (key,) = (one for one in managed.api.keys(ZONES) if one.namespace == "infra")
         return sorted(name.split("/")[1] for name in managed.api.read(ZONES, key)["metadata"].get("annotations") or ())
 
-    assert await annotations_with(takeOver={"txtOwnerId": "old"}, preview=True) == ["allow-marker-adoption", "preview"]
-    assert await annotations_with(preview=None) == ["allow-marker-adoption"]
-    assert await annotations_with(preview=True) == ["allow-marker-adoption"]
-    assert await annotations_with(takeOver=None, preview=None) == []
+    taking_over = ["allow-marker-adoption", "list-unmanaged"]
+    assert await annotations_with(takeOver={"txtOwnerId": "old"}, preview=True) == [*taking_over, "preview"]
+    assert await annotations_with(preview=None) == taking_over
+    assert await annotations_with(preview=True) == taking_over
+    assert await annotations_with(takeOver=None, preview=None) == ["list-unmanaged"]
 
 
 async def test_the_zones_get_and_lose_the_quotas_of_their_pipeline(managed: World) -> None:
