@@ -1,11 +1,17 @@
 """Says whether this cluster publishes a Zone that several clusters have."""
 
+from collections.abc import Iterable, Mapping
+
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.models import Zone
+from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns._active_passive import ActivePassiveStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.states import CONDITIONS, summarise
 
 
 def read_zones(cluster: Cluster, namespace: str) -> dict[ObjectKey, Zone]:
@@ -24,6 +30,10 @@ def sum_up_role(zone: Zone) -> str:
     for word, number in (("equal", status.equal), ("differing", status.differing), ("missing", status.missing)):
         if number is not None:
             parts.append(f"{number} {word}")
+    if status.left_over:
+        parts.append(f"{status.left_over} left over")
+    if is_activating_itself(zone):
+        parts.append("about to become active")
     return ", ".join(parts)
 
 
@@ -38,6 +48,8 @@ def explain_passive(zone: Zone | None, name: str = "") -> str:
 
     if name and is_own_name(zone.spec.active_passive.own_names, name):
         return ""
+    if is_activating_itself(zone):
+        return f"This cluster is still passive for {zone_facts.title(zone)}, and is about to become active by itself."
     who = f"; cluster {status.active} publishes it" if status.active else ""
     return f"This cluster is passive for {zone_facts.title(zone)}{who}."
 
@@ -48,6 +60,28 @@ def needs_activation(zone: Zone) -> bool:
     return status is not None and status.needs_activation
 
 
+def is_automatic(zone: Zone | None) -> bool:
+    """Return True if a Zone has `activation: Automatic`."""
+    return zone is not None and zone.spec.active_passive is not None and zone.spec.active_passive.is_automatic
+
+
+def is_activating_itself(zone: Zone | None) -> bool:
+    """Return True if the controller has begun to make this cluster active. One that needs a person has a conflict."""
+    if zone is None or not is_automatic(zone) or not needs_activation(zone):
+        return False
+    status = zone.status.active_passive
+    is_passive = status is not None and status.role == Role.PASSIVE
+    return is_passive and summarise(zone.document, CONDITIONS["Zone"]).reason == Reason.PROVIDER_CHANGE_PENDING
+
+
+def may_have_receipts(zone: Zone | None) -> bool:
+    """Return True if a receipt of a lost cluster may still give a RecordSet an existing record."""
+    if zone is None or not is_automatic(zone):
+        return False
+    status = zone.status.active_passive
+    return status is None or bool(status.left_over) or is_activating_itself(zone)
+
+
 def warn_of_other_group(status: ActivePassiveStatus | None) -> str:
     """Return a warning if `status.activePassive` suggests a mistyped group, or ""."""
     if status is None or status.other_group is None:
@@ -55,4 +89,31 @@ def warn_of_other_group(status: ActivePassiveStatus | None) -> str:
     return (
         f"Only the group {status.other_group} has a record in this zone. Check spec.activePassive.group: the active "
         "clusters of two groups would overwrite each other's records."
+    )
+
+
+def count_left_overs(zones: Iterable[Zone]) -> dict[ObjectKey, int]:
+    """Return how many record sets of a lost cluster nobody has taken over, for each Zone that has some."""
+    counts = {}
+    for zone in zones:
+        status = zone.status.active_passive
+        if status is not None and status.left_over:
+            counts[zone.key] = status.left_over
+    return counts
+
+
+def describe_left_overs(counts: Mapping[ObjectKey, int]) -> str:
+    """Return the sum of `count_left_overs` with the next step, or ""."""
+    if not counts:
+        return ""
+    namespace = zone_facts.find_only_namespace(counts)
+    command = spell_dns("records", unmanaged=True, namespace=namespace, all_namespaces=not namespace)
+    return f"{advise_on_left_overs(sum(counts.values()))} To see them: {command}"
+
+
+def advise_on_left_overs(number: int) -> str:
+    """Return what a number of left-overs means, and what ends them."""
+    return (
+        f"{output.count(number, 'record set is', 'record sets are')} left over from a cluster that is gone, and may "
+        "still lead there. Apply the missing objects, or delete the records at the provider."
     )

@@ -55,10 +55,14 @@ class ClaimedRecord:
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
     is_unfit: bool = False
     """True if the RecordSet has a value that this release does not understand."""
+    is_left_over: bool = False
+    """True for an unmanaged record that the cluster published before its rebuild."""
 
     @property
     def origin(self) -> str:
         """Whose record it is, for sentences."""
+        if self.is_left_over:
+            return "unmanaged, left over from a cluster that is gone"
         return "unmanaged" if self.unclaimed == UNMANAGED else f"RecordSet {self.owner}"
 
     @property
@@ -137,6 +141,7 @@ class ClaimedRecord:
             "unclaimed": self.unclaimed or None,
             "deletionDueAt": self.due_at or None,
             **({"original": as_reference(self.original)} if self.original else {}),
+            **({"leftOver": True} if self.is_left_over else {}),
         }
 
 

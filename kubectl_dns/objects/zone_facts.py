@@ -10,6 +10,7 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
@@ -175,3 +176,9 @@ def is_managed(zone: Zone) -> bool:
 def title(zone: Zone) -> str:
     """Return `Zone NAMESPACE/NAME` or `private Zone NAMESPACE/NAME`."""
     return f"private Zone {zone.key}" if is_private(zone) else f"Zone {zone.key}"
+
+
+def find_only_namespace(keys: Iterable[ObjectKey]) -> str:
+    """Return the namespace that all these Zones share, or ""."""
+    namespaces = {key.namespace for key in keys}
+    return namespaces.pop() if len(namespaces) == 1 else ""

@@ -44,5 +44,5 @@ def _list_leftovers(before: Switch, after: Switch) -> Iterator[Note]:
     waited = {(request.name, request.asker) for request in before.requests if request.waits}
     for request in after.requests:
         still_waits = request.waits and (request.name, request.asker) in waited
-        if still_waits or after.unowned.answers(request):
+        if still_waits or after.unowned.answers(request.name, request.type):
             yield request.note

@@ -3,13 +3,14 @@
 from dataclasses import dataclass
 
 from kubectl_dns.commands.activate import warnings
-from kubectl_dns.commands.activate.warnings import OpenRequest, Unowned
+from kubectl_dns.commands.activate.warnings import OpenRequest
 from kubectl_dns.objects import active_passive, claims, ledgers
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.takeovers import folding, other_types, takeovers
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.survey import has_own_name
+from kubectl_dns.shared.takeovers.unowned import Unowned, find_replaced_values, find_unowned
 from kubectl_dns.terminal import output
 from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api._waits import WaitCause
@@ -33,6 +34,7 @@ class Switch:
     unowned_count: int
     """How many records nobody will own. If the Zone does not list them, it is from the controller's count."""
     group_warning: str
+    is_activating_itself: bool
 
 
 def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, replaces: bool) -> Switch:
@@ -49,7 +51,7 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
             notes.append(change)
 
     requests = [*warnings.list_refused(view, key, offers), *of_sources]
-    unowned = warnings.find_unowned(view, key, offers)
+    unowned = find_unowned(view, key, offers, find_replaced_values(view, key, offers))
     notes += [request.note for request in requests]
     notes += unowned.at_old_values
     if unowned.names:
@@ -69,8 +71,20 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
     if view.inventory(key, even_if_passive=True).doubt:
         all_unowned = takeovers.zone_status(whole).unmanaged_record_sets or 0
         count = max(all_unowned - sum(bool(offer.found) for offer in offers), 0)
-    warning = active_passive.warn_of_other_group(role)
-    return Switch(key, token, awaited, offers, head, notes, bool(staying), requests, unowned, count, warning)
+    return Switch(
+        key=key,
+        token=token,
+        awaited=awaited,
+        offers=offers,
+        head=head,
+        notes=notes,
+        is_partial=bool(staying),
+        requests=requests,
+        unowned=unowned,
+        unowned_count=count,
+        group_warning=active_passive.warn_of_other_group(role),
+        is_activating_itself=active_passive.is_activating_itself(view.zones[key]),
+    )
 
 
 def _select_switched(ledger: Ledger, view: View) -> Ledger:

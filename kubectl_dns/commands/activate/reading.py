@@ -27,6 +27,10 @@ FOLLOWS = (
     "has no zone at the provider yet. It follows the other Zones of its namespace and group: once they are active "
     "here, so is it, unless another cluster has published it by then."
 )
+NEEDS_NO_COMMAND = (
+    "is about to become active by itself. If you activate it now, no receipt of a lost cluster counts, and each "
+    "takeover needs your confirmation."
+)
 SKIPPED_SHOWN = 5
 
 
@@ -78,6 +82,8 @@ class Activation:
         for switch in self.switches:
             if switch.group_warning:
                 yield Note("group", str(switch.key), f"warning: Zone {switch.key}: {switch.group_warning}")
+            if switch.is_activating_itself:
+                yield Note("automatic", str(switch.key), f"warning: Zone {switch.key} {NEEDS_NO_COMMAND}")
 
     def list_remarks(self, *, everything: bool, is_named: bool) -> Iterator[str]:
         """Yield what was not checked, and the Zones that do not switch. `is_named`: only one Zone was asked for."""

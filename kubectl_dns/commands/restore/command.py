@@ -10,13 +10,14 @@ import click
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.patience import PatientCluster, with_patience
-from kubectl_dns.commands.restore import finishing, loading, next_steps
+from kubectl_dns.commands.restore import finishing, loading, new_rows, next_steps
 from kubectl_dns.commands.restore.review import Action, Change, Review, read_reviews
 from kubectl_dns.commands.restore.taking_over import RestoreDialogue
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import ledgers, reading
+from kubectl_dns.objects import active_passive, ledgers, reading
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.takeovers import over_quota
+from kubectl_dns.shared.takeovers.dialogue import NEW_ROWS
 from kubectl_dns.shared.takeovers.survey import Survey
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.start.help_layout import CommandWithExamples
@@ -111,7 +112,7 @@ def command(  # noqa: PLR0913 — one argument an option
             code = _confirm_codes(dialogue, codes)
         else:
             code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
-        _advise_activation(cluster, connection.namespace)
+        _advise_on_roles(cluster, connection.namespace)
         return max(code, compared)
 
 
@@ -128,8 +129,17 @@ def _confirm_codes(dialogue: RestoreDialogue, codes: Collection[str]) -> ExitCod
     return max(code, dialogue.confirm(codes, surveyed.listed))
 
 
-def _advise_activation(cluster: Cluster, namespace: str) -> None:
-    roles = [zone.status.active_passive for zone in reading.list_objects(cluster, Zone, namespace)]
+def _advise_on_roles(cluster: Cluster, namespace: str) -> None:
+    zones = reading.list_objects(cluster, Zone, namespace)
+    if left_over := active_passive.describe_left_overs(active_passive.count_left_overs(zones)):
+        output.say(left_over)
+
+    roles = []
+    for zone in zones:
+        if active_passive.is_activating_itself(zone):
+            output.say(active_passive.explain_passive(zone))
+        else:
+            roles.append(zone.status.active_passive)
     if any(role is not None and role.token is not None for role in roles):
         activate = spell_dns("activate", namespace=namespace)
         output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
@@ -155,6 +165,12 @@ def _review(dialogue: RestoreDialogue, codes: Collection[str], *, adopts: bool, 
             return ExitCode.NO
         now = ready if yes else _await_reviews(dialogue, {review.ledger.key for review in ready})
         code = max(code, _finish(dialogue.cluster, ready, now, dialogue.patience, adopts=adopts))
+        # With a list, the questions below end with the rows that are new.
+        if not listed and _have_new_offers(ready, now):
+            listed = dialogue.look().listed
+            if listed:
+                output.say(NEW_ROWS)
+                dialogue.show(listed)
 
     if not yes:
         return max(code, dialogue.ask(listed)) if listed else code
@@ -162,6 +178,11 @@ def _review(dialogue: RestoreDialogue, codes: Collection[str], *, adopts: bool, 
         return max(code, dialogue.confirm(codes, listed))
     dialogue.say_how(listed)
     return max(code, ExitCode.NO if listed and not ready else ExitCode.DONE)
+
+
+def _have_new_offers(shown: list[Review], now: list[Review]) -> bool:
+    before = {review.ledger.key: review for review in shown}
+    return any(new_rows.has_new_offers(before[review.ledger.key], review) for review in now)
 
 
 def _select_takeovers(surveyed: Survey, reviews: list[Review], *, adopts: bool) -> list[Takeover]:
@@ -191,16 +212,20 @@ def _show_takeovers(
 
 
 def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: float, *, adopts: bool) -> ExitCode:
-    """Finish restoring each Zone whose changes are still as shown. The prompt may have been open for hours."""
+    """Finish restoring each Zone whose changes are still as shown, or harmless. A prompt may be open for hours."""
     current = {review.ledger.key: review for review in now if review.is_ready}
     done = 0
     for old in shown:
         new = current.get(old.ledger.key)
-        if new is None or _sort_changes(new, adopts=adopts) != _sort_changes(old, adopts=adopts):
+        added = None if new is None else new_rows.find_harmless_rows(old, new, adopts=adopts)
+        if new is None or added is None:
             output.say(f"Zone {old.ledger.key} is left out: it changed meanwhile. Run the command again.")
             continue
         finishing.finish(cluster, new, patience, adopts=adopts)
         done += 1
+        if added:
+            output.say(f"In Zone {new.ledger.key}, these rows are new since the list. They replace no record:")
+            _show_rows(added)
     rest = f"To see what is left to do: {spell_dns('records', all_namespaces=True, problems=True)}"
     output.say(f"Finished the restore of {output.count(done, 'Zone')}. {rest}" if done else "Nothing was changed.")
     return ExitCode.DONE if done == len(shown) else ExitCode.NO
@@ -291,6 +316,10 @@ def _show_changes(called: str, changes: list[Change]) -> None:
     counts = Counter(change.action for change in changes)
     shown = (action for action in Action if counts[action] or action is not Action.COMPARE)
     output.line(f"{called}: {', '.join(f'{counts[action]} to {action}' for action in shown)}")
+    _show_rows(changes)
+
+
+def _show_rows(changes: list[Change]) -> None:
     for action, record, note in changes:
         output.line(f"  {action:<7}  {record.name}  {record.title}  {record.shown}  {record.owner}")
         output.line(f"           {note}")

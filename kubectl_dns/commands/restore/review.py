@@ -128,6 +128,10 @@ class Review:
         """Return True if an item leaves the ledger, and its record stays."""
         return ledgers.is_left_over(item) or (item.is_unconfirmed and self._is_deleted(item))
 
+    def is_ending(self, item: RecordSetItem) -> bool:
+        """Return True if an item is released or deleted, so that another RecordSet can get its name."""
+        return self._predict_ending(item) is not None
+
     def _is_deleted(self, item: RecordSetItem) -> bool:
         """Return True if an item or its RecordSet is being deleted.
 

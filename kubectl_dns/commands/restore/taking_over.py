@@ -3,8 +3,12 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 
+from kubectl_dns.client.patience import with_patience
+from kubectl_dns.commands.restore import old_values
+from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.takeovers import confirming, folding, over_quota, survey
 from kubectl_dns.shared.takeovers.dialogue import Dialogue, Outcome
+from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.survey import Survey
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
@@ -27,11 +31,24 @@ class RestoreDialogue(Dialogue):
     options: dict[str, bool] = field(default_factory=dict)
     """Further options of the printed command."""
     has_warned: bool = False
+    told: set[Note] = field(default_factory=set)
+    """The warnings about old values that were printed."""
 
     def spell_command(self, code: str = "") -> str:
         """Return the running command, with this --confirm."""
         options = self.options | {"replace_other_types": self.replaces}
         return spell_dns("restore", namespace=self.namespace, confirm=code, **options)
+
+    def show(self, listed: Sequence[Takeover]) -> None:
+        """Print a list, and warn once of each record that keeps a value which the list replaces."""
+        super().show(listed)
+        if not any(map(folding.describe_old_value, _select_records(listed))):
+            return
+        view = read_view(with_patience(self.cluster, self.patience), self.namespace, None)
+        notes = [note for note in old_values.list_warnings(view, self.namespace, listed) if note not in self.told]
+        self.told.update(notes)
+        for text in folding.fold_notes(notes, everything=self.everything):
+            output.say(text)
 
     def look(self, typed: Collection[str] = ()) -> Survey:
         """Return the present list. With `typed` codes, wait only until all their rows are in it."""
@@ -105,6 +122,10 @@ class RestoreDialogue(Dialogue):
             output.say("warning: You may not list all RecordSets, so the list does not show who else wants a name.")
         blocked = ExitCode.NO if found.quotas.blocked else ExitCode.DONE
         return max(self.show_staying(found), blocked, ExitCode.TIMEOUT if late else ExitCode.DONE)
+
+
+def _select_records(listed: Sequence[Takeover]) -> list[Takeover]:
+    return [takeover for takeover in listed if takeover.owner is not None]
 
 
 def _report_vanished(changed: Sequence[Takeover], after: Survey) -> ExitCode:

@@ -16,6 +16,7 @@ MOST_ROUNDS = 5
 """A restore needs one for zones, one for their records and one for followers. Teams must not keep it from ending."""
 LEFT_OUT_SHOWN = 10
 OLD_VALUES_SHOWN = 10
+NEW_ROWS = "These rows are new, or have changed since the list:"
 
 
 class Outcome(NamedTuple):
@@ -65,7 +66,7 @@ class Dialogue(ABC):
         left = news = listed
         for number in range(MOST_ROUNDS):
             if number:
-                output.say("These rows are new, or have changed since the list:")
+                output.say(NEW_ROWS)
                 self.show(news)
             seen.update(news)
             chosen = questions.choose_rows(news, switches=not number and bool(self.list_turns()))
