@@ -24,8 +24,9 @@ def warn_of_removal(review: Review) -> Iterator[str]:
 
 def warn_of_deletion(review: Review) -> Iterator[str]:
     """Warn if the active cluster's Zone is deleted."""
-    if read_role(review) == Role.ACTIVE:
-        yield (
-            f"This cluster is active for Zone {review.key}: deleting its RecordSets deletes their records. No other "
-            "cluster takes over until you run `kubectl dns activate` there."
-        )
+    if read_role(review) != Role.ACTIVE:
+        return
+    successor = "No other cluster takes over until you run `kubectl dns activate` there."
+    if text_at(review.old, "spec", "activePassive", "activation") == "Automatic":
+        successor = "Only a new Zone can take over without `kubectl dns activate`."
+    yield f"This cluster is active for Zone {review.key}: deleting its RecordSets deletes their records. {successor}"

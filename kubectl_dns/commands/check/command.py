@@ -61,6 +61,7 @@ def command(  # noqa: PLR0913 — one argument for each option
             else:
                 found = list(_run_checks(limited, namespace, pre=pre, ask=ask))
                 found += limited.report_gaps()
+                found.sort(key=lambda finding: finding.id in findings.CLOSING)
             results = Counter(finding.result for finding in found)
             has_passed = not results[ExplanationResult.FAIL] and not limited.unanswered
             if has_passed or time.monotonic() >= until:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.gaps import GapCause
-from kubectl_dns.objects import followers, problems, reading, zone_facts
+from kubectl_dns.objects import active_passive, followers, problems, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.problems import QUOTA_REMEDY
@@ -26,6 +26,8 @@ from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
+CLOSING = {"unowned", "left-over"}
+"""The findings that end the report. Nothing else shows them, since they are no problem yet."""
 INVALID = 422
 SILENCE_SECONDS = 4
 """How long all name servers together may leave questions about records unanswered."""
@@ -204,6 +206,7 @@ def _held(found: Sequence[Zone]) -> Finding | None:
         WarningReason.NOT_DELEGATED,
         WarningReason.ZONE_EXPIRES,
         WarningReason.OTHER_CLUSTER_ACTIVE,
+        WarningReason.NOT_REBUILDABLE,
         WarningReason.WEBHOOK_UNREACHABLE,
         WarningReason.RECORDS_LEFT_BEHIND,
     )
@@ -246,6 +249,10 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
     yield from _find_missing_setup(troubles)
     if troubles.unseen:
         yield Finding("unseen", ExplanationResult.UNKNOWN, " ".join(troubles.unseen))
+    if unowned := troubles.describe_unowned():
+        yield Finding("unowned", ExplanationResult.INFO, unowned)
+    if left_over := active_passive.describe_left_overs(troubles.left_over):
+        yield Finding("left-over", ExplanationResult.INFO, left_over)
 
 
 def _find_problems(view: View, namespace: str, *, ask: bool) -> ProblemList:

@@ -252,6 +252,8 @@ def _list_notes(
         notes.append(f"{view.doubt} In a protected Zone, a refused RecordSet does not stop their deletion.")
     for record in unmanaged:
         notes.append(f"{record.name} {record.title} is unmanaged in Zone {record.zone}: {record.shown}")
+        if record.is_left_over:
+            notes.append(record.summary.message)
     return notes
 
 

@@ -199,7 +199,8 @@ def _list_advice(zone: Zone, *, has_zone: bool) -> Iterator[str]:
         yield f"It includes the copies from Zone {leader}. For their originals, run: {spell_dns('export', leader)}"
     if zone.spec.active_passive is not None:
         passive_note = active_passive.explain_passive(zone)
-        yield f"The TXT record that names the active cluster is left out. {passive_note}".rstrip()
+        pages = ", and so are those with receipts" if active_passive.is_automatic(zone) else ""
+        yield f"The TXT record that names the active cluster is left out{pages}. {passive_note}".rstrip()
     if zone_facts.is_private(zone):
         yield manifests.PRIVATE if has_zone else files.PRIVATE
     if zone_facts.is_signed(zone):

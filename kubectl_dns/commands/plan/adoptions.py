@@ -4,19 +4,22 @@ from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import FIELD_MANAGER
 from kubectl_dns.commands.plan.existing_content import Mismatch, compare_content
-from kubectl_dns.objects import sharing
+from kubectl_dns.objects import active_passive, sharing
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.problems import NOT_AT_PROVIDER
 from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.states import summarise
 from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record
 
 NOTHING_TO_ADOPT = "The provider has no such record to adopt. To create it, remove spec.adoption."
 CANNOT_TELL = "Cannot tell whether the provider has an equal record. Without one, the adoption fails."
+NEEDS_RECEIPT = "Cannot tell whether this namespace published the record before a rebuild. If not, the adoption fails."
 _SHOWN = 80
 """The maximum length of an unmanaged record's values in a note."""
 
@@ -131,6 +134,9 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
     if obstacle is None:
         return _mark_adoption(change, existing, facts, lacks_values=lacks_values)
 
+    if may_inherit(change, existing, terms):
+        return doubt_receipt(change, existing, terms.advise_takeover(change))
+
     gives_same_answer = not lacks_values and mismatch.has_same_answers and existing.is_usable
     if change.of_source and gives_same_answer:
         return mark_answered(change, has, terms.advise_takeover(change))
@@ -179,6 +185,23 @@ def doubt_address(change: PlannedChange, has: str, *advice: str) -> PlannedChang
     return replace(change, verdict=PlanVerdict.UNKNOWN).warned(doubt, *advice)
 
 
+def may_inherit(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms) -> bool:
+    """Return True if a receipt may give a RecordSet a left-over record. Only the provider's controller reads them."""
+    if not existing.record.is_left_over or terms.is_closed_to(change):
+        return False
+    # For a RecordSet in conflict, the controller has read them already.
+    return change.stored is None or summarise(change.stored.document).reason not in NOT_AT_PROVIDER
+
+
+def doubt_receipt(change: PlannedChange, existing: Unmanaged, advice: str) -> PlannedChange:
+    """Judge a RecordSet that gets its name only if its namespace has the receipt of a left-over record."""
+    doubt = (
+        f"{describe_record(existing)} It is left over from a cluster that is gone, and is taken over if this "
+        "namespace published it. Cannot tell whether it did."
+    )
+    return replace(change, verdict=PlanVerdict.UNKNOWN).warned(doubt, f"If not: {advice}")
+
+
 def judge_missing(change: PlannedChange) -> PlannedChange:
     """Judge a RecordSet whose record the provider is known not to have. Creating one needs no permission."""
     change = _without_warning(change)
@@ -191,6 +214,8 @@ def judge_unseen(change: PlannedChange, terms: ZoneTerms | None) -> PlannedChang
     if not wish.needs_record:
         return change
     if terms is not None and find_obstacle(terms.collect_facts(change)):
+        if active_passive.may_have_receipts(terms.zone) and not terms.is_closed_to(change):
+            return replace(change, adoption=Adoption.UNCHECKED).with_notes(NEEDS_RECEIPT)
         first, *others = terms.advise_consent(change)
         return _without_warning(change).refused(f"It adopts nothing by itself. {first}", *others)
     doubt = "Cannot tell what the provider has. Another record is overwritten." if wish.overwrites else CANNOT_TELL

@@ -57,8 +57,10 @@ def _refuse(
     if type_ == "CNAME":
         return change.refused(f"{has} {_WOULD_HIDE}")
 
-    if any(_asks_for(neighbour, other) for neighbour in at_name):
+    if asking := [neighbour for neighbour in at_name if _asks_for(neighbour, other)]:
         advice = terms.advise_takeover(change)
+        if any(adoptions.may_inherit(neighbour, other, terms) for neighbour in asking):
+            return adoptions.doubt_receipt(change, other, advice)
     elif is_removable_type(type_):
         advice = terms.advise_takeover(change, replaces_other_types=True)
     else:

@@ -26,6 +26,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
+from libdnsapi.dns._other_types import is_removable_type
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import fqdn
 
@@ -68,10 +69,11 @@ class ProviderRecords:
 
 
 def may_have_records(new_zone: Zone) -> bool:
-    """Return True if a new Zone uses a zone that exists: it adopts one, or its provider cannot create any."""
+    """Return True if a new Zone may use a zone that exists: it adopts one, or its provider cannot create any."""
     from kubectl_dns.shared.accounts.providers.table import SETUPS  # noqa: PLC0415 — slow imports, rarely needed
 
-    if new_zone.spec.adoption is not None:
+    # With spec.activePassive, it joins the only zone of its domain.
+    if new_zone.spec.adoption is not None or new_zone.spec.active_passive is not None:
         return True
     return any(row.group == new_zone.spec.provider.name and SETUPS[row].zone_ids is None for row in BUILT_IN)
 
@@ -185,9 +187,12 @@ class _Zone:
             return change
         wanted = _identify(change.new_record_set)
         at_name = self._by_name.get(wanted.name, [])
-        for other in at_name:
-            if self._excludes(change, wanted, other):
-                return self._refuse_excluded(change, wanted, other)
+        if excluding := [other for other in at_name if self._excludes(change, wanted, other)]:
+            lasting = [other for other in excluding if not self._may_replace(change, wanted, other)]
+            if lasting:
+                return self._refuse_excluded(change, wanted, lasting[0])
+            advice = self._terms.advise_takeover(change, replaces_other_types=True)
+            return adoptions.doubt_receipt(change, excluding[0], advice)
 
         existing = next((other for other in at_name if _identify_unmanaged(other) == wanted), None)
         if existing is not None and not self._is_owned(wanted):
@@ -258,6 +263,12 @@ class _Zone:
         return self._pairs.exclude(
             self._key, KeyedSpec(change.key, other.spec), KeyedSpec(change.key, change.after or {})
         )
+
+    def _may_replace(self, change: PlannedChange, wanted: _Identity, other: Unmanaged) -> bool:
+        """Return True if a receipt may remove a record of another type that keeps a RecordSet out."""
+        has_other_type = other.record.type != wanted.type
+        are_addresses = is_removable_type(other.record.type) and is_removable_type(wanted.type)
+        return has_other_type and are_addresses and adoptions.may_inherit(change, other, self._terms)
 
     def _refuse_excluded(self, change: PlannedChange, wanted: _Identity, other: Unmanaged) -> PlannedChange:
         has = adoptions.describe_record(other)

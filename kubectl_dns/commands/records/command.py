@@ -194,9 +194,11 @@ def _read_problems(cluster: Cluster, home: str, namespace: str, servers: Sequenc
 def _choose_problems(every: "ProblemList", chosen: RecordFilter, found: listing.RecordList) -> "ProblemList":
     """Return the problems and doubts that pass the filters. `found` are the RecordSets that have passed them."""
 
+    def is_in_zone(zone: ObjectKey | None) -> bool:
+        return found.zone is None or (zone is not None and matches(zone, found.zone))
+
     def is_chosen(name: str, zone: ObjectKey | None) -> bool:
-        is_in_zone = found.zone is None or (zone is not None and matches(zone, found.zone))
-        return is_in_zone and chosen.matches_name(name)
+        return is_in_zone(zone) and chosen.matches_name(name)
 
     listed = {(record.owner, record.zone, record.title) for record in found.items}
     items = []
@@ -207,4 +209,11 @@ def _choose_problems(every: "ProblemList", chosen: RecordFilter, found: listing.
             passes = is_chosen(problem.name, problem.zone) and chosen.type.upper() in ("", problem.type)
         if passes:
             items.append(problem)
-    return replace(every, items=items, doubts=[doubt for doubt in every.doubts if is_chosen(doubt.name, doubt.zone)])
+    unowned = [record for record in every.unowned if chosen.type.upper() in ("", record.type)]
+    return replace(
+        every,
+        items=items,
+        doubts=[doubt for doubt in every.doubts if is_chosen(doubt.name, doubt.zone)],
+        unowned=[record for record in unowned if is_chosen(record.name, record.zone)],
+        left_over={zone: number for zone, number in every.left_over.items() if is_in_zone(zone)},
+    )

@@ -7,7 +7,7 @@ from itertools import compress
 from typing import TYPE_CHECKING, Any
 
 from kubectl_dns.commands.records.listing import KEPT_UNSEEN, RecordList
-from kubectl_dns.objects import grants, members
+from kubectl_dns.objects import active_passive, grants, members
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.terminal import output
@@ -86,6 +86,10 @@ def print_answer(answer: Answer, shape: str, *, is_search: bool, is_filtered: bo
         _say_no_problems(answer.troubles, answer.namespace, is_filtered=is_filtered or answer.troubles is None)
     else:
         _say_counts(answer)
+    if answer.troubles is not None:
+        _say_all(answer.troubles.notes)
+    if left_over := sum(record.is_left_over for record in answer.unmanaged):
+        output.say(active_passive.advise_on_left_overs(left_over))
 
 
 def _say_no_problems(troubles: "ProblemList | None", namespace: str, *, is_filtered: bool) -> None:
@@ -220,7 +224,7 @@ def _make_row(record: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
 
 def _describe_owner(record: ClaimedRecord) -> str:
     if record.unclaimed == UNMANAGED:
-        return f"({UNMANAGED})"
+        return f"({UNMANAGED}, left over)" if record.is_left_over else f"({UNMANAGED})"
     if record.unclaimed:
         return f"{record.owner} ({record.why_unclaimed})"
     return str(record.owner)

@@ -41,6 +41,8 @@ class Snapshot:
     problems: Sequence[Problem]
     unchecked: Sequence[str]
     """What the list of problems could not see."""
+    notes: Sequence[str]
+    """What is no problem today, but may become one."""
     untold: Sequence[str]
     """The names of which the user cannot see whether they are problems."""
     has_failed_kinds: bool
@@ -97,6 +99,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         copies=found.copies if found else (),
         problems=troubles.items,
         unchecked=troubles.unseen,
+        notes=troubles.notes,
         untold=troubles.untold,
         has_failed_kinds=bool(troubles.failures),
         zones=listed,
@@ -104,7 +107,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         limits=[*_limits(view, found, is_narrowed=cluster.is_narrowed)],
         view=view,
         lists=_drop_ledgers(cluster.lists),
-        version=f"{hash(repr((found, listed, granted, troubles.items, troubles.unseen))):x}",
+        version=f"{hash(repr((found, listed, granted, troubles.items, troubles.unseen, troubles.notes))):x}",
     )
 
 

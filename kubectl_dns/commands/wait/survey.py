@@ -1,6 +1,6 @@
 """Collects the rows of everything that the user waits for."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from kubectl_dns.commands.wait.arguments import Awaited
@@ -9,7 +9,8 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Row
 from kubectl_dns.objects import active_passive, reading
-from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.models import RecordSet, Zone
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
 
 
@@ -41,11 +42,23 @@ class Survey:
 
 
 def _await_activation(poll: Poll, rows: Sequence[Row]) -> list[Row]:
-    """Return the rows, with Pending for those that still say Passive after their Zone was activated."""
+    """Return the rows, with Pending for those that say Passive although their Zone is active, or about to be."""
     passive = [row for row in rows if row.state is State.PASSIVE]
     if not passive:
         return list(rows)
     zones = active_passive.read_zones(poll.cluster, passive[0].owner.namespace)
-    active = {key for key, zone in zones.items() if not active_passive.explain_passive(zone)}
-    late = {row.label for row in passive if row.record_set and row.record_set.zone_key in active}
-    return [replace(row, state=State.PENDING) if row.label in late else row for row in rows]
+    return [_judge_passive(row, zones) if row.state is State.PASSIVE else row for row in rows]
+
+
+def _judge_passive(row: Row, zones: Mapping[ObjectKey, Zone]) -> Row:
+    zone = zones.get(row.record_set.zone_key) if row.record_set else None
+    if zone is None:
+        return row
+    explanation = active_passive.explain_passive(zone)
+    if not explanation:
+        return replace(row, state=State.PENDING)
+    if active_passive.is_activating_itself(zone):
+        return replace(row, state=State.PENDING, message=explanation)
+    # A team's ZoneGrant does not say whether another cluster is active, or this one is about to be.
+    may_activate_itself = active_passive.is_automatic(zone) and active_passive.needs_activation(zone)
+    return replace(row, is_provisional=row.is_provisional or may_activate_itself)

@@ -1,10 +1,10 @@
 """Warns about new names that already resolve. Most likely somebody else's record exists there."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import active_passive, claims
 from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, record
 from kubectl_dns.shared.plans.context import PlanContext
@@ -20,13 +20,14 @@ def add_answer_notes(
     context: PlanContext,
 ) -> list[PlannedChange]:
     """Return the changes with a note if the first name server of the Zone answers for a new record set."""
+    inheriting = {key for key in servers if active_passive.may_have_receipts(context.zone(key))}
     explained = set()
     for change in changes:
         if change.action is PlannedAction.CREATE and _has_predecessor(change, context):
             explained.add(change.key)
 
     def check(change: PlannedChange) -> PlannedChange:
-        return change if change.key in explained else _ask_name_server(change, domains, servers)
+        return change if change.key in explained else _ask_name_server(change, domains, servers, inheriting)
 
     with ThreadPoolExecutor(AT_ONCE) as pool:
         return list(pool.map(check, changes))
@@ -43,7 +44,10 @@ def _has_predecessor(change: PlannedChange, context: PlanContext) -> bool:
 
 
 def _ask_name_server(
-    change: PlannedChange, domains: Mapping[ObjectKey, str], servers: Mapping[ObjectKey, Sequence[str]]
+    change: PlannedChange,
+    domains: Mapping[ObjectKey, str],
+    servers: Mapping[ObjectKey, Sequence[str]],
+    inheriting: Container[ObjectKey],
 ) -> PlannedChange:
     if change.place is None or change.action is not PlannedAction.CREATE or change.is_refused or change.is_passive:
         return change
@@ -58,8 +62,9 @@ def _ask_name_server(
     answer = dns_queries.ask(server, after)
     if not answer.values:
         return change
+    harmless = "a wildcard, or this namespace's record from before a rebuild" if zone in inheriting else "a wildcard"
     message = (
-        f"{server} already answers {', '.join(answer.values)}. Unless this is a wildcard, somebody else's record "
+        f"{server} already answers {', '.join(answer.values)}. Unless this is {harmless}, somebody else's record "
         "exists: take it over with spec.adoption, or delete it at the provider"
     )
     if after.set_identifier:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from kubectl_dns.objects import active_passive, problems, zone_facts
+from kubectl_dns.objects import active_passive, claims, problems, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Kind, SourceName
 from kubectl_dns.shared.diagnosis import refusals, relations, targets
@@ -19,7 +19,7 @@ from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.advice import AUTHOR, ZONE_OWNER
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.states import State, summarise
 
 
 def find_problems(
@@ -33,7 +33,8 @@ def find_problems(
     checked = [pair for pair in pairs if with_copies or not pair.record.is_copy]
     of_records = _check_records(checked, view, servers)
     of_requests = _check_requests(view, namespace, servers)
-    items = [*of_records.items, *_find_zone_problems(view, namespace), *of_requests.items]
+    zones = _select_zones(view, namespace)
+    items = [*of_records.items, *_find_zone_problems(zones), *of_requests.items]
     return ProblemList(
         items=sorted(items, key=lambda problem: (problem.actor, problem.name.split(".")[::-1], problem.type)),
         doubts=[*of_records.doubts, *of_requests.doubts],
@@ -42,6 +43,8 @@ def find_problems(
         limits=[*_find_closed_zones(view, pairs)],
         verdicts=of_requests.verdicts,
         excuses=of_records.excuses,
+        unowned=of_records.unowned,
+        left_over=active_passive.count_left_overs(zones),
     )
 
 
@@ -50,11 +53,15 @@ def _check_records(pairs: Sequence[Pair], view: View, servers: Sequence[str] | N
     items = []
     doubts = []
     excused = {}
+    unowned = []
     for pair in pairs:
         claim, record = pair
         subject = next(iter(marks.contributors(claim)), SourceName("RecordSet", *record.owner))
         if excuse := excuses.find_excuse(pair, view, servers):
             excused[record.owner] = excuse
+            # A preview is not meant to own its record yet.
+            if excuse == excuses.UNMANAGED_TWIN and not claims.is_preview(claim):
+                unowned.append(record)
             if excuse.result is Result.UNKNOWN:
                 doubts.append(Doubt(subject, record.name, record.zone, excuse.message))
         elif record.problem:
@@ -65,7 +72,7 @@ def _check_records(pairs: Sequence[Pair], view: View, servers: Sequence[str] | N
         elif step := targets.find_dangling_target(pair, view, servers):
             dangling = Pair(claim, replace(record, problem=step.reason))
             items.append(_explain_record(dangling, view, step))
-    return ProblemList(items, doubts, excuses=excused)
+    return ProblemList(items, doubts, excuses=excused, unowned=unowned)
 
 
 def _check_requests(view: View, namespace: str, servers: Sequence[str] | None) -> ProblemList:
@@ -144,11 +151,14 @@ def _explain_record(pair: Pair, view: View, *more_steps: Step) -> Problem:
     )
 
 
-def _find_zone_problems(view: View, namespace: str) -> Iterator[Problem]:
+def _select_zones(view: View, namespace: str) -> list[Zone]:
+    return [zone for key, zone in view.zones.items() if namespace in ("", key.namespace) and view.chosen in (None, key)]
+
+
+def _find_zone_problems(zones: Sequence[Zone]) -> Iterator[Problem]:
     """Yield one problem for a Zone that nobody publishes or validators may refuse. All its names fail alike."""
-    for key, zone in view.zones.items():
-        if namespace in ("", key.namespace) and view.chosen in (None, key):
-            yield from _check_zone(zone)
+    for zone in zones:
+        yield from _check_zone(zone)
 
 
 def _check_zone(zone: Zone) -> Iterator[Problem]:
@@ -156,7 +166,10 @@ def _check_zone(zone: Zone) -> Iterator[Problem]:
     domain = zone.spec.domain_name
 
     status = zone.status.active_passive
-    if status is not None and status.needs_activation:
+    if active_passive.is_activating_itself(zone):
+        # An activation by hand would end the use of the receipts, so the Zone's message has the only step.
+        yield Problem(subject, domain, "", zone.key, "NoActiveCluster", summarise(zone.document).message, ZONE_OWNER)
+    elif status is not None and status.needs_activation:
         advice = f"No cluster is known to publish it. To use this one: {spell_dns('activate', str(zone.key))}"
         message = active_passive.warn_of_other_group(status) or advice
         yield Problem(subject, domain, "", zone.key, "NoActiveCluster", message, ZONE_OWNER)

@@ -5,9 +5,12 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.problems import STRAY_COPY
 from kubectl_dns.objects.source_kinds import SourceName
+from kubectl_dns.objects.zone_facts import find_only_namespace
+from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.meta import ObjectKey
 
@@ -98,6 +101,27 @@ class ProblemList:
     """What becomes of each request of a source object."""
     excuses: Mapping[ObjectKey, "Excuse"] = field(default_factory=dict)
     """The RecordSets that are not live, and not among the problems."""
+    unowned: Sequence[ClaimedRecord] = ()
+    """Those of them that only an unmanaged record answers for. They work today, and follow no change."""
+    left_over: Mapping[ObjectKey, int] = field(default_factory=dict)
+    """For each rebuilt Zone, how many record sets of the lost cluster nobody has taken over."""
+
+    @property
+    def notes(self) -> list[str]:
+        """The sentences about what is no problem today, but may become one."""
+        sentences = (self.describe_unowned(), active_passive.describe_left_overs(self.left_over))
+        return [sentence for sentence in sentences if sentence]
+
+    def describe_unowned(self) -> str:
+        """Return the count of the names that unmanaged records answer for, with the next step, or ""."""
+        if not self.unowned:
+            return ""
+        names = output.count(len({record.name for record in self.unowned}), "name has", "names have")
+        command = spell_dns("restore", namespace=find_only_namespace(record.zone for record in self.unowned))
+        return (
+            f"{names} the right answer only from unmanaged records, which will follow no change or deletion. "
+            f"The Zone's owner can take them over: {command}"
+        )
 
     @property
     def untold(self) -> list[str]:
@@ -131,6 +155,8 @@ class ProblemList:
             items=[problem for problem in self.items if key == problem.subject or key in problem.sources],
             doubts=[doubt for doubt in self.doubts if doubt.subject == key],
             verdicts=[verdict for verdict in self.verdicts if verdict.request.source.key == key],
+            unowned=(),
+            left_over={},
         )
 
     def at_name(self, name: str) -> "ProblemList":
@@ -140,6 +166,8 @@ class ProblemList:
             items=[problem for problem in self.items if problem.name == name],
             doubts=[doubt for doubt in self.doubts if doubt.name == name],
             verdicts=[verdict for verdict in self.verdicts if verdict.request.name == name],
+            unowned=(),
+            left_over={},
         )
 
     def correct(self, records: Iterable[ClaimedRecord]) -> list[ClaimedRecord]:
@@ -161,6 +189,7 @@ class ProblemList:
             "problems": [problem.as_json() for problem in self.items],
             "unseen": [*self.unseen, *self.limits],
             "untold": self.untold,
+            **({"notes": self.notes} if self.notes else {}),
         }
 
 

@@ -49,6 +49,13 @@ async def test_leaving_the_group_gets_a_warning_where_it_changes_dns(role: str, 
     assert (removed.allowed, len(removed.warnings), len(deleted.warnings)) == (True, removal, end)
 
 
+@pytest.mark.parametrize(("activation", "words"), [("Manual", "No other cluster"), ("Automatic", "a new Zone can")])
+def test_the_warning_of_a_deletion_says_who_can_take_over(activation: str, words: str) -> None:
+    old = changed(ZONE, spec__activePassive__activation=activation, status__activePassive={"role": "Active"})
+    (warning,) = preview_zone_delete(deletion(old), Snapshot()).warnings
+    assert words in warning
+
+
 def test_a_pipeline_is_checked_like_its_zones() -> None:
     wrong = dns_provider(spec={"type": "webhook", "activePassive": {"group": "prod", "ownNames": "("}})
     assert {FIELD, OWN} <= {problem.path for problem in validate_namespaced(creation(wrong), Snapshot()).problems}

@@ -15,6 +15,10 @@ class Hazard(Enum):
         "0.7.0 and older ignore the annotation allow-marker-adoption. A migration then needs allow-adoption, which "
         "lets teams overwrite any unmanaged record. A pipeline sets it on its own Zones; set it on others yourself."
     )
+    ACTIVATION = (
+        "0.7.0 and older ignore spec.activePassive.activation. They leave the TXT records with receipts, which go "
+        "stale. Until you upgrade again, a rebuilt cluster needs a person to get its names back."
+    )
 
     LEVEL_3 = (
         "0.5.0 and 0.6.0 cannot read a pipeline of level 3, so its records would get no edit or deletion. Set "
@@ -108,6 +112,7 @@ class Hazard(Enum):
 WARNINGS = frozenset(
     {
         Hazard.MARKER_ADOPTION,
+        Hazard.ACTIVATION,
         Hazard.ROLES,
         Hazard.QUOTAS,
         Hazard.ALIAS_COPIES,
@@ -125,13 +130,14 @@ WARNINGS = frozenset(
     }
 )
 """A feature is lost, but the rollback itself changes no record."""
+_OF_ALL = Hazard.MARKER_ADOPTION, Hazard.ACTIVATION
 _OF_MANY_TEAMS = Hazard.PLACEHOLDER, Hazard.MANY_RULES, Hazard.WAITS_FOR_QUOTA, Hazard.QUOTAS
 _OF_THIRD_LEVEL = Hazard.LEVEL_3, Hazard.BESIDE_CNAME
 OF_RELEASE = {
     # Level 2 is still too high for 0.3.0 and 0.4.0, so they get other advice than LEVEL_3.
     "0.3.0": tuple(hazard for hazard in Hazard if hazard is not Hazard.LEVEL_3),
     "0.4.0": (
-        Hazard.MARKER_ADOPTION,
+        *_OF_ALL,
         Hazard.BESIDE_CNAME,
         *_OF_MANY_TEAMS,
         Hazard.PASSIVE,
@@ -149,7 +155,7 @@ OF_RELEASE = {
         Hazard.DNSSEC,
     ),
     "0.5.0": (
-        Hazard.MARKER_ADOPTION,
+        *_OF_ALL,
         *_OF_THIRD_LEVEL,
         Hazard.PASSIVE,
         Hazard.ROLES,
@@ -157,7 +163,7 @@ OF_RELEASE = {
         Hazard.ALIAS_COPIES,
         Hazard.RETIRED_KEYS,
     ),
-    "0.6.0": (Hazard.MARKER_ADOPTION, *_OF_THIRD_LEVEL),
-    "0.7.0": (Hazard.MARKER_ADOPTION,),
+    "0.6.0": (*_OF_ALL, *_OF_THIRD_LEVEL),
+    "0.7.0": _OF_ALL,
 }
 """The hazards of a rollback to each release."""

@@ -59,6 +59,7 @@ def of_zone(zone: Zone) -> Hazards:
     annotations = zone.metadata.annotations
     return {
         Hazard.MARKER_ADOPTION: ALLOW_MARKER_ADOPTION_ANNOTATION in annotations,
+        Hazard.ACTIVATION: spec.active_passive is not None and spec.active_passive.is_automatic,
         Hazard.PASSIVE: _may_be_passive(zone) and annotations.get(names.PAUSED_ANNOTATION) != "true",
         Hazard.ROLES: spec.active_passive is not None,
         Hazard.MANY_RULES: len(spec.allowed_record_sets or ()) > _MOST_RULES,
@@ -124,6 +125,7 @@ def of_pipeline(pipeline: Pipeline) -> Hazards:
     spec = pipeline.spec
     level = spec.compatibility.level if spec.compatibility else 1
     return {
+        Hazard.ACTIVATION: spec.active_passive is not None and spec.active_passive.is_automatic,
         Hazard.DEFAULT_TARGETS: spec.defaults is not None and spec.defaults.targets,
         Hazard.LEVEL: level > 1,
         Hazard.LEVEL_3: level > _HIGHEST_LEVEL_OF_0_6,

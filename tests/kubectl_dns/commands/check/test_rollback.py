@@ -5,7 +5,7 @@ import json
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.check.rollback.hazards import Hazard
+from kubectl_dns.commands.check.rollback.hazards import OF_RELEASE, Hazard
 from libdnsapi.api import names
 from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
 from libdnsapi.api.externaldns import names as sources
@@ -223,6 +223,19 @@ def test_a_zone_must_be_active_or_paused(
     assert ", ".join(f"{finding['result']} {finding['id']}" for finding in found) == said
 
 
+@pytest.mark.parametrize("release", OF_RELEASE)
+@pytest.mark.parametrize("activation", ["Automatic", "Manual"])
+def test_each_release_ignores_automatic_activation(
+    monkeypatch: pytest.MonkeyPatch, release: str, activation: str
+) -> None:
+    ReadOnly(monkeypatch, changed(GROUPED, spec__activePassive__activation=activation))
+
+    *found, _ = json.loads(check(f"--rollback-to={release}", "--output=json").out)["findings"]
+
+    results = [finding["result"] for finding in found if "activePassive.activation" in finding["message"]]
+    assert results == (["warn"] if activation == "Automatic" else [])
+
+
 def read_findings(release: str) -> list[str]:
     *found, _ = json.loads(check(f"--rollback-to={release}", "--output=json").out)["findings"]
     return [f"{finding['result']} {finding['id']}" for finding in found]
@@ -316,7 +329,7 @@ def test_the_records_of_a_deleted_pipeline_may_stay_beside_a_cname(monkeypatch: 
 def test_each_hazard_has_a_case() -> None:
     cases = (MANY_RULES, PLACEHOLDER, QUOTAS, WAITS_FOR_QUOTA, ALIAS_COPIES, RETIRED_KEYS, SECOND_LEVEL, *CASES)
     named = (said.split()[1].rstrip(",") for said, _ in (*cases, *OF_ROLES) if said)
-    with_own_tests = {Hazard.MARKER_ADOPTION, Hazard.LEVEL_3, Hazard.BESIDE_CNAME}
+    with_own_tests = {Hazard.MARKER_ADOPTION, Hazard.ACTIVATION, Hazard.LEVEL_3, Hazard.BESIDE_CNAME}
     assert {Hazard[name.upper().replace("-", "_")] for name in named} | with_own_tests == set(Hazard)
 
 

@@ -192,6 +192,12 @@ def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
     assert "1 record set" in client.get("zone", zone=ZONE).text
     assert "is unmanaged in Zone" in client.get("name", name="legacy.example.com").text
 
+    entry["leftOver"] = True
+    cluster.objects["zones", "dns", "public"]["status"]["activePassive"] = {"role": "Active", "leftOver": 1}
+    client = start(cluster)
+    assert "left over from a cluster that is gone" in client.get("names", q="203.0.113.9").text
+    assert "1 record set is left over" in client.get("").text
+
 
 @pytest.mark.parametrize("name", ["api.example.com", "www.example.com", "rset/team-a/lost", "free.example.com"])
 def test_a_name_has_the_steps_of_explain_and_the_changes_of_history(client: Client, name: str) -> None:
