@@ -4,9 +4,10 @@ Pipelines that select other sources or addresses do not conflict.
 """
 
 from collections.abc import Iterable, Iterator
-from itertools import chain, islice, product
+from itertools import islice, product
 
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.dns._hostnames import domains_around
 from libdnsapi.dns.names import is_subdomain
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import value_at
@@ -53,26 +54,40 @@ def _keeps_its_filter(review: Review) -> bool:
 
 def _rivals(own: KnownPipeline, others: Iterable[KnownPipeline]) -> dict[KnownPipeline, str]:
     """Return the pipelines that conflict with this one, each with the names that both publish."""
-    met: dict[KnownPipeline, str] = {}
-    for other, domain in _overlaps(own, others):
-        met.setdefault(other, domain)
+    met = dict(_overlaps(own, others))
     contests = {other: contested(own.selected, other.selected) for other in islice(met, DECIDED)}
     found = ((other, domain, contests.get(other, "")) for other, domain in met.items())
     return {other: f"{domain}: names in both{which}" for other, domain, which in found if which is not None}
 
 
 def _overlaps(own: KnownPipeline, others: Iterable[KnownPipeline]) -> Iterator[tuple[KnownPipeline, str]]:
-    """Yield the pipelines with overlapping filters, each with a domain that matches both."""
-    pairs = chain.from_iterable(product((other,), own.include, other.include) for other in others)
-    for other, own_domain, other_domain in islice(pairs, COMPARED):
+    """Yield the pipelines with overlapping filters, each with the first domain that matches both."""
+    left = COMPARED
+    for other in others:
+        if left <= 0:
+            return
+        pairs = islice(product(own.include, other.include), left)
+        left -= len(own.include) * len(other.include)
+        shared = _find_shared_domain(pairs, {*own.exclude, *other.exclude})
+        if shared is not None:
+            yield other, shared
+
+
+def _find_shared_domain(pairs: Iterable[tuple[str, str]], excluded: set[str]) -> str | None:
+    refused = set()
+    for own_domain, other_domain in pairs:
         if is_subdomain(own_domain, other_domain):
             shared = own_domain
         elif is_subdomain(other_domain, own_domain):
             shared = other_domain
         else:
             continue
-        if not any(is_subdomain(shared, gap) for gap in (*own.exclude, *other.exclude)):
-            yield other, shared
+        if shared in refused:
+            continue
+        if excluded.isdisjoint(domains_around(shared)):
+            return shared
+        refused.add(shared)
+    return None
 
 
 def _warnings(rivals: dict[KnownPipeline, str]) -> Iterator[str]:

@@ -7,7 +7,7 @@ for the addresses of all sources, and their record types. Two that both say whic
 import ipaddress
 from collections.abc import Iterable
 from dataclasses import dataclass
-from itertools import pairwise, product, starmap
+from itertools import pairwise
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec, TargetNetFilter
@@ -84,12 +84,11 @@ def _other_gateways(first: Selected, second: Selected) -> bool:
     ours, theirs = first.gateways, second.gateways
     if ours is None or theirs is None:
         return False
-    keys = product(
-        (ref.key(first.home) for ref in ours.refs or ()), (ref.key(second.home) for ref in theirs.refs or ())
-    )
+    our_keys = {ref.key(first.home) for ref in ours.refs or ()}
+    their_keys = {ref.key(second.home) for ref in theirs.refs or ()}
     disjoint = {
         "selector": _exclude_each_other(ours.selector or LabelSelector(), theirs.selector or LabelSelector()),
-        "refs": not any(starmap(_may_be_same, keys)),
+        "refs": not _may_share(our_keys, their_keys),
         "class_names": set(ours.class_names or ()).isdisjoint(theirs.class_names or ()),
         "namespaces": set(ours.namespaces or ()).isdisjoint(theirs.namespaces or ()),
     }
@@ -102,9 +101,15 @@ def _required(selection: GatewaySelection) -> set[str]:
     return given if selection.match_all or len(given) == 1 else set()
 
 
-def _may_be_same(first: ObjectKey, second: ObjectKey) -> bool:
-    """Compare two Gateways. An empty namespace stands for any."""
-    return first.name == second.name and len({first.namespace, second.namespace} - {""}) <= 1
+def _may_share(ours: set[ObjectKey], theirs: set[ObjectKey]) -> bool:
+    """Return True if two sets of Gateways may have one in common. An empty namespace stands for any."""
+    if not ours.isdisjoint(theirs):
+        return True
+    for some, others in ((ours, theirs), (theirs, ours)):
+        in_any_namespace = {key.name for key in some if not key.namespace}
+        if any(key.name in in_any_namespace for key in others):
+            return True
+    return False
 
 
 def _exclude_each_other(first: LabelSelector, second: LabelSelector) -> bool:
@@ -117,13 +122,27 @@ def _exclude_each_other(first: LabelSelector, second: LabelSelector) -> bool:
         )
         for demand in (*equal, *selector.match_expressions):
             demands.setdefault(demand.key, []).append(demand)
-    return any(not _can_be(key, of_key) for key, of_key in demands.items())
+    return any(not _can_be(of_key) for of_key in demands.values())
 
 
-def _can_be(key: str, demands: list[LabelSelectorRequirement]) -> bool:
-    values = {_NO_VALUE, *(value for demand in demands for value in demand.values)}
-    candidates: list[dict[str, str]] = [{}, *({key: value} for value in values)]
-    return any(all(demand.matches(labels) for demand in demands) for labels in candidates)
+def _can_be(demands: list[LabelSelectorRequirement]) -> bool:
+    """Return True if the absence of a label, or one of its values, meets all demands."""
+    if all(demand.matches({}) for demand in demands):
+        return True
+    possible = {_NO_VALUE}
+    for demand in demands:
+        possible.update(demand.values)
+    for demand in demands:
+        match demand.operator:
+            case "In":
+                possible.intersection_update(demand.values)
+            case "NotIn":
+                possible.difference_update(demand.values)
+            case "DoesNotExist":
+                return False
+            case "Exists":
+                pass
+    return bool(possible)
 
 
 def _admitted(nets: TargetNetFilter) -> Spans:

@@ -1,10 +1,13 @@
 """Domain filters that meet draw warnings, within one scope only."""
 
+from collections.abc import Callable
+
 import pytest
 from pydantic import JsonValue
 
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from tests.growth import MOST_GROWTH, Work, measure_growth
 from tests.webhook.objects import cluster_dns_provider, creation, dns_provider, update
 from webhook.lookup.trims import trim_pipeline
 from webhook.validators import overlaps
@@ -185,3 +188,28 @@ def test_a_selection_that_no_longer_keeps_pipelines_apart_is_told() -> None:
     before, after = _selecting("m", **_nets(("10.0.0.0/8",))), _selecting("m")
     assert not preview_cluster_overlaps(creation(before), known).warnings
     assert preview_cluster_overlaps(update(before, after), known).warnings
+
+
+def _with_many_refs(size: int, own: str) -> JsonObject:
+    return _refs(*(f"{own}-{number}" for number in range(size)))
+
+
+def _with_many_expressions(size: int, own: str) -> JsonObject:
+    excluding = [_expression("NotIn", *(f"{own}-{row}-{column}" for column in range(10))) for row in range(size - 1)]
+    return _labelled(*excluding, _expression("In", f"{own}-0-0"))
+
+
+def _with_many_domains(size: int, own: str) -> JsonObject:
+    excluded = [f"{own}-{number}.example.com" for number in range(size)]
+    return {"domainFilter": {"include": ["example.com"] * size, "exclude": [*excluded]}}
+
+
+@pytest.mark.parametrize("build", [_with_many_refs, _with_many_expressions, _with_many_domains])
+def test_a_comparison_grows_no_faster_than_the_filters(build: Callable[[int, str], JsonObject]) -> None:
+    def prepare(size: int) -> Work:
+        other = ClusterDNSProvider.model_validate(_selecting("other", **build(size, "other")))
+        known = Snapshot(pipelines=(known_pipeline(other),))
+        review = creation(_selecting("mine", **build(size, "mine")))
+        return lambda: preview_cluster_overlaps(review, known)
+
+    assert measure_growth(prepare, 10) < MOST_GROWTH
