@@ -17,7 +17,7 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from sources_controller.acme.wildcards.copies import CoveredToken
-from sources_controller.acme.wildcards.names import COPIES, FOLLOWERS_TOKENS, TOKENS, ZoneNames
+from sources_controller.acme.wildcards.names import COPIES, FOLLOWERS_TOKENS, TOKENS, ZoneNames, role_of
 from sources_controller.acme.wildcards.plan import (
     CopiesSnapshot,
     CopyAction,
@@ -88,12 +88,22 @@ class WildcardReconciler:
         uids = frozenset(challenge.metadata.uid for challenge in challenges)
         if not (tokens := self._in_all_zones(place.zone, place.name, uids)):
             return ""
-        copies, now = self._copies(), self.clock.monotonic()
+        copies = self._find_copies_for(tokens)
+        now = self.clock.monotonic()
         if any(should_wait(token, copies, self._refused) for token in tokens):
             since = min(self._waiting_since.setdefault(uid, now) for uid in sorted(uids))
             if (left := LONGEST_WAIT - timedelta(seconds=now - since)) > timedelta():
                 return left
         return next(filter(None, (loss(token, copies, self._refused) for token in tokens)), "")
+
+    def _find_copies_for(self, tokens: Iterable[CoveredToken]) -> dict[ObjectKey, RecordSet]:
+        """Return the stored copies that these tokens need. Each new token asks, so the others are not read."""
+        keys: list[ObjectKey] = []
+        for token in tokens:
+            for level in token.levels():
+                keys += [copy.key for copy in level]
+        found = filter(None, map(self.record_sets.fitting, keys))
+        return {stored.key: stored for stored in found if role_of(stored) == COPIES}
 
     def _copies(self) -> dict[ObjectKey, RecordSet]:
         return {copy.key: copy for copy in ZoneNames(self.record_sets).with_role(COPIES)}
