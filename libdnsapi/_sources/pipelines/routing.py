@@ -21,8 +21,6 @@ from libdnsapi.api.meta import ObjectKey
 
 AMBIGUOUS = "AmbiguousPipeline"
 UNROUTED = "NoPipeline"
-MAX_NAMED_PIPELINES = 50
-"""In one annotation. Each is looked up for every name of the object, and may give a finding there."""
 _NAMING = frozenset(prefix + name for prefix in ANNOTATION_PREFIXES for name in ("provider", "cluster-provider"))
 
 
@@ -104,19 +102,11 @@ def _unpinned(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     requested = endpoint.options.pipelines
     if not requested.is_explicit:
         return _by_domain(endpoint, table)
-    if max(len(requested.providers), len(requested.cluster_providers)) > MAX_NAMED_PIPELINES:
-        return Routing(held=True, findings=(_report_too_many_pipelines(endpoint.name),))
     keys = [ObjectKey(endpoint.source.namespace, name) for name in requested.providers]
     keys += [ObjectKey("", name) for name in requested.cluster_providers]
     if not any(map(table.get, keys)) and (selecting := _find_annotation_selectors(endpoint, table)):
         return _by_domain(endpoint, PipelineTable(selecting))
     return _joined([_named(endpoint, key, table) for key in dict.fromkeys(keys)])
-
-
-def _report_too_many_pipelines(name: str) -> SourceFinding:
-    step = "Name only the pipelines that you need in provider and cluster-provider"
-    note = f"{name}: an annotation names more than {MAX_NAMED_PIPELINES} pipelines, so its records stay as they are"
-    return SourceFinding("PipelineNotFound", f"{note}. {step}", step=step)
 
 
 def _find_annotation_selectors(endpoint: SourceEndpoint, table: PipelineTable) -> dict[ObjectKey, Pipeline]:

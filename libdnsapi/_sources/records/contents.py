@@ -27,7 +27,7 @@ from libdnsapi._sources.records.route53_aliases import (
     report_ignored_ttl,
     report_left_ipv6,
 )
-from libdnsapi.api.dns.bodies import RecordContent, RecordType
+from libdnsapi.api.dns.bodies import MAX_VALUES, RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
@@ -335,11 +335,13 @@ def _content_problem(
 ) -> str | None:
     if "options" in fields:
         return None
+    if _count_values(fields[type_.body]) > MAX_VALUES:
+        return f"a record set has at most {MAX_VALUES} values"
     try:
         content = RecordContent.model_validate(fields)
     except ValueError:
         example = f"; write each like {_EXAMPLES[type_]}" if type_ in _EXAMPLES else ""
-        return f"its values do not have the form of this type, or there are too many of them{example}"
+        return f"its values do not have the form of this type{example}"
     stored = (record_set.spec for record_set in merged.live)
     problems = (
         *content_problems(name, type_, content, disabled),
@@ -347,6 +349,12 @@ def _content_problem(
         *new_value_problems(content, stored),
     )
     return str(problems[0]) if problems else None
+
+
+def _count_values(body: object) -> int:
+    if not isinstance(body, dict):
+        return 0
+    return sum(len(values) for values in body.values() if isinstance(values, list))
 
 
 def _ttl(endpoints: list[SourceEndpoint], pipeline: Pipeline) -> int:

@@ -691,7 +691,7 @@ reportingComponent: dnsapi-sources
 eventTime: '2026-12-31T00:59:24.805955Z'
 type: Warning
 reason: InvalidRecord
-message: 'good.web MX: its values do not have the form of this type, or there are too many of them'
+message: 'good.web MX: its values do not have the form of this type'
 involvedObject: {kind: DNSEndpoint, name: records, uid: records}
 ---
 apiVersion: v1

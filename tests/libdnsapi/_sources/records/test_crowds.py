@@ -6,10 +6,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from libdnsapi._sources.objects.endpoints import EndpointOptions, RequestedPipelines
+from libdnsapi._sources.objects.endpoints import EndpointOptions
 from libdnsapi._sources.objects.metadata import SourceMetadata
 from libdnsapi._sources.pipelines.object_filter import ObjectFilter
-from libdnsapi._sources.pipelines.routing import MAX_NAMED_PIPELINES
 from libdnsapi._sources.pipelines.selection import PipelineSelection
 from libdnsapi._sources.records.member_limit import MAX_IDENTIFIERS
 from libdnsapi._sources.records.plan import Create, HostPlan, Update
@@ -84,11 +83,9 @@ def test_an_object_past_the_limit_keeps_the_member_that_it_had() -> None:
     assert [source for source, _ in plan.findings] == [before[0].source]
 
 
-@pytest.mark.parametrize(("count", "actions"), [(MAX_NAMED_PIPELINES, {Update: 1}), (MAX_NAMED_PIPELINES + 1, {})])
-def test_an_object_that_names_too_many_pipelines_keeps_its_record(count: int, actions: dict[type, int]) -> None:
-    names = ("main", *(f"missing-{number}" for number in range(count - 1)))
-    options = EndpointOptions(pipelines=RequestedPipelines(cluster_providers=names))
-    plan = plan_host(change([endpoint("192.0.2.1")], [replace(endpoint("192.0.2.2"), options=options)]))
+def test_too_many_values_are_refused_with_their_limit_and_the_record_stays() -> None:
+    addresses = [f"10.0.{number // 250}.{number % 250}" for number in range(401)]
+    plan = plan_host(change([endpoint("192.0.2.1")], [endpoint(*addresses)]))
 
-    assert count_actions(plan) == actions
-    assert len(plan.findings) == (count - 1 if actions else 1)
+    assert plan.actions == []
+    assert [finding.note for _, finding in plan.findings] == ["www A: a record set has at most 400 values"]
