@@ -3,23 +3,29 @@
 import sys
 from dataclasses import dataclass
 
+from pydantic import BaseModel
+
 from core_controller.settings import CoreSettings
 from core_controller.zoneunit.facts.quota_room import MAX_CHALLENGE_RECORDS
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
 from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
+from libdnsapi._acme.placement import MAX_TOKENS
 from libdnsapi._sources.objects import size_limits
 from libdnsapi._sources.objects.annotations import MOST_REPORTED
 from libdnsapi._sources.pipelines.status import MAX_ZONES
+from libdnsapi._sources.records.member_limit import MAX_IDENTIFIERS
 from libdnsapi._sources.templates import lexer, parser, values
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns import _zoneinventory as inventory
 from libdnsapi.api.dns import bodies
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
+from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import MAX_QUOTAS
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
+from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
 from libdnsapi.contract import nesting
 from libdnsapi.contract._specs import payloads, zones
 from libdnsapi.contract.admission import MAX_WORDS
@@ -27,6 +33,7 @@ from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
 from libdnsapi.dns import _generic, patterns
+from libdnsapi.dns.ownership import MAX_MEMBERS
 from libdnsapi.engine._history import limits as history
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
 from rfc2136_controller.transfers import TransferLimits
@@ -35,8 +42,10 @@ from route53_controller.aws.wire.values import TXT_VALUE_LIMIT
 from route53_controller.settings import Route53Settings
 from sources_controller.remarks import MOST_OF_ONE_REASON
 from tools.generated import ROOT, run
+from tools.limits_of_schemas import group_by_bound
 from webhook.acme import orders
 from webhook.configuration import TIMEOUT_SECONDS
+from webhook.lookup import neighbours
 from webhook.lookup.gather import RULES_LIMIT
 from webhook.server import LARGE_BODY, MAX_BODY
 from webhook.validators import overlaps, previews, provider
@@ -74,7 +83,31 @@ def _kibibytes(size: int) -> str:
     return f"{size // 1024} KiB"
 
 
+def _list_schema_limits(kind: str, spec: type[BaseModel]) -> list[Limit]:
+    limits = []
+    for bound, paths in group_by_bound(spec).items():
+        fields = ", ".join(f"`{path}`" for path in paths)
+        limits.append(Limit(f"a {kind}'s {fields}", bound, "refused"))
+    return limits
+
+
 TABLES: dict[str, tuple[Limit, ...]] = {
+    "What a team writes": (
+        *_list_schema_limits("RecordSet", RecordSetSpec),
+        *_list_schema_limits("DNSProvider", DNSProviderSpec),
+        Limit("members of a routing group: one name and type", f"{MAX_MEMBERS}", "`RecordSetConflict`"),
+        Limit(
+            "set identifiers that source objects ask for at one name and type",
+            f"{MAX_IDENTIFIERS}",
+            "the Event `InvalidRecord`; the newest get no RecordSet, and existing members follow their edits",
+        ),
+        Limit("ACME tokens of one namespace at one name", f"{MAX_TOKENS}", "further Challenges wait"),
+        Limit(
+            "RecordSets that wait for one name, objects that ask for one host, and DNSProviders",
+            "what the namespace's ResourceQuota allows",
+            "the work for the name grows with their number",
+        ),
+    ),
     "Admission": (
         Limit("an AdmissionReview", f"{_mebibytes(MAX_BODY)} (`--max-body-bytes`)", "refused unread"),
         Limit("an AdmissionReview of a ledger object or a Provider", _mebibytes(LARGE_BODY), "refused unread"),
@@ -107,6 +140,10 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "pairs of suffixes that the warning of a pipeline compares",
             f"{overlaps.COMPARED:,}",
             "the rest is not compared",
+        ),
+        Limit("pipelines whose selections that warning compares", f"{overlaps.DECIDED}", "the rest count as conflicts"),
+        Limit(
+            "Zones that are compared with a misspelt `zoneRef`", f"{neighbours.COMPARED}", "the rest is not compared"
         ),
     ),
     "Providers": (
