@@ -3,7 +3,7 @@
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
-.PHONY: bench-teams bench-first-address bench-switch bench-namespaces bench-preview
+.PHONY: bench-teams bench-first-address bench-switch bench-namespaces bench-preview bench-large-objects
 
 N ?= 10000
 ZONES ?= 200
@@ -86,6 +86,9 @@ bench-plan: $(VENV) ## planning one changed claim at three sizes of zone; JSON l
 bench-sources: $(VENV) ## 5,000 routes to record sets, without a server, then at a real one at three sizes; JSON lines
 	@$(PY) -m benchmarks.sources
 	@$(PY) -m benchmarks.sources --server
+
+bench-large-objects: $(VENV) ## the largest source objects: pauses, memory, another team's edit; SHAPE=NAME ONLY=server or memory; JSON lines
+	@$(PY) -m benchmarks.large_objects $(call given,SHAPE,shape) $(call given,ONLY,only)
 
 bench-console: $(VENV) ## CPU and memory of `kubectl dns ui` with N record sets, and its refusal of too many; JSON lines
 	@$(PY) -m benchmarks.console --records $(N)

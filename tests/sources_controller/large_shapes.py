@@ -4,11 +4,14 @@ An object may have 1.5 MiB, and its annotations 256 KiB together. A pipeline ser
 example.net. Most shapes with many valid names use the latter, because writing their RecordSets takes minutes.
 """
 
+import sys
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import timedelta
 
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.testing.clock import settle
 from sources_controller.settings import KNOWN_SOURCES
 from tests.libdnsapi._sources.kinds.istio.istio_objects import ISTIO_GATEWAYS, VIRTUAL_SERVICES
 from tests.sources_controller.world import (
@@ -60,6 +63,15 @@ def world_for_shapes() -> World:
     world.zone(SERVED)
     world.cluster_provider("main", "example-com", config={ROUTING_POLICIES: "true"})
     return world
+
+
+async def take_in(world: World, objects: Objects) -> None:
+    """Store objects, and let the controller do all its work on them. Half a minute passes."""
+    for kind, document in objects:
+        world.put(kind, document)
+    for _ in range(30):
+        await settle(sys.maxsize)
+        await world.clock.advance(timedelta(seconds=1))
 
 
 def _object(kind: ResourceType, name: str, spec: Document, annotations: dict[str, str] | None = None) -> Objects:
@@ -161,7 +173,7 @@ def _tls_hosts(size: int) -> Objects:
 def _hosts_times_addresses(size: int) -> Objects:
     """Return an Ingress behind every node of a large cluster. Each of its record sets alone would be valid."""
     spec = {"rules": [{"host": host} for host in _hosts(size, SERVED)]}
-    return _with_status(_object(INGRESSES, "large", spec), _load_balancer(size // 100))
+    return _with_status(_object(INGRESSES, "large", spec), _load_balancer(size // 150))
 
 
 def _load_balancer_addresses(size: int) -> Objects:
@@ -264,8 +276,8 @@ _ALL = (
     Shape("set-identifiers", 9_000, _set_identifiers),
     Shape("texts-of-one-entry", 100_000, _texts_of_one_entry),
     Shape("tls-hosts", 70_000, _tls_hosts),
-    Shape("hosts-times-addresses", 40_000, _hosts_times_addresses),
-    Shape("load-balancer-addresses", 40_000, _load_balancer_addresses),
+    Shape("hosts-times-addresses", 60_000, _hosts_times_addresses),
+    Shape("load-balancer-addresses", 60_000, _load_balancer_addresses),
     Shape("route-names", 14_000, _route_names),
     Shape("route-names-times-parents", 14_000, _route_names_times_parents),
     Shape("route-refused-by-listeners", 14_000, _route_refused_by_listeners),

@@ -1,0 +1,1 @@
+"""What the largest source objects cost the sources, and the other teams."""
