@@ -1,84 +1,109 @@
 """Finds the names that a route requests but does not get, each with the cause. Pure."""
 
 from collections.abc import Iterable
+from dataclasses import dataclass
 
 from libdnsapi._sources.kinds.gateway.attachment import Attached, Attachment
-from libdnsapi._sources.kinds.gateway.names import names_by_attachment
+from libdnsapi._sources.kinds.gateway.names import Match, Matches
 from libdnsapi._sources.kinds.gateway.targets import RouteView, targets_at, through
-from libdnsapi._sources.objects.claimant import Rules
-from libdnsapi._sources.objects.endpoints import SourceEndpoint, SourceHold, WithheldCause
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import ServedBy, SourceEndpoint, SourceHold, WithheldCause
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._hostnames import intersection
 
 NO_GATEWAY = WithheldCause("NoGateway", "the route names no Gateway", over=True)
 
-Named = list[tuple[Attachment, tuple[str, ...]]]
+
+@dataclass(frozen=True, slots=True)
+class _Offer:
+    """An attachment with its names, and what all these names share."""
+
+    attachment: Attachment
+    match: Match
+    targets: Targets | SourceHold
+    served_by: ServedBy
+
+    @property
+    def gateway(self) -> ObjectKey:
+        return self.attachment.gateway.key
 
 
-def withheld(view: RouteView, names: tuple[str, ...], found: Attached, rules: Rules) -> tuple[SourceEndpoint, ...]:
+def withheld(  # noqa: PLR0913 — the caller has matched the names already
+    view: RouteView, names: tuple[str, ...], found: Attached, rules: Rules, *, served: Matches, refused: Matches
+) -> tuple[SourceEndpoint, ...]:
     """Return the names that the route requests but does not get, by Gateway, with their targets if known."""
-    served = names_by_attachment(names, found.attachments)
-    refused = names_by_attachment(names, found.withheld)
+    claimant = view.claimant
+    serving, refusing = _list_offers(view, served, rules), _list_offers(view, refused, rules)
 
     endpoints: list[SourceEndpoint] = []
-    given = set[tuple[ObjectKey, str]]()
-    for attachment, served_names in served:
-        given.update((attachment.gateway.key, name) for name in served_names)
-        endpoints += _without_targets(view, attachment, served_names, rules)
-    for attachment, refused_names in refused:
-        lost = [name for name in refused_names if (attachment.gateway.key, name) not in given]
-        endpoints += _at(view, attachment, lost, attachment.cause or NO_GATEWAY, rules)
+    given: dict[ObjectKey, set[str]] = {}
+    for offer in serving:
+        given.setdefault(offer.gateway, set()).update(offer.match.names)
+        endpoints += _without_targets(claimant, offer, rules)
+    for offer in refusing:
+        given_here = given.get(offer.gateway, ())
+        lost = [name for name in offer.match.names if name not in given_here]
+        endpoints += _at(claimant, offer, lost, offer.attachment.cause or NO_GATEWAY)
 
-    is_judged = all(hold.expires for hold in found.holds)  # a Gateway that is behind may serve what others do not
-    for name in names:
-        if is_judged:
-            endpoints += _not_served(view, name, served, refused, rules)
-        if not served and not _of(name, refused):
-            endpoints += _by_holds(view, name, found)
+    # A Gateway that is behind may serve what others do not.
+    if all(hold.expires for hold in found.holds):
+        endpoints += _not_served(claimant, names, serving, refusing)
+    if not serving:
+        refused_names = set[str]().union(*(offer.match.asked for offer in refusing))
+        endpoints += _by_holds(claimant, [name for name in names if name not in refused_names], found)
     return tuple(endpoints)
 
 
-def _without_targets(
-    view: RouteView, attachment: Attachment, names: tuple[str, ...], rules: Rules
-) -> tuple[SourceEndpoint, ...]:
+def _list_offers(view: RouteView, matches: Matches, rules: Rules) -> list[_Offer]:
+    """Return the offers of attachments. Each refusing listener can be an attachment, so a parent is read only once."""
+    parents: dict[tuple[ObjectKey, ObjectKey | None], tuple[Targets | SourceHold, ServedBy]] = {}
+    offers = []
+    for attachment, match in matches:
+        parent = (attachment.gateway.key, attachment.listener_set)
+        if parent not in parents:
+            parents[parent] = (targets_at(view, attachment, rules).targets, through(attachment.gateway))
+        offers.append(_Offer(attachment, match, *parents[parent]))
+    return offers
+
+
+def _without_targets(claimant: Claimant, offer: _Offer, rules: Rules) -> tuple[SourceEndpoint, ...]:
     """Return the names that a Gateway serves without having an address that passes the network filters."""
-    targets, by = targets_at(view, attachment, rules).targets, through(attachment.gateway)
-    if isinstance(targets, SourceHold):
-        return view.claimant.held_back(names, targets, by)
-    return view.claimant.left_out(dict.fromkeys(names, targets), rules, by)
+    if isinstance(offer.targets, SourceHold):
+        return claimant.held_back(offer.match.names, offer.targets, offer.served_by)
+    return claimant.left_out(dict.fromkeys(offer.match.names, offer.targets), rules, offer.served_by)
 
 
-def _not_served(view: RouteView, name: str, served: Named, refused: Named, rules: Rules) -> Iterable[SourceEndpoint]:
-    """Yield withheld endpoints for each Gateway that accepts the route but has no listener for this host name."""
-    reported = {attachment.gateway.key for attachment in (*_of(name, served), *_of(name, refused))}
-    for attachment, _ in served:
-        if attachment.gateway.key not in reported:
-            reported.add(attachment.gateway.key)
-            cause = WithheldCause("NameNotServed", f"no listener of Gateway {attachment.gateway.key} serves it")
-            yield from _at(view, attachment, (name,), cause, rules)
+def _not_served(
+    claimant: Claimant, names: tuple[str, ...], serving: list[_Offer], refusing: list[_Offer]
+) -> list[SourceEndpoint]:
+    """Return withheld endpoints for each Gateway that accepts the route but has no listener for a host name."""
+    reported: dict[ObjectKey, set[str]] = {}
+    for offer in (*serving, *refusing):
+        reported.setdefault(offer.gateway, set()).update(offer.match.asked)
+
+    endpoints: list[SourceEndpoint] = []
+    for offer in serving:
+        reported_here = reported[offer.gateway]
+        unserved = [name for name in names if name not in reported_here]
+        reported_here.update(unserved)
+        if unserved:
+            endpoints += _at(claimant, offer, unserved, _no_listener(offer.gateway))
+    return endpoints
 
 
-def _by_holds(view: RouteView, name: str, found: Attached) -> tuple[SourceEndpoint, ...]:
-    """Return withheld endpoints that say why a route's host name is unpublished if no Gateway serves or refuses it."""
+def _by_holds(claimant: Claimant, names: list[str], found: Attached) -> tuple[SourceEndpoint, ...]:
+    """Return withheld endpoints that say why host names are unpublished if no Gateway serves or refuses them."""
     if found.holds:
-        return view.claimant.held_back((name,), found.holds[0])
+        return claimant.held_back(names, found.holds[0])
     if not found.withheld:
-        return view.claimant.withheld((name,), NO_GATEWAY)
-    cause = WithheldCause("NameNotServed", f"no listener of Gateway {found.withheld[0].gateway.key} serves it")
-    return view.claimant.withheld((name,), cause)
+        return claimant.withheld(names, NO_GATEWAY)
+    return claimant.withheld(names, _no_listener(found.withheld[0].gateway.key))
 
 
-def _of(name: str, named: Named) -> list[Attachment]:
-    """Return the attachments that serve a name, or a part of a wildcard."""
-    return [
-        attachment for attachment, names in named if any(intersection(name, covered) == covered for covered in names)
-    ]
+def _no_listener(gateway: ObjectKey) -> WithheldCause:
+    return WithheldCause("NameNotServed", f"no listener of Gateway {gateway} serves it")
 
 
-def _at(
-    view: RouteView, attachment: Attachment, names: Iterable[str], cause: WithheldCause, rules: Rules
-) -> tuple[SourceEndpoint, ...]:
-    targets = targets_at(view, attachment, rules).targets
-    return view.claimant.withheld(
-        names, cause, through(attachment.gateway), None if isinstance(targets, SourceHold) else targets
-    )
+def _at(claimant: Claimant, offer: _Offer, names: Iterable[str], cause: WithheldCause) -> tuple[SourceEndpoint, ...]:
+    targets = None if isinstance(offer.targets, SourceHold) else offer.targets
+    return claimant.withheld(names, cause, offer.served_by, targets)

@@ -5,7 +5,8 @@ annotation win over it. Pure.
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 
 from pydantic import Field
 
@@ -19,12 +20,14 @@ from libdnsapi._sources.objects.endpoints import (
     SourceHold,
     WithheldCause,
 )
-from libdnsapi._sources.objects.targets import Targets, sort_targets
+from libdnsapi._sources.objects.targets import Targets, sort_targets, unite_targets
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
-from libdnsapi.dns._hostnames import canonical
+from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around
 
 ISTIO_GROUP = "networking.istio.io"
 MESH = "mesh"
+MOST_MISSING = 32
+"""How many missing Gateways of a VirtualService have a grace time of their own. The others share one."""
 
 
 class IstioServer(WireModel):
@@ -66,7 +69,7 @@ class VirtualService(KubernetesObject):
         return tuple(ObjectKey(namespace or self.metadata.namespace, name) for namespace, _, name in refs)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class IstioGatewayView:
     """An Istio Gateway, with the targets from its annotations and the Services that it selects."""
 
@@ -75,15 +78,16 @@ class IstioGatewayView:
     services: tuple[KubernetesService, ...] = ()
     cluster_domain: str = CLUSTER_DOMAIN
 
+    @cached_property
     def targets(self) -> Targets | SourceHold:
-        """Return the Gateway's targets."""
+        """The Gateway's targets."""
         if self.declared is not None:
             return self.declared
-        found = Targets()
+        parts = []
         for service in self.services:
             external, _ = sort_targets(service.spec.external_ips)
-            found |= external or service.status.load_balancer.targets(self.cluster_domain)
-        if found:
+            parts.append(external or service.status.load_balancer.targets(self.cluster_domain))
+        if found := unite_targets(parts):
             return found
         note = f"Istio Gateway {self.gateway.key} has no address"
         return SourceHold("GatewayWithoutAddress", note, expires=True, quiet=True, lack=MissingValue.ADDRESS)
@@ -105,7 +109,7 @@ def evaluate_istio_gateway(claimant: Claimant, view: IstioGatewayView, rules: Ru
         return dismissed
     hosts = (host for server in view.gateway.spec.servers for _, host in map(_split, server.hosts))
     names, findings = claimant.names((host for host in hosts if host not in ("", "*")), rules)
-    return at_targets(claimant, names, view.targets(), rules, findings)
+    return at_targets(claimant, names, view.targets, rules, findings)
 
 
 def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEvaluation:
@@ -115,22 +119,30 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
         return dismissed
     names, findings = claimant.names((host for host in view.virtual_service.spec.hosts if "." in host), rules)
     findings += claimant.options()[1]
-    lost = _lost(view) if names else None
-    if lost is not None and not view.gateways:
-        return claimant.evaluation(hold=lost, findings=findings, withheld=claimant.withheld(names, lost.as_cause()))
-    wanted: dict[str, Targets] = {}
-    lacking: list[SourceHold] = []
-    for name in names:
-        wanted[name], name_holds = _targets(view, name)
-        lacking += name_holds
-    hold = lost or next(iter(lacking), None)
+    lost = _list_lost(view) if names else ()
+    if lost and not view.gateways:
+        without = claimant.withheld(names, lost[0].as_cause())
+        return replace(claimant.evaluation(hold=lost[0], findings=findings, withheld=without), next_holds=lost[1:])
 
+    wanted: dict[str, Targets] = {}
+    holds = dict.fromkeys(lost)
     withheld: list[SourceEndpoint] = []
+    index = _ServedHosts(view)
+    # Thousands of names can have the same Gateways. They share one result.
+    results: dict[tuple[frozenset[int], ...], _Reached] = {}
     for name in names:
-        if not wanted[name]:
-            withheld += claimant.withheld((name,), _cause(view, name), lack=_lack(view, name))
+        serving = index.find_gateways(name)
+        if serving not in results:
+            results[serving] = _reach(view, serving)
+            holds |= dict.fromkeys(results[serving].holds)
+        reached = results[serving]
+        wanted[name] = reached.targets
+        if not reached.targets:
+            withheld += claimant.withheld((name,), reached.cause, lack=reached.lack)
+
     withheld += claimant.left_out(wanted, rules)
-    return claimant.evaluation(claimant.publish(wanted, rules), hold, findings, tuple(withheld))
+    found = claimant.evaluation(claimant.publish(wanted, rules), next(iter(holds), None), findings, tuple(withheld))
+    return replace(found, next_holds=tuple(holds)[1:])
 
 
 def selects(gateway: IstioGateway, service: KubernetesService) -> bool:
@@ -139,62 +151,83 @@ def selects(gateway: IstioGateway, service: KubernetesService) -> bool:
     return bool(wanted) and all(service.spec.selector.get(key) == value for key, value in wanted.items())
 
 
-def binds(virtual_service: VirtualService, gateway: IstioGateway, host: str) -> bool:
-    """Whether a Gateway serves a host of a VirtualService: exported to it, and named by one of its servers."""
-    home, theirs = virtual_service.metadata.namespace, gateway.metadata.namespace
-    exported = virtual_service.spec.export_to
-    if exported and not {"*", theirs, "." if home == theirs else theirs} & set(exported):
-        return False
-    served = (_split(text) for server in gateway.spec.servers for text in server.hosts)
-    return any(_admits(namespace, home, theirs) and _covers(pattern, host) for namespace, pattern in served)
+class _ServedHosts:
+    """The hosts and wildcards that Gateways serve for one VirtualService."""
+
+    def __init__(self, view: VirtualServiceView) -> None:
+        home = view.virtual_service.metadata.namespace
+        exported = set(view.virtual_service.spec.export_to)
+        positions: dict[str, list[int]] = {}
+        for position, gateway_view in enumerate(view.gateways):
+            for pattern in _list_patterns(gateway_view.gateway, home, exported):
+                positions.setdefault(pattern, []).append(position)
+        # Most hosts are at the same few Gateways, and equal sets would take more memory than the hosts.
+        shared = {group: frozenset(group) for group in set(map(tuple, positions.values()))}
+        self._by_pattern = {pattern: shared[tuple(group)] for pattern, group in positions.items()}
+
+    def find_gateways(self, name: str) -> tuple[frozenset[int], ...]:
+        """Return the positions of the Gateways that serve a name, for each pattern that covers it."""
+        patterns = ["*", name, *(WILDCARD + domain for domain in domains_around(name)[1:])]
+        return tuple(self._by_pattern[pattern] for pattern in patterns if pattern in self._by_pattern)
 
 
-def _targets(view: VirtualServiceView, name: str) -> tuple[Targets, list[SourceHold]]:
-    """Return the targets of a name, and the holds of Gateways without known targets."""
-    found = Targets()
-    lacking: list[SourceHold] = []
-    for targets in map(view.claimant.settled, _given(view, name)):
-        if isinstance(targets, SourceHold):
-            lacking.append(targets)
-        else:
-            found |= targets
-    return found, lacking
+def _list_patterns(gateway: IstioGateway, home: str, exported: set[str]) -> list[str]:
+    """Return the hosts of a Gateway's servers that a VirtualService of namespace `home` may use."""
+    theirs = gateway.metadata.namespace
+    if exported and exported.isdisjoint(("*", theirs, "." if home == theirs else theirs)):
+        return []
+    patterns = []
+    for server in gateway.spec.servers:
+        for namespace, pattern in map(_split, server.hosts):
+            if _admits(namespace, home, theirs):
+                patterns.append(pattern)
+    return patterns
 
 
-def _given(view: VirtualServiceView, name: str) -> list[Targets | SourceHold]:
-    declared = view.claimant.declared
-    return [gateway.targets() for gateway in _serving(view, name)] if declared is None else [declared]
+@dataclass(frozen=True, slots=True)
+class _Reached:
+    """The targets of a name, and the holds of Gateways without known targets. The rest says why there is no target."""
+
+    targets: Targets
+    holds: list[SourceHold]
+    cause: WithheldCause
+    lack: MissingValue | None
 
 
-def _lack(view: VirtualServiceView, name: str) -> MissingValue | None:
-    for targets in _given(view, name):
-        if isinstance(targets, SourceHold) and targets.lack:
-            return targets.lack
-    return None
+def _reach(view: VirtualServiceView, serving: Iterable[frozenset[int]]) -> _Reached:
+    """Return what the Gateways at these positions give a name."""
+    of_gateways = [view.gateways[position].targets for position in sorted(set[int]().union(*serving))]
+    given = of_gateways if view.claimant.declared is None else [view.claimant.declared]
+    holds = [found for found in given if isinstance(found, SourceHold)]
+    known = [found for found in given if isinstance(found, Targets)]
+    return _Reached(
+        targets=known[0] if len(known) == 1 else unite_targets(known),
+        holds=[hold for hold in holds if not view.claimant.is_over(hold)],
+        cause=_cause(view, of_gateways),
+        lack=next((hold.lack for hold in holds if hold.lack), None),
+    )
 
 
-def _cause(view: VirtualServiceView, name: str) -> WithheldCause:
+def _cause(view: VirtualServiceView, of_gateways: Iterable[Targets | SourceHold]) -> WithheldCause:
     """Say why a name has no target."""
     if view.missing:
         return WithheldCause("GatewayNotFound", f"Istio Gateway {view.missing[0]} does not exist", over=True)
-    holds = (given for gateway in _serving(view, name) if isinstance(given := gateway.targets(), SourceHold))
-    if (hold := next(holds, None)) is not None:
-        return hold.as_cause()
+    for given in of_gateways:
+        if isinstance(given, SourceHold):
+            return given.as_cause()
     return WithheldCause("NameNotServed", "no Istio Gateway that the VirtualService names serves it")
 
 
-def _lost(view: VirtualServiceView) -> SourceHold | None:
-    """Return a reason to keep records for the grace time if an Istio Gateway that may have provided targets is gone."""
+def _list_lost(view: VirtualServiceView) -> tuple[SourceHold, ...]:
+    """Return the reasons to keep records for the grace time: Istio Gateways that may have provided targets are gone."""
     if view.claimant.declared is not None:
-        return None
-    notes = (f"Istio Gateway {key} does not exist" for key in view.missing)
+        return ()
+    notes = [f"Istio Gateway {key} does not exist" for key in view.missing[:MOST_MISSING]]
+    if further := len(view.missing) - len(notes):
+        # The count is a part of the hold, so each further loss begins a new grace time.
+        notes.append(f"{further} more Istio Gateways that the VirtualService names do not exist")
     holds = (SourceHold("GatewayNotFound", note, expires=True) for note in notes)
-    return next((hold for hold in holds if not view.claimant.is_over(hold)), None)
-
-
-def _serving(view: VirtualServiceView, name: str) -> Iterable[IstioGatewayView]:
-    """Return the Gateways whose hosts cover a name."""
-    return (gateway for gateway in view.gateways if binds(view.virtual_service, gateway.gateway, name))
+    return tuple(hold for hold in holds if not view.claimant.is_over(hold))
 
 
 def _split(text: str) -> tuple[str, str]:
@@ -204,7 +237,3 @@ def _split(text: str) -> tuple[str, str]:
 
 def _admits(namespace: str, home: str, theirs: str) -> bool:
     return namespace in ("", "*", home) or (namespace == "." and home == theirs)
-
-
-def _covers(pattern: str, host: str) -> bool:
-    return pattern in ("*", host) or (pattern.startswith("*.") and host.endswith(pattern[1:]))

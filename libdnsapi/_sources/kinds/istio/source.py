@@ -17,8 +17,9 @@ from libdnsapi._sources.kinds.service.source import SERVICES
 from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation
+from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
 from libdnsapi._sources.objects.sources import SourceWatches
+from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.objects.watches import Change, WatchedKind
 from libdnsapi.api.meta import JsonObject, ObjectKey
 
@@ -32,7 +33,7 @@ def istio_gateways(sources: SourceWatches) -> Adapter[IstioGateway]:
     lookup.services.on_seen(lambda: sources.evaluate_all(gateways))
 
     def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
-        return evaluate_istio_gateway(claimant, lookup.view(claimant, gateway), rules)
+        return evaluate_istio_gateway(claimant, lookup.list_views(claimant, [gateway])[0], rules)
 
     return Adapter(gateways, sources.claimants, evaluate, needs=(lookup.services,), legacy_ingress=True)
 
@@ -52,7 +53,7 @@ def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
 
     def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
         gateways = {key: lookup.gateways.get(key) for key in found.gateway_keys}
-        views = tuple(lookup.view(claimant, gateway) for gateway in gateways.values() if gateway is not None)
+        views = lookup.list_views(claimant, [gateway for gateway in gateways.values() if gateway is not None])
         missing = tuple(key for key, gateway in gateways.items() if gateway is None)
         return evaluate_virtual_service(VirtualServiceView(claimant, found, views, missing), rules)
 
@@ -67,16 +68,37 @@ class _Gateways:
         self.gateways, self.services = sources.watch(ISTIO_GATEWAYS), sources.watch(SERVICES)
         self._claimants = sources.claimants
 
-    def view(self, source: Claimant, gateway: IstioGateway) -> IstioGatewayView:
-        """Return a Gateway's view for one source object. Its references are recorded for that object."""
-        annotations = Annotations(gateway.metadata.annotations)
-        declared = self._claimants.declared(
-            source.key, annotations, gateway.metadata.namespace, source.reading, legacy_ingress=True
+    def list_views(self, source: Claimant, gateways: list[IstioGateway]) -> tuple[IstioGatewayView, ...]:
+        """Return the views of Gateways for one source object. Their references are recorded for that object."""
+        declared = [self._find_declared(source, gateway) for gateway in gateways]
+        selecting = [gateway for gateway, targets in zip(gateways, declared, strict=True) if targets is None]
+        selected = self._select_services(selecting) if selecting else {}
+        domain = self._claimants.rules.cluster_domain
+        return tuple(
+            IstioGatewayView(gateway, targets, tuple(selected.get(gateway.key, ())), domain)
+            for gateway, targets in zip(gateways, declared, strict=True)
         )
-        if declared is not None:
-            return IstioGatewayView(gateway, declared)
-        selected = tuple(service for service in self.services.objects() if selects(gateway, service))
-        return IstioGatewayView(gateway, None, selected, self._claimants.rules.cluster_domain)
+
+    def _find_declared(self, source: Claimant, gateway: IstioGateway) -> Targets | SourceHold | None:
+        annotations = Annotations(gateway.metadata.annotations)
+        namespace = gateway.metadata.namespace
+        return self._claimants.declared(source.key, annotations, namespace, source.reading, legacy_ingress=True)
+
+    def _select_services(self, gateways: list[IstioGateway]) -> dict[ObjectKey, list[KubernetesService]]:
+        """Return the Services of each Gateway. The cluster's Services are parsed once, not once for each Gateway."""
+        by_label: dict[tuple[str, str], list[IstioGateway]] = {}
+        for gateway in gateways:
+            # A Service must have all labels of the selector, so any one of them finds the Gateway.
+            if gateway.spec.selector:
+                by_label.setdefault(min(gateway.spec.selector.items()), []).append(gateway)
+
+        selected: dict[ObjectKey, list[KubernetesService]] = {}
+        for service in self.services.objects():
+            for label in service.spec.selector.items():
+                for gateway in by_label.get(label, ()):
+                    if selects(gateway, service):
+                        selected.setdefault(gateway.key, []).append(service)
+        return selected
 
     def selecting(self, change: Change[KubernetesService]) -> Iterator[ObjectKey]:
         """Yield the Gateways that a Service selects or selected before."""

@@ -4,7 +4,18 @@ from typing import Any
 
 import pytest
 
-from libdnsapi._sources.kinds.istio.evaluation import IstioGateway, VirtualService, binds
+from libdnsapi._sources.kinds.istio.evaluation import (
+    MOST_MISSING,
+    IstioGateway,
+    IstioGatewayView,
+    VirtualService,
+    VirtualServiceView,
+    evaluate_virtual_service,
+)
+from libdnsapi._sources.objects.annotations import Annotations
+from libdnsapi._sources.objects.claimant import Claimant, Rules
+from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.objects.targets import Targets
 from sources_controller.settings import ALL_SOURCES
 from tests.libdnsapi._sources.kinds.istio.istio_objects import (
     ISTIO_GATEWAYS,
@@ -167,8 +178,31 @@ def test_they_are_read_only_where_they_are_asked_for() -> None:
 def test_a_gateway_serves_a_host_or_not(hosts: list[str], export_to: list[str], host: str, bound: bool) -> None:
     made = virtual_service(host)
     made["spec"]["exportTo"] = export_to
+    gateway = IstioGatewayView(IstioGateway.model_validate(istio_gateway(*hosts)), Targets(("192.0.2.1",)))
+    claimant = Claimant(SourceKey("VirtualService", "apps", "vs"), Annotations({}))
 
-    assert binds(VirtualService.model_validate(made), IstioGateway.model_validate(istio_gateway(*hosts)), host) is bound
+    found = evaluate_virtual_service(
+        VirtualServiceView(claimant, VirtualService.model_validate(made), (gateway,)), Rules()
+    )
+
+    assert [endpoint.name for endpoint in found.endpoints] == ([host] if bound else [])
+
+
+async def test_a_gateway_that_goes_behind_many_missing_ones_still_has_a_grace_time() -> None:
+    world = await live("istio-virtualservice")
+    missing = tuple(f"missing-{number}" for number in range(MOST_MISSING + 5))
+    world.put(ISTIO_GATEWAYS, istio_gateway("*"))
+    world.put(VIRTUAL_SERVICES, virtual_service("a.example.com", gateways=(*missing, "infra/gw")))
+    await world.start()
+    await world.settle(330)
+
+    await world.delete(ISTIO_GATEWAYS, "infra", "gw")
+    await world.settle(280)
+    assert world.records() == {"apps/a A": ["192.0.2.1"]}
+
+    await world.settle(60)
+    assert world.records() == {}
+    await world.stop()
 
 
 @pytest.mark.spec("SRC-EP-011")
