@@ -9,7 +9,7 @@ from e2e.kube import Document, Kube
 from e2e.stack import CORE, ROUTE53, Stack, installation
 from e2e.stack.layout import SYSTEM_NAMESPACE
 from e2e.stack.sources import ACCOUNT
-from e2e.toolchain import daemons, istio
+from e2e.toolchain import daemons, externaldns, istio
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
@@ -26,7 +26,8 @@ def prepare(found: Stack) -> None:
     """Install the kinds, the Zone and its pipeline. Stop the controllers that would work on RecordSets."""
     kube = found.kube()
     install_gateway_api(kube)
-    installation.definitions(kube, [*istio.definitions(), *map(_open_definition, _WITHOUT_DEFINITION)])
+    installation.definitions(kube, [*externaldns.definitions(), *istio.definitions()])
+    installation.definitions(kube, [_open_definition(kind) for kind in _WITHOUT_DEFINITION])
     for service in (CORE, ROUTE53):
         daemons.stop_recorded(service.name, found.layout.pids)
 

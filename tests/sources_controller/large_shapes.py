@@ -9,6 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
+from libdnsapi._sources.objects.size_limits import MOST_NAMES
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.testing.clock import settle
@@ -160,6 +161,10 @@ def _long_labels(size: int) -> Objects:
     return _annotated_ingress({"hostname": ",".join(f"{label}{number}" for number in range(size))})
 
 
+def _international_names(size: int) -> Objects:
+    return _annotated_ingress({"hostname": ",".join(f"bü{number}.{UNSERVED}" for number in range(size))})
+
+
 def _deep_json(size: int) -> Objects:
     template = '{{ fromJson "' + "[" * size + "]" * size + '" }}'
     return _annotated_ingress({"target-from": f"ingresses.networking.k8s.io/large#{template}"})
@@ -271,6 +276,7 @@ _ALL = (
     Shape("names-times-targets", 8_500, _names_times_targets),
     Shape("long-annotation", 13_000, _long_annotation),
     Shape("long-labels", 360, _long_labels),
+    Shape("international-names", 11_500, _international_names),
     Shape("deep-json", 1_000, _deep_json),
     Shape("entries-for-one-name", 16_000, _entries_for_one_name),
     Shape("set-identifiers", 9_000, _set_identifiers),
@@ -280,9 +286,10 @@ _ALL = (
     Shape("load-balancer-addresses", 60_000, _load_balancer_addresses),
     Shape("route-names", 14_000, _route_names),
     Shape("route-names-times-parents", 14_000, _route_names_times_parents),
+    Shape("route-just-within-the-limit", MOST_NAMES // MOST_PARENTS, _route_names_times_parents),
     Shape("route-refused-by-listeners", 14_000, _route_refused_by_listeners),
     Shape("route-without-parents", 14_000, _route_without_parents),
-    Shape("istio-hosts-times-gateways", 70_000, _istio_hosts_times_gateways),
+    Shape("istio-hosts-times-gateways", MOST_NAMES, _istio_hosts_times_gateways),
     Shape("istio-missing-gateways", 80_000, _istio_missing_gateways),
     Shape("traefik-long-rule", 48_000, _traefik_long_rule),
     Shape("traefik-broken-rules", 38_000, _traefik_broken_rules),

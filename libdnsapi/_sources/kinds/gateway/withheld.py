@@ -28,7 +28,7 @@ class _Offer:
         return self.attachment.gateway.key
 
 
-def withheld(  # noqa: PLR0913 — the caller has matched the names already
+def withheld(
     view: RouteView, names: tuple[str, ...], found: Attached, rules: Rules, *, served: Matches, refused: Matches
 ) -> tuple[SourceEndpoint, ...]:
     """Return the names that the route requests but does not get, by Gateway, with their targets if known."""
