@@ -8,10 +8,30 @@ import pytest
 
 from libdnsapi._sources.kinds.gateway import source as gateway_source
 from libdnsapi._sources.kinds.gateway.targets import RouteView
+from libdnsapi._sources.objects.adapters import LARGE_BYTES
 from libdnsapi._sources.objects.claimant import Rules
 from libdnsapi._sources.objects.endpoints import SourceEvaluation
+from tests.libdnsapi._sources.kinds.istio.istio_objects import (
+    ISTIO_GATEWAYS,
+    VIRTUAL_SERVICES,
+    istio_gateway,
+    virtual_service,
+)
 from tests.sources_controller.large_shapes import MOST_PARENTS, SHAPES, Objects, take_in, world_for_shapes
-from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
+from tests.sources_controller.objects.sources import ingress
+from tests.sources_controller.world import (
+    GATEWAYS,
+    HTTP_ROUTES,
+    INGRESSES,
+    PREFIX,
+    SERVICES,
+    World,
+    gateway,
+    http_route,
+    load_balancer,
+)
+
+PADDING = {"cloudflare-record-comment": "x" * LARGE_BYTES}
 
 
 async def count_calls(objects: Objects) -> int:
@@ -67,3 +87,28 @@ async def test_a_route_with_too_many_names_at_its_parents_keeps_its_records(worl
     assert world.records() == {"apps/kept A": ["192.0.2.1"]}
     assert ("HTTPRoute/large", "ObjectTooLarge") in world.events()
     assert "names times its Gateways and refusing listeners exceed 50,000" in world.notes()
+
+
+async def test_a_large_route_follows_the_reference_of_its_gateway(world: World) -> None:
+    reference = "services/apps/svc#{{ (index .status.loadBalancer.ingress 0).ip }}"
+    world.put(GATEWAYS, gateway(annotations={PREFIX + "target-from": reference}))
+    world.put(HTTP_ROUTES, http_route(hosts=("a.example.com",), annotations=PADDING))
+    await world.start()
+
+    for address in ("192.0.2.5", "192.0.2.6"):
+        world.put(SERVICES, load_balancer("svc.example.net", ip=address))
+        await world.settle()
+        assert world.records() == {"apps/a A": [address]}
+
+
+async def test_large_istio_objects_follow_the_ingress_that_their_gateway_names() -> None:
+    world = world_for_shapes()
+    world.put(ISTIO_GATEWAYS, istio_gateway("a.example.com", ingress="apps/ing", **PADDING))
+    world.put(VIRTUAL_SERVICES, virtual_service("a.example.com", **PADDING))
+    await world.start()
+
+    for address in ("192.0.2.5", "192.0.2.6"):
+        world.put(INGRESSES, ingress(address))
+        await world.settle()
+        assert world.records() == {name: [address] for name in ("apps/ing A", "apps/a A", "infra/a A")}
+    await world.stop()

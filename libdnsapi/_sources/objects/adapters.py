@@ -1,7 +1,7 @@
 """Gathers the input for an object's evaluation from the caches, and passes it to the pure code of its kind."""
 
-from collections.abc import Callable, Container
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Container, Iterable
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from typing import Any, Generic, Protocol, TypeVar
@@ -21,7 +21,7 @@ from libdnsapi._sources.objects.target_from import (
     Unseen,
     View,
     declared_targets,
-    parse_reference,
+    find_reference,
     resolve,
 )
 from libdnsapi._sources.objects.targets import Targets
@@ -57,22 +57,25 @@ class References(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class _ReadReference:
-    """The one object that a source object refers to, as it was read before the evaluation."""
+class _ReadReferences:
+    """The objects that one source object and its parents refer to, as they were read before the evaluation."""
 
-    view: View = Unseen.NOT_SYNCED
-    is_granted: bool = False
+    views: dict[tuple[str, str, str], View] = field(default_factory=dict)
+    granted_kinds: set[str] = field(default_factory=set)
 
     def begin(self, source: SourceKey) -> None:
         del source
 
     def look(self, source: SourceKey, namespace: str, reference: Reference) -> View:
-        del source, namespace, reference
-        return self.view
+        del source
+        return self.views.get(_locate(namespace, reference), Unseen.NOT_SYNCED)
 
     def shows_all_fields(self, reference: Reference) -> bool:
-        del reference
-        return self.is_granted
+        return reference.kind_name in self.granted_kinds
+
+
+def _locate(namespace: str, reference: Reference) -> tuple[str, str, str]:
+    return reference.kind_name, reference.namespace or namespace, reference.name
 
 
 class Claimants:
@@ -147,15 +150,20 @@ class Claimants:
         self._references.begin(key)
         self.needs_private_fields = False
 
-    def detach(self, key: SourceKey, source: KubernetesObject) -> "Claimants":
-        """Read the reference of one object now, and return a copy for that object which reads no cache."""
-        annotations = Annotations(source.metadata.annotations)
-        text = None if annotations.items("target") else annotations.written("target-from")
-        reference = parse_reference(text) if text is not None else None
-        read = _ReadReference()
-        if isinstance(reference, Reference):
-            view = self._references.look(key, key.namespace, reference)
-            read = _ReadReference(view, self._references.shows_all_fields(reference))
+    def detach(
+        self, key: SourceKey, objects: Iterable[KubernetesObject], *, legacy_ingress: bool = False
+    ) -> "Claimants":
+        """Read the references of a source object and its parents now. Return a copy for it which reads no cache."""
+        read = _ReadReferences()
+        for found in objects:
+            annotations = Annotations(found.metadata.annotations)
+            reference = find_reference(annotations, legacy_ingress=legacy_ingress)
+            if annotations.items("target") or not isinstance(reference, Reference):
+                continue
+            namespace = found.metadata.namespace
+            read.views[_locate(namespace, reference)] = self._references.look(key, namespace, reference)
+            if self._references.shows_all_fields(reference):
+                read.granted_kinds.add(reference.kind_name)
         return Claimants(read, self.rules, (self._labels, self._annotations))
 
     def _look(self, key: SourceKey, namespace: str, reference: Reference, reading: Reading) -> View:
@@ -178,6 +186,20 @@ class Claimants:
         return self.rules.fqdn_template is not None
 
 
+@dataclass(frozen=True)
+class Parents(Generic[T]):
+    """The Gateways of one object, as they were read from the caches. Their annotations can give the targets.
+
+    `evaluate` reads no cache, except through the `Claimants` that it gets.
+    """
+
+    objects: tuple[KubernetesObject, ...]
+    evaluate: Callable[[Claimants, Claimant, T, Rules], SourceEvaluation]
+
+
+Detach = Callable[[T], Evaluate[T] | Parents[T]]
+
+
 class Adapter(Generic[T]):
     """One kind of source."""
 
@@ -189,12 +211,12 @@ class Adapter(Generic[T]):
         needs: tuple[Watch[Any], ...] = (),
         *,
         legacy_ingress: bool = False,
-        detach: Callable[[T], Evaluate[T]] | None = None,
+        detach: Detach[T] | None = None,
     ) -> None:
         """Set up one kind of source. No object is evaluated before the kinds in `needs` are completely listed.
 
         With `legacy_ingress`, the annotation `ingress` provides targets. `detach` reads all that one object needs from
-        the caches, and returns an `evaluate` for it that can run in a thread. It cannot be used with `legacy_ingress`.
+        the caches, and returns an `evaluate` for it that can run in a thread, with the object's parents if it has any.
         """
         self.kind = watch.kind.kind
         self.watched = watch.kind
@@ -253,7 +275,7 @@ class Adapter(Generic[T]):
         return self._prepare(key, lapsed, self._detach)
 
     def _prepare(
-        self, key: ObjectKey, lapsed: Container[SourceHold], detach: Callable[[T], Evaluate[T]] | None
+        self, key: ObjectKey, lapsed: Container[SourceHold], detach: Detach[T] | None
     ) -> Callable[[], SourceEvaluation | None]:
         source = SourceKey(self.kind, *key)
         self._claimants.begin(source)
@@ -266,8 +288,10 @@ class Adapter(Generic[T]):
         claimants = self._claimants
         evaluate = self._evaluate
         if detach is not None:
-            claimants = claimants.detach(source, found)
-            evaluate = detach(found)
+            detached = detach(found)
+            parents = detached.objects if isinstance(detached, Parents) else ()
+            claimants = claimants.detach(source, (found, *parents), legacy_ingress=self._legacy_ingress)
+            evaluate = partial(detached.evaluate, claimants) if isinstance(detached, Parents) else detached
         return partial(self._read_variants, found, self._watch.raw(key), claimants, evaluate, lapsed)
 
     def _read_variants(

@@ -139,13 +139,16 @@ def declared_targets(
     if literal:
         targets, findings = sort_targets(literal, allows_any_name=allows_any_name)
         return SourceHold(findings[0].reason, findings[0].note) if findings else targets
+    reference = find_reference(annotations, legacy_ingress=legacy_ingress)
+    return resolve(reference, dereference(reference), namespace) if isinstance(reference, Reference) else reference
+
+
+def find_reference(annotations: Annotations, *, legacy_ingress: bool = False) -> Reference | SourceHold | None:
+    """Return the reference of `target-from` or `ingress`, a hold if it is invalid, or None without one."""
     text = annotations.written("target-from")
     if text is None and legacy_ingress and (name := annotations.get("ingress")) is not None:
         text = f"ingresses.networking.k8s.io/{name.strip()}#{_INGRESS_TEMPLATE}"
-    if text is None:
-        return None
-    reference = parse_reference(text)
-    return reference if isinstance(reference, SourceHold) else resolve(reference, dereference(reference), namespace)
+    return None if text is None else parse_reference(text)
 
 
 def resolve(reference: Reference, view: View, namespace: str = "") -> Targets | SourceHold:

@@ -1,6 +1,8 @@
 """Gateway API routes as sources: which other kinds are watched, and when routes are evaluated again."""
 
 from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
 
 from libdnsapi._sources.kinds.gateway.evaluation import evaluate_route
 from libdnsapi._sources.kinds.gateway.model import (
@@ -19,11 +21,10 @@ from libdnsapi._sources.kinds.gateway.parents import (
     parent_listener_sets,
 )
 from libdnsapi._sources.kinds.gateway.targets import RouteView
-from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.adapters import Adapter, Claimants, Parents
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
-from libdnsapi._sources.objects.readings import Reading
 from libdnsapi._sources.objects.sources import SourceWatches
 from libdnsapi._sources.objects.targets import Targets
 from libdnsapi._sources.objects.watches import Change, WatchedKind
@@ -75,7 +76,9 @@ class _Routes:
         for watch in (self._gateways, self._listener_sets):
             watch.on_seen(lambda: sources.evaluate_all(self._routes))
         sources.on_relabelled(lambda namespace: self._look_behind(BY_NAMESPACE, namespace))
-        self.adapter = Adapter(self._routes, sources.claimants, self._evaluate, needs=(self._gateways,))
+        self.adapter = Adapter(
+            self._routes, sources.claimants, self._evaluate, needs=(self._gateways,), detach=self._detach
+        )
 
     def _gateway_changed(self, change: Change[Gateway]) -> None:
         """Queue a Gateway's routes if a field that we read has changed. Other status fields change with every route."""
@@ -93,12 +96,13 @@ class _Routes:
             self._look(BY_LISTENER_SET, str(key))
 
     def _evaluate(self, claimant: Claimant, route: GatewayRoute, rules: Rules) -> SourceEvaluation:
-        parents = self._find_parents(route, rules, claimant.reading)
-        by_gateways = self._declared(claimant, parents.gateways)
-        by_sets = self._declared(claimant, parents.sets.found)
-        return evaluate_route(RouteView(claimant, route, parents, by_gateways, by_sets), rules)
+        return _evaluate_at(self._find_parents(route), self._sources.claimants, claimant, route, rules)
 
-    def _find_parents(self, route: GatewayRoute, rules: Rules, reading: Reading) -> RouteParents:
+    def _detach(self, route: GatewayRoute) -> Parents[GatewayRoute]:
+        parents = self._find_parents(route)
+        return Parents((*parents.gateways.values(), *parents.sets.found.values()), partial(_evaluate_at, parents))
+
+    def _find_parents(self, route: GatewayRoute) -> RouteParents:
         """Return the objects that decide where a route is attached."""
         listener_sets = self._listener_sets.objects(parent_listener_sets(route))
         sets = {listener_set.key: listener_set for listener_set in listener_sets}
@@ -106,20 +110,30 @@ class _Routes:
         gateways = {gateway.key: gateway for gateway in self._gateways.objects(parent_gateways(route) | behind)}
         labels = {key.namespace: self._labels(key.namespace) for key in sets}
         found = ListenerSets(sets, labels, self._listener_sets.seen)
-        return RouteParents(gateways, self._labels(route.metadata.namespace), rules.gateways, found, reading)
+        filters = self._sources.claimants.rules.gateways
+        return RouteParents(gateways, self._labels(route.metadata.namespace), filters, found)
 
     def _labels(self, namespace: str) -> dict[str, str]:
         found = self._sources.namespaces.get(ObjectKey("", namespace))
         return found.metadata.labels if found is not None else {}
 
-    def _declared(
-        self, route: Claimant, parents: Mapping[ObjectKey, KubernetesObject]
-    ) -> dict[ObjectKey, Targets | SourceHold]:
-        """Return the targets from the annotations of a route's Gateways and ListenerSets."""
-        found = {
-            key: self._sources.claimants.declared(
-                route.key, Annotations(parent.metadata.annotations), key.namespace, route.reading
-            )
-            for key, parent in parents.items()
-        }
-        return {key: targets for key, targets in found.items() if targets is not None}
+
+def _evaluate_at(
+    parents: RouteParents, claimants: Claimants, claimant: Claimant, route: GatewayRoute, rules: Rules
+) -> SourceEvaluation:
+    if claimant.reading != parents.reading:
+        parents = replace(parents, reading=claimant.reading)
+    by_gateways = _declared(claimants, claimant, parents.gateways)
+    by_sets = _declared(claimants, claimant, parents.sets.found)
+    return evaluate_route(RouteView(claimant, route, parents, by_gateways, by_sets), rules)
+
+
+def _declared(
+    claimants: Claimants, route: Claimant, parents: Mapping[ObjectKey, KubernetesObject]
+) -> dict[ObjectKey, Targets | SourceHold]:
+    """Return the targets from the annotations of a route's Gateways and ListenerSets."""
+    found = {
+        key: claimants.declared(route.key, Annotations(parent.metadata.annotations), key.namespace, route.reading)
+        for key, parent in parents.items()
+    }
+    return {key: targets for key, targets in found.items() if targets is not None}

@@ -1,6 +1,8 @@
 """Istio's Gateways and VirtualServices as sources: which kinds are watched, and when they are evaluated again."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
+from functools import partial
 
 from libdnsapi._sources.kinds.istio.evaluation import (
     ISTIO_GROUP,
@@ -14,12 +16,12 @@ from libdnsapi._sources.kinds.istio.evaluation import (
 )
 from libdnsapi._sources.kinds.service.model import KubernetesService
 from libdnsapi._sources.kinds.service.source import SERVICES
-from libdnsapi._sources.objects.adapters import Adapter
+from libdnsapi._sources.objects.adapters import Adapter, Claimants, Parents
 from libdnsapi._sources.objects.annotations import Annotations
 from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
+from libdnsapi._sources.objects.endpoints import SourceEvaluation
 from libdnsapi._sources.objects.sources import SourceWatches
-from libdnsapi._sources.objects.targets import Targets
+from libdnsapi._sources.objects.target_from import find_reference
 from libdnsapi._sources.objects.watches import Change, WatchedKind
 from libdnsapi.api.meta import JsonObject, ObjectKey
 
@@ -32,10 +34,13 @@ def istio_gateways(sources: SourceWatches) -> Adapter[IstioGateway]:
     lookup.services.add_listener(lambda change: sources.evaluate(gateways, lookup.selecting(change)))
     lookup.services.on_seen(lambda: sources.evaluate_all(gateways))
 
-    def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
-        return evaluate_istio_gateway(claimant, lookup.list_views(claimant, [gateway])[0], rules)
+    def detach(gateway: IstioGateway) -> Parents[IstioGateway]:
+        return Parents((), partial(_evaluate_gateway, lookup.read([gateway])))
 
-    return Adapter(gateways, sources.claimants, evaluate, needs=(lookup.services,), legacy_ingress=True)
+    def evaluate(claimant: Claimant, gateway: IstioGateway, rules: Rules) -> SourceEvaluation:
+        return detach(gateway).evaluate(sources.claimants, claimant, gateway, rules)
+
+    return Adapter(gateways, sources.claimants, evaluate, (lookup.services,), legacy_ingress=True, detach=detach)
 
 
 def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
@@ -51,13 +56,55 @@ def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
     for watch in (lookup.gateways, lookup.services):
         watch.on_seen(lambda: sources.evaluate_all(routes))
 
-    def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
-        gateways = {key: lookup.gateways.get(key) for key in found.gateway_keys}
-        views = lookup.list_views(claimant, [gateway for gateway in gateways.values() if gateway is not None])
-        missing = tuple(key for key, gateway in gateways.items() if gateway is None)
-        return evaluate_virtual_service(VirtualServiceView(claimant, found, views, missing), rules)
+    def detach(found: VirtualService) -> Parents[VirtualService]:
+        read = lookup.read(lookup.gateways.objects(dict.fromkeys(found.gateway_keys)))
+        return Parents(read.gateways, partial(_evaluate_virtual_service, read))
 
-    return Adapter(routes, sources.claimants, evaluate, needs=(lookup.gateways, lookup.services), legacy_ingress=True)
+    def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
+        return detach(found).evaluate(sources.claimants, claimant, found, rules)
+
+    needs = (lookup.gateways, lookup.services)
+    return Adapter(routes, sources.claimants, evaluate, needs, legacy_ingress=True, detach=detach)
+
+
+@dataclass(frozen=True, slots=True)
+class _ReadGateways:
+    """Istio Gateways and the Services of each, as they were read from the caches."""
+
+    gateways: tuple[IstioGateway, ...]
+    services: Mapping[ObjectKey, list[KubernetesService]]
+
+    def list_views(self, claimants: Claimants, source: Claimant) -> tuple[IstioGatewayView, ...]:
+        """Return the Gateways' views for one source object. Their references are recorded for that object."""
+        views = []
+        for gateway in self.gateways:
+            annotations = Annotations(gateway.metadata.annotations)
+            namespace = gateway.metadata.namespace
+            declared = claimants.declared(source.key, annotations, namespace, source.reading, legacy_ingress=True)
+            services = tuple(self.services.get(gateway.key, ()))
+            views.append(IstioGatewayView(gateway, declared, services, claimants.rules.cluster_domain))
+        return tuple(views)
+
+
+def _evaluate_gateway(
+    read: _ReadGateways, claimants: Claimants, claimant: Claimant, _gateway: IstioGateway, rules: Rules
+) -> SourceEvaluation:
+    (view,) = read.list_views(claimants, claimant)
+    return evaluate_istio_gateway(claimant, view, rules)
+
+
+def _evaluate_virtual_service(
+    read: _ReadGateways, claimants: Claimants, claimant: Claimant, found: VirtualService, rules: Rules
+) -> SourceEvaluation:
+    existing = {gateway.key for gateway in read.gateways}
+    missing = tuple(key for key in dict.fromkeys(found.gateway_keys) if key not in existing)
+    view = VirtualServiceView(claimant, found, read.list_views(claimants, claimant), missing)
+    return evaluate_virtual_service(view, rules)
+
+
+def _declares_targets(gateway: IstioGateway) -> bool:
+    annotations = Annotations(gateway.metadata.annotations)
+    return bool(annotations.items("target")) or find_reference(annotations, legacy_ingress=True) is not None
 
 
 class _Gateways:
@@ -66,23 +113,12 @@ class _Gateways:
     def __init__(self, sources: SourceWatches) -> None:
         """Start to watch the Gateways and the Services that they select."""
         self.gateways, self.services = sources.watch(ISTIO_GATEWAYS), sources.watch(SERVICES)
-        self._claimants = sources.claimants
 
-    def list_views(self, source: Claimant, gateways: list[IstioGateway]) -> tuple[IstioGatewayView, ...]:
-        """Return the views of Gateways for one source object. Their references are recorded for that object."""
-        declared = [self._find_declared(source, gateway) for gateway in gateways]
-        selecting = [gateway for gateway, targets in zip(gateways, declared, strict=True) if targets is None]
-        selected = self._select_services(selecting) if selecting else {}
-        domain = self._claimants.rules.cluster_domain
-        return tuple(
-            IstioGatewayView(gateway, targets, tuple(selected.get(gateway.key, ())), domain)
-            for gateway, targets in zip(gateways, declared, strict=True)
-        )
-
-    def _find_declared(self, source: Claimant, gateway: IstioGateway) -> Targets | SourceHold | None:
-        annotations = Annotations(gateway.metadata.annotations)
-        namespace = gateway.metadata.namespace
-        return self._claimants.declared(source.key, annotations, namespace, source.reading, legacy_ingress=True)
+    def read(self, gateways: Iterable[IstioGateway]) -> "_ReadGateways":
+        """Return Gateways with the Services that they need."""
+        found = tuple(gateways)
+        selecting = [gateway for gateway in found if not _declares_targets(gateway)]
+        return _ReadGateways(found, self._select_services(selecting) if selecting else {})
 
     def _select_services(self, gateways: list[IstioGateway]) -> dict[ObjectKey, list[KubernetesService]]:
         """Return the Services of each Gateway. The cluster's Services are parsed once, not once for each Gateway."""

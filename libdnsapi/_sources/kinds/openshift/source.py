@@ -13,4 +13,5 @@ OPENSHIFT_ROUTES = WatchedKind(
 
 def openshift_routes(sources: SourceWatches) -> Adapter[OpenShiftRoute]:
     """Return the source for OpenShift's Routes. They depend on no other kind."""
-    return Adapter(sources.watch_sources(OPENSHIFT_ROUTES), sources.claimants, evaluate_openshift_route)
+    watch = sources.watch_sources(OPENSHIFT_ROUTES)
+    return Adapter(watch, sources.claimants, evaluate_openshift_route, detach=lambda _: evaluate_openshift_route)

@@ -22,4 +22,7 @@ def ingress_routes(sources: SourceWatches) -> tuple[Adapter[IngressRoute], ...]:
     """Return a source for each kind of the groups that the settings choose."""
     rules = sources.claimants.rules
     kinds = (*(() if rules.traefik_disable_new else CURRENT_KINDS), *(LEGACY_KINDS if rules.traefik_legacy else ()))
-    return tuple(Adapter(sources.watch_sources(kind), sources.claimants, evaluate_ingress_route) for kind in kinds)
+    return tuple(
+        Adapter(watch, sources.claimants, evaluate_ingress_route, detach=lambda _: evaluate_ingress_route)
+        for watch in map(sources.watch_sources, kinds)
+    )
