@@ -142,7 +142,7 @@ class HostReconciler:
     def _defer_deletions(self, snapshot: HostSnapshot, plan: HostPlan) -> bool:
         """Remove the deletions that an object missing from a cache could prevent. Return True if there were any."""
         if snapshot.existing and not snapshot.complete:
-            return False  # this plan has none, and a stream of new objects must not restart the wait
+            return False  # this plan only replaces, and a stream of new objects must not restart the wait
         final = [action for action in plan.actions if isinstance(action, Delete) and action.rests_on_absence]
         if self._barrier.allows(snapshot.host, {deletion.uid for deletion in final}):
             return False

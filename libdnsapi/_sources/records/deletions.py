@@ -9,6 +9,7 @@ from dataclasses import replace
 from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi._sources.records.keepers import Keepers, is_pinned
 from libdnsapi._sources.records.object_names import is_as_made
+from libdnsapi._sources.records.partial_reads import find_replaceable
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Orphan
 from libdnsapi._sources.records.published import contributors_of, pipeline_key, set_key
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
@@ -37,11 +38,12 @@ def plan_deletions(
     existing = {record_set.key: record_set for record_set in snapshot.existing}
     succession = Succession(wanted, existing, created)
     newcomers = WaitingObjects(snapshot.endpoints, wanted, snapshot.table)
+    replaceable = set() if snapshot.complete else find_replaceable(snapshot, wanted)
     waiting = []
     for old in snapshot.existing:
         if old.key in wanted_keys:
             continue
-        action = _decide_unwanted(old, snapshot, wanted, keepers[old.key])
+        action = _decide_unwanted(old, snapshot, wanted, keepers[old.key], is_replaced=old.key in replaceable)
         if action is None:
             plan.findings += succession.kept_by_policy(old) + succession.left_behind(old)
             continue
@@ -68,7 +70,7 @@ def plan_deletions(
 
 
 def _decide_unwanted(
-    record_set: RecordSet, snapshot: HostSnapshot, wanted: WantedIndex, keepers: Keepers
+    record_set: RecordSet, snapshot: HostSnapshot, wanted: WantedIndex, keepers: Keepers, *, is_replaced: bool
 ) -> Delete | Orphan | None:
     """Decide about one of our RecordSets that no object asks for. None leaves it as it is."""
     meta = record_set.metadata
@@ -76,14 +78,16 @@ def _decide_unwanted(
         return None
     if not is_as_made(record_set):
         return None  # A user's copy of our RecordSet has our labels, but belongs to that user.
-    if not snapshot.complete:
+    if not snapshot.complete and not is_replaced:
         return None  # An object that has not been read yet may ask for it.
 
     key = pipeline_key(record_set)
     pipeline = snapshot.table.get(key) if key is not None else None
     if pipeline is None:
         # Deleting a pipeline must not delete all its records. Another pipeline may inherit them (`orphans`).
-        return None if ORPHANED_LABEL in meta.labels else Orphan(meta.key, meta.resource_version)
+        return (
+            None if ORPHANED_LABEL in meta.labels or not snapshot.complete else Orphan(meta.key, meta.resource_version)
+        )
     if pipeline.policy != "sync":
         return None  # The owners of upsert-only and create-only pipelines rely on nothing being deleted.
     if is_pinned(record_set, keepers.waiting):

@@ -6,8 +6,9 @@
 - A RecordSet stays for the grace time if an object still asks for it and somebody else's change withholds it.
   It also stays that long for another object that cannot publish the name yet (`successors`). In a protected Zone, it
   stays without an end if only the address of a load balancer is missing (`missing_addresses`).
-- Nothing is deleted before all sources are read, by a policy other than sync, for a deleted pipeline or one that no
-  longer covers the name, or while the object's new record cannot be published (`replacements`).
+- Before all sources are read, a RecordSet is deleted only for one of another type (`partial_reads`).
+- Nothing is deleted by a policy other than sync, for a deleted pipeline or one that no longer covers the name, or
+  while the object's new record cannot be published (`replacements`).
   Under upsert-only, a RecordSet without objects can be replaced (`keeping`).
 - Creations and updates come before deletions, and a RecordSet stays until its successors are ready (`succession`).
 

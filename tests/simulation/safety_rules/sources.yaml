@@ -5,6 +5,20 @@
   new: if False
   provider: sources-outage
 
+# Partial reads
+- rule: A partial read deletes no record that has no replacement
+  function: source_rules.records.deletions:_decide_unwanted
+  old: not snapshot.complete and not is_replaced
+  new: 'False'
+  provider: sources
+  story: test_a_name_stays_for_a_route_that_cannot_be_listed
+- rule: A partial read replaces a record only by an address or a CNAME
+  function: source_rules.records.partial_reads:find_replaceable
+  old: 'new.type in TARGET_TYPES and '
+  new: ''
+  provider: sources
+  story: test_a_text_replaces_no_cname_while_routes_cannot_be_listed
+
 # Old caches
 - rule: The barrier keeps a name for an object that a cache lacks
   function: sources.records.reconciler:HostReconciler._defer_deletions
