@@ -48,6 +48,7 @@ from sources_controller.objects.discovery import KindDiscovery
 from sources_controller.objects.gateway_names import GatewayNames
 from sources_controller.objects.grace import Grace
 from sources_controller.objects.references import References
+from sources_controller.objects.unlisted import UnlistedKinds
 from sources_controller.objects.watches import ClusterWatch, Tasks, all_settled, list_caches
 from sources_controller.pipelines.reconciler import TABLE, PipelineReconciler
 from sources_controller.pipelines.selectable import Selectable
@@ -89,7 +90,7 @@ class Assembly:
         self.evaluations = Evaluations()
         self._tasks = Tasks()
         self._home = settings.pipeline_namespace or pod_namespace()
-        self._metrics = SourcesMetrics(manager.metrics.registry)
+        self._metrics = SourcesMetrics(manager.metrics.registry, lambda key: self._stores.get(key) is not None)
         self._metrics.held.set_function(lambda: float(len(self._held())))
         self._source_queue = WorkQueue[SourceKey](SOURCES, manager.clock, metrics=manager.metrics)
         self._host_queue = WorkQueue[HostKey](HOSTS, manager.clock, metrics=manager.metrics)
@@ -260,6 +261,8 @@ class Assembly:
         kept_names = KeptNames(self._publications.status_changed)
         barrier = Barrier[HostKey](lambda: list_caches(self._sources.watches), self._host_queue.add, manager.clock)
         manager.runnable("sources-barrier", barrier.run, leading=True)
+        self._unlisted = UnlistedKinds(self._sources.watches, barrier, self._unlisted_changed, manager.clock)
+        manager.runnable("sources-unlisted", partial(self._unlisted.run, lambda: self._discovery.done))
         hosts = HostReconciler(
             adapters=self.adapters,
             evaluations=self.evaluations,
@@ -295,12 +298,18 @@ class Assembly:
                 (evaluation, self._events.of_names(evaluation.source)) for evaluation in self.evaluations
             ),
             kept_names=kept_names.of,
+            unlisted_kinds=lambda: self._unlisted.names,
         )
         self._pipeline_queue.add(TABLE)
         manager.controller(PIPELINES, pipelines, self._pipeline_queue)
         manager.controller(SOURCES, sources, self._source_queue)
         self._isolated = IsolatingReconciler(hosts, self._host_queue, manager.clock, self._bulks.is_single)
         manager.controller(HOSTS, self._isolated, self._host_queue, workers=WORKERS)
+
+    def _unlisted_changed(self) -> None:
+        for source in self._stores.objects():
+            if self._unlisted.names or source.status.unlisted_kinds:
+                self._pipeline_queue.add(source.key)
 
     def _count_parked(self) -> int:
         return self._isolated.count_waiting()

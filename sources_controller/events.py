@@ -214,7 +214,9 @@ class SourceEvents:
         self._counts.subtract((finding.reason, finding.pipelines) for finding in before)
         self._counts.update((finding.reason, finding.pipelines) for finding in now)
         for labels in {(finding.reason, finding.pipelines) for finding in before | now}:
-            self._metrics.findings.labels(*labels).set(self._counts[labels])
+            self._metrics.show_findings(*labels, self._counts[labels])
+            if not self._counts[labels]:
+                del self._counts[labels]
 
 
 def _sort_loud(findings: Iterable[SourceFinding]) -> list[SourceFinding]:

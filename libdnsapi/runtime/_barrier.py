@@ -55,6 +55,8 @@ class Barrier(Generic[K]):
         self._clock = clock
         self._requests: dict[K, _Request] = {}
         self._has_news = asyncio.Event()
+        self._comparing_since: dict[Follower[Any], float] = {}
+        """The caches whose comparison has not succeeded yet."""
 
     def allows(self, key: K, deletions: object) -> bool:
         """Return True if the caches were compared since a key's plans have had these deletions. If not, ask for that.
@@ -72,21 +74,41 @@ class Barrier(Generic[K]):
         self._requests[key] = request
         return request.is_compared
 
+    def list_late_caches(self, limit: timedelta) -> list[Follower[Any]]:
+        """Return the caches for which deletions have waited at least this long."""
+        latest_start = self._clock.monotonic() - limit.total_seconds()
+        return [cache for cache, since in self._comparing_since.items() if since <= latest_start]
+
     async def run(self) -> None:
         """Compare the caches whenever deletions wait, until cancelled."""
         while await self._has_news.wait():
             self._has_news.clear()
-            started = self._clock.monotonic()
-            waiting = {key: request for key, request in self._requests.items() if not request.is_compared}
-            if waiting and not all(await asyncio.gather(*map(_compare_cache, self._caches()))):
-                self._has_news.set()
-                await self._clock.sleep(LONGEST_PAUSE)
-                continue
-            for key, request in waiting.items():
-                request.is_compared = True
-                self._wake(key)
-            # A stream of deletions must not keep the API server busy with lists.
-            await self._clock.sleep(min(timedelta(seconds=self._clock.monotonic() - started), LONGEST_PAUSE))
+            pause = await self._compare_all()
+            await self._clock.sleep(pause)
+
+    async def _compare_all(self) -> timedelta:
+        """Wake the waiting deletions if all caches can be compared. Return the length of the next pause."""
+        started = self._clock.monotonic()
+        waiting = {key: request for key, request in self._requests.items() if not request.is_compared}
+        caches = list(self._caches()) if waiting else []
+        self._comparing_since = {cache: self._comparing_since.get(cache, started) for cache in caches}
+        if waiting and not all(await asyncio.gather(*map(self._compare, caches))):
+            self._has_news.set()
+            return LONGEST_PAUSE
+        for key, request in waiting.items():
+            request.is_compared = True
+            self._wake(key)
+        # A stream of deletions must not keep the API server busy with lists.
+        return min(timedelta(seconds=self._clock.monotonic() - started), LONGEST_PAUSE)
+
+    async def _compare(self, cache: Follower[Any]) -> bool:
+        try:
+            await await_existing(cache)
+        except KubernetesError as error:
+            log.warning("deletions wait because a kind cannot be listed", resource=cache.name, error=describe(error))
+            return False
+        self._comparing_since.pop(cache, None)
+        return True
 
 
 async def fetch_missing(client: Kubernetes, resource: ResourceType, cache: Fed, keys: Collection[ObjectKey]) -> bool:
@@ -122,12 +144,3 @@ async def await_existing(cache: Follower[Any]) -> None:
     except NotFoundError:
         if not cache.optional:
             raise
-
-
-async def _compare_cache(cache: Follower[Any]) -> bool:
-    try:
-        await await_existing(cache)
-    except KubernetesError as error:
-        log.warning("deletions wait because a kind cannot be listed", resource=cache.name, error=describe(error))
-        return False
-    return True

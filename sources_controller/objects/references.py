@@ -186,6 +186,7 @@ class References:
 
     async def _read_each(self, place: ReferencePlace, reader: _PlaceReader) -> None:
         """Read each referenced object once, then wait for the next poll."""
+        reader.views = {key: view for key, view in reader.views.items() if (place, key) in self._sources}
         for known, key in list(self._sources):
             if known != place:
                 continue

@@ -105,7 +105,7 @@ class ClusterWatch(Watch[T]):
         self._listeners.append(listener)
 
     def on_seen(self, tell: Callable[[], None]) -> None:
-        """Register a listener for when the kind is completely listed, also after a late or repeated installation."""
+        """Register a listener for when the kind is completely listed, and for when its cache is dropped."""
         self._seen_listeners.append(tell)
 
     def follow(self, table: KindTable) -> None:
@@ -123,6 +123,16 @@ class ClusterWatch(Watch[T]):
             self._task.cancel()
         if resource is not None:
             self._start(resource)
+        else:
+            self._drop_cache()
+
+    def _drop_cache(self) -> None:
+        """Forget the objects of a kind that is no longer served. Their records stay, because the kind is not seen.
+
+        The watch ends as soon as its CRD is being deleted, so it does not show the objects' deletions.
+        """
+        self._informer = self._task = self.store = None
+        self._tell_seen()
 
     def _start(self, resource: ResourceType) -> None:
         informer = Informer(

@@ -71,6 +71,7 @@ class PipelineReconciler:
         blocked_by: Callable[[ObjectKey], str],
         reported: Callable[[], Iterable[Reported]],
         kept_names: Callable[[ObjectKey], tuple[str, ...]],
+        unlisted_kinds: Callable[[], tuple[str, ...] | None],
     ) -> None:
         """Set up the reconciler of pipelines. `changed` is called with the pipelines that changed.
 
@@ -78,7 +79,9 @@ class PipelineReconciler:
         `home` is the controller's own namespace. `idle` returns which field of a pipeline's spec selects nothing.
         `blocked_by` returns the unreachable webhook for which its RecordSets wait.
         `kept_names` returns its names that keep an address which no load balancer reports.
+        `unlisted_kinds` returns the kinds for which deletions wait, or None while it is too early to tell.
         """
+        self._unlisted_kinds = unlisted_kinds
         self._idle = idle
         self._blocked_by = blocked_by
         self._reported = reported
@@ -101,6 +104,8 @@ class PipelineReconciler:
             self._rebuild()
             return Result()
         source = self._stores.get(key)
+        if source is None:
+            self._metrics.forget_pipeline(key)
         if source is None or source.metadata.deleting or source.spec.take_over is None:
             await self._end_take_over(key)
         if source is None or source.metadata.deleting:
@@ -157,6 +162,7 @@ class PipelineReconciler:
             omitted_names(pipeline, self._reported()) if pipeline.lists_omitted else (),
             unreachable_webhook=webhook,
             kept_names=self._kept_names(source.key),
+            unlisted_kinds=self._unlisted_kinds(),
         )
         status = status_of(state)
         if status == source.status:
@@ -166,6 +172,7 @@ class PipelineReconciler:
             "status": {
                 "refusedRecords": None,
                 "omitted": None,
+                "unlistedKinds": None,
                 **status.model_dump(mode="json", by_alias=True, exclude_none=True),
             },
         }

@@ -66,6 +66,8 @@ class Outages:
         before = {state.pipeline: self.webhook_of(state.pipeline) for state in (old, blocked) if state is not None}
         if old is not None:
             self._pipelines[old.pipeline] -= Counter([old.webhook])
+            if not self._pipelines[old.pipeline]:
+                del self._pipelines[old.pipeline]
         if blocked is not None:
             self._blocked[host] = blocked
             self._pipelines.setdefault(blocked.pipeline, Counter())[blocked.webhook] += 1

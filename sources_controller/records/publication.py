@@ -251,7 +251,7 @@ class Publication:
             self._events.emit(SourceKey.parse(contributor), finding, "Publish")
 
     def _count(self, pipeline: Pipeline, action: str) -> None:
-        self._metrics.writes.labels(pipeline.full_name, action).inc()
+        self._metrics.count_write(pipeline.key, action)
 
 
 def _with_metadata(patch: JsonObject, more: JsonObject) -> JsonObject:

@@ -795,6 +795,13 @@ spec:
                 type: array
                 description: 'With preview or takeOver: why it leaves out names or values of its objects. Only the
                   first 500 are listed.'
+              unlistedKinds:
+                items:
+                  type: string
+                maxItems: 100
+                type: array
+                description: The kinds that the sources cannot list, as Kind.group. Deletions wait for them; absent
+                  if none.
             type: object
         required:
         - spec

@@ -1,4 +1,4 @@
-"""Finds the pipelines that give teams more than they need, or that fill a disposable quota for good."""
+"""Finds the pipelines that cannot delete, give teams more than they need, or fill a disposable quota for good."""
 
 from collections.abc import Iterator, Sequence
 
@@ -13,12 +13,14 @@ from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns._permitted_markers import read_permitted_markers
 from libdnsapi.api.externaldns._compatibility import PRIVATE_FIELDS_LEVEL, spell_level
+from libdnsapi.api.externaldns._unlisted import REPAIR, describe_wait
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield the warnings about all pipelines. A user who may not list them cannot change them either."""
     pipelines = list_readable_pipelines(cluster)
+    yield from _find_waiting_deletions(pipelines)
     yield from _find_low_levels(pipelines)
 
     keeping = [pipeline for pipeline in pipelines if pipeline.spec.policy not in (None, "sync")]
@@ -28,6 +30,15 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
     migrating = [pipeline for pipeline in pipelines if pipeline.spec.take_over is not None]
     if migrating:
         yield from _find_wide_permissions(migrating, list_if_served(cluster, Zone))
+
+
+def _find_waiting_deletions(pipelines: Sequence[Pipeline]) -> Iterator[Finding]:
+    kinds: set[str] = set()
+    for pipeline in pipelines:
+        kinds.update(pipeline.status.unlisted_kinds or ())
+    if kinds:
+        message = f"{describe_wait(sorted(kinds))}. {REPAIR}"
+        yield Finding("pipelines", ExplanationResult.WAIT, message, "reference/sources.md")
 
 
 def _find_low_levels(pipelines: Sequence[Pipeline]) -> Iterator[Finding]:

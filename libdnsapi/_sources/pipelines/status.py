@@ -17,6 +17,7 @@ from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._compatibility import OmittedName
+from libdnsapi.api.externaldns._unlisted import REPAIR, describe_wait
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -58,6 +59,8 @@ class PipelineState:
     omitted: tuple[OmittedName, ...] = ()
     unreachable_webhook: str = ""
     kept_names: tuple[str, ...] = ()
+    unlisted_kinds: tuple[str, ...] | None = ()
+    """The kinds that the sources cannot list. None while it is too early to tell."""
 
 
 def status_of(state: PipelineState) -> PipelineStatus:
@@ -75,6 +78,7 @@ def status_of(state: PipelineState) -> PipelineStatus:
         records=state.records,
         refused_records=state.refused or None,
         omitted=state.omitted or None,
+        unlisted_kinds=_list_awaited_kinds(state) or None,
         zones=zones,
         conditions=conditions,
     )
@@ -133,6 +137,15 @@ def _find_spec_problem(state: PipelineState) -> str | None:
     return state.refusal
 
 
+def _list_awaited_kinds(state: PipelineState) -> tuple[str, ...]:
+    """Return the kinds for which a pipeline's deletions wait."""
+    if state.pipeline.policy != "sync":
+        return ()
+    if state.unlisted_kinds is None:
+        return state.source.status.unlisted_kinds or ()
+    return state.unlisted_kinds
+
+
 def _list_notes(state: PipelineState, *, is_ready: bool) -> list[str]:
     """Return the notes that follow the message of the Ready condition."""
     notes = [
@@ -142,6 +155,8 @@ def _list_notes(state: PipelineState, *, is_ready: bool) -> list[str]:
         *without_address(state.kept_names),
         *skipped(state.skipped),
     ]
+    if kinds := _list_awaited_kinds(state):
+        notes.append(f"{describe_wait(kinds)}. {REPAIR}")
     # Without any Zone, a failed listing is the verdict itself.
     if state.pipeline.zones:
         if failed := _failed_listing(state):

@@ -483,6 +483,8 @@ class PipelineStatus(WireModel):
     """How many of its RecordSets the Zone or the provider refuses; absent if none."""
     omitted: tuple[OmittedName, ...] | None = Field(default=None, max_length=MAX_OMITTED)
     """With preview or takeOver: why it leaves out names or values of its objects. Only the first 500 are listed."""
+    unlisted_kinds: tuple[str, ...] | None = Field(default=None, max_length=100)
+    """The kinds that the sources cannot list, as Kind.group. Deletions wait for them; absent if none."""
 
 
 class DNSProvider(KubernetesObject):

@@ -30,6 +30,7 @@ def alert(name: str, severity: str, **labels: str) -> Labels:
 class Prometheus:
     """At the end of a `with` block, promtool checks all expectations against the chart's rules."""
 
+    left_out = LEFT_OUT
     interval = 30
     """Seconds between two scrapes. A story may change it before its first scrape."""
     provider = NAMES.metrics
@@ -39,7 +40,7 @@ class Prometheus:
 
     def __init__(self, rules: Path, folder: Path) -> None:
         groups = json.loads(rules.read_text())["groups"]
-        self._rules = [rule for group in groups for rule in group["rules"] if not LEFT_OUT.search(rule["expr"])]
+        self._rules = [rule for group in groups for rule in group["rules"] if not self.left_out.search(rule["expr"])]
         asked = " ".join(rule["expr"] for rule in self._rules)
         patterns = re.findall(r'__name__=~"([^"]+)"', asked)
         self._is_asked = cache(lambda name: name in asked or any(re.fullmatch(each, name) for each in patterns))

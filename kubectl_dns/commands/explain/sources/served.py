@@ -8,11 +8,14 @@ from kubectl_dns.commands.explain.sources import ignored
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
-from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import events, marks, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fine
 from kubectl_dns.shared.sources.reading import SourceReader
+from libdnsapi.api.advice import OPERATOR
+from libdnsapi.api.externaldns._unlisted import describe_wait
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, PIPELINE_ANNOTATION
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
@@ -59,6 +62,7 @@ def list_findings(
 
     if made_by := marks.pipeline(claim):
         yield _explain_pipeline(claim, made_by)
+        yield from _explain_waiting_deletions(claim, reader)
         sound = [request for request in own[:SHOWN] if not statuses.diagnose_object(request, reader).step.stops]
         yield from _explain_updates(sound, reader, verdicts)
 
@@ -119,3 +123,15 @@ def _explain_pipeline(claim: RecordSet, name: str) -> Finding:
         message = f"{name} made the RecordSet and was deleted, so the record gets no updates"
         return Finding(Step("pipeline", ExplanationResult.WARN, message, "PipelineDeleted"), advice("PipelineDeleted"))
     return Finding(Step("pipeline", ExplanationResult.OK, f"{name} made the RecordSet"))
+
+
+def _explain_waiting_deletions(claim: RecordSet, reader: SourceReader) -> Iterator[Finding]:
+    """Yield a warning if the RecordSet's pipeline says that its deletions wait. Not every user may read that."""
+    kind, _, path = claim.metadata.annotations[PIPELINE_ANNOTATION].partition("/")
+    namespace, _, name = path.rpartition("/")
+    resource = "clusterdnsproviders" if kind == "ClusterDNSProvider" else "dnsproviders"
+    for pipeline in reader.listed(EXTERNALDNS_GROUP, resource, namespace) or ():
+        kinds = pipeline.get("status", {}).get("unlistedKinds")
+        if kinds and pipeline["metadata"]["name"] == name:
+            step = Step("pipeline", ExplanationResult.WARN, describe_wait(kinds))
+            yield Finding(step, Action(OPERATOR, "Find the error in the sources' log, and repair its cause."))
