@@ -18,7 +18,16 @@ from libdnsapi.dns._endpoint_entries import digests
 from libdnsapi.dns._hostnames import canonical
 from sources_controller.objects import long_work
 from sources_controller.settings import SourcesSettings
-from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES, PREFIX, SERVICES, Document, World, load_balancer
+from tests.sources_controller.world import (
+    DNS_ENDPOINTS,
+    ENDPOINT_SLICES,
+    INGRESSES,
+    PREFIX,
+    SERVICES,
+    Document,
+    World,
+    load_balancer,
+)
 from tests.yardstick import Stopwatch, least_seconds
 
 LONG_LABEL = "".join(chr(0x4E00 + number) for number in range(240))
@@ -234,3 +243,19 @@ async def test_other_teams_pass_a_long_evaluation_and_its_own_team_does_not(
     moved = next(record_set for record_set in world.record_sets() if record_set["spec"]["name"] == "moves")
     assert moved["metadata"]["uid"] == uid
     assert moved["metadata"]["annotations"][CONTRIBUTORS_ANNOTATION] == "Ingress/apps/large"
+
+
+async def test_a_large_headless_service_publishes_its_members(world: World) -> None:
+    spec = {"type": "ClusterIP", "clusterIP": "None"}
+    head = metadata({"hostname": "db.example.com", "cloudflare-record-comment": "x" * LARGE_BYTES})
+    members = [{"addresses": [address(number)], "hostname": f"m{number}"} for number in range(2)]
+    labelled = {"name": "x", "namespace": "apps", "labels": {"kubernetes.io/service-name": "x"}}
+    world.put(SERVICES, {"metadata": head, "spec": spec})
+    world.put(ENDPOINT_SLICES, {"metadata": labelled, "addressType": "IPv4", "endpoints": members})
+    await world.start()
+
+    assert world.records() == {
+        "apps/db A": [address(0), address(1)],
+        "apps/m0.db A": [address(0)],
+        "apps/m1.db A": [address(1)],
+    }

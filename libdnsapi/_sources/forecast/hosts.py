@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from libdnsapi._sources.forecast.choices import with_choices
+from libdnsapi._sources.forecast.finding_index import FindingIndex
 from libdnsapi._sources.forecast.outcomes import (
     OTHER_CONTROLLER,
     UNKNOWN_ADDRESS,
@@ -134,10 +135,11 @@ class _Run:
         versions = table.in_use(evaluation)
         is_ignored = evaluation.metadata is not None and table.ignores(source, evaluation.metadata)
         metadata = evaluation.metadata or SourceMetadata()
+        index = FindingIndex(versions)
 
         for request, endpoints in group_requests([self._with_addresses(version) for version in versions]):
             if endpoints:
-                outcome = self._judge(request, endpoints, versions)
+                outcome = self._judge(request, endpoints, versions, index)
             elif request.name:
                 outcome = with_answer_of_others(request, self._plan(HostKey(source.namespace, request.name)))
             else:
@@ -153,10 +155,16 @@ class _Run:
             self.result.remarks[source] = list(_find_remarks(versions[0], table))
 
     def _judge(
-        self, request: Outcome, endpoints: Sequence[SourceEndpoint], versions: Sequence[SourceEvaluation]
+        self,
+        request: Outcome,
+        endpoints: Sequence[SourceEndpoint],
+        versions: Sequence[SourceEvaluation],
+        index: FindingIndex,
     ) -> Outcome:
         host = self._plan(HostKey(request.source.namespace, request.name))
-        outcome = judge_request(request, endpoints, versions, host, is_assumed=self._pipelines.real is None)
+        outcome = judge_request(
+            request, endpoints, versions, host, index=index, is_assumed=self._pipelines.real is None
+        )
         unread = self._objects.unread_inputs.get(request.source)
         if not (unread and outcome.fault and _needs_unread_input(outcome.fault.reason)):
             return outcome

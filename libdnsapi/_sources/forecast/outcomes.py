@@ -6,6 +6,7 @@ from enum import Enum, auto
 from itertools import chain, product
 from typing import NamedTuple
 
+from libdnsapi._sources.forecast.finding_index import FindingIndex
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.concerned_entries import concerned_entries
 from libdnsapi._sources.objects.endpoints import (
@@ -205,13 +206,14 @@ def _find_lacking(evaluation: SourceEvaluation, names: set[str]) -> Iterator[Out
 def _find_invalid_names(versions: Sequence[SourceEvaluation], named: set[int]) -> Iterator[Outcome]:
     """Yield a request for each name that is not valid. `named` are the entries that have a valid one."""
     source = versions[0].source
+    index = FindingIndex(versions[:1])
     for finding in dict.fromkeys(chain.from_iterable(version.findings for version in versions)):
         if finding.reason != INVALID_HOSTNAME or finding.entry in named:
             continue
         if finding.entry is None:
             yield Outcome(source, cause=finding, fault=finding)
             continue
-        of_entry = [other for other in versions[0].findings if other.entry == finding.entry]
+        of_entry = index.find(finding.entry)
         cause = next((other for other in of_entry if other.reason == "Unreadable"), finding)
         yield Outcome(source, entries=(finding.entry,), cause=cause, fault=cause)
 
@@ -222,10 +224,12 @@ def judge_request(
     versions: Sequence[SourceEvaluation],
     host: PlannedHost,
     *,
+    index: FindingIndex,
     is_assumed: bool,
 ) -> Outcome:
     """Return a request with its fate. With `is_assumed`, the pipelines are not the real ones."""
-    findings = list(dict.fromkeys(_find_findings(request, versions, host)))
+    of_object = index.find(*request.entries, request.name)
+    findings = list(dict.fromkeys((*of_object, *_find_findings_of_host(request, versions, host))))
     pipelines = host.table.candidates(request.source.namespace)
     gets_default_targets = any(pipeline.replaces_targets(endpoints[0]) for pipeline in pipelines)
     wanted = _select_wanted(request, host, any_address=gets_default_targets)
@@ -324,13 +328,9 @@ def _fits(request: Outcome, spec: JsonObject, *, any_address: bool) -> bool:
     return family(type_) == family(request.type) if any_address or not request.type else type_ == request.type
 
 
-def _find_findings(
+def _find_findings_of_host(
     request: Outcome, versions: Sequence[SourceEvaluation], host: PlannedHost
 ) -> Iterator[SourceFinding]:
-    for version in versions:
-        for finding in version.findings:
-            if finding.entry in request.entries or finding.subject.name == request.name:
-                yield finding
     for source, finding in host.findings:
         if source == request.source:
             at_name = replace(finding, subject=finding.subject._replace(name=request.name))

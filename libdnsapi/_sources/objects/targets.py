@@ -33,10 +33,13 @@ class Targets:
 
 def unite_targets(parts: Iterable[Targets]) -> Targets:
     """Return the union of many sets of targets. Unlike a chain of `|`, it sorts only once."""
+    distinct = list({id(part): part for part in parts}.values())
+    if len(distinct) == 1:
+        return distinct[0]
     ipv4: set[str] = set()
     ipv6: set[str] = set()
     names: set[str] = set()
-    for part in parts:
+    for part in distinct:
         ipv4.update(part.ipv4)
         ipv6.update(part.ipv6)
         names.update(part.names)

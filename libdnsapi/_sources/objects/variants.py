@@ -39,7 +39,8 @@ def with_variants(evaluate: Callable[[Reading], SourceEvaluation]) -> SourceEval
 def _has_invalid_name_or_target(evaluation: SourceEvaluation) -> bool:
     if evaluation.hold is not None and evaluation.hold.reason in _INVALID:
         return True
-    return any(finding.reason in _INVALID for finding in evaluation.findings)
+    # Missing targets are missing under all settings.
+    return any(finding.reason in _INVALID and not finding.lacks_targets for finding in evaluation.findings)
 
 
 def _find_added_endpoints(default: SourceEvaluation, compatible: SourceEvaluation) -> list[SourceEndpoint]:

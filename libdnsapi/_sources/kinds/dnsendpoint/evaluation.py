@@ -121,9 +121,15 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     evaluation = claimant.evaluation(tuple(endpoints), findings=tuple(findings), withheld=left_out)
     asked = tuple(Subject(canonical(entry.dns_name), entry.record_type, entry.set_identifier) for entry in entries)
     evaluation = replace(evaluation, entries=asked, keeping=keeping)
-    if any(map(_newer, entries)):
+    if any(map(_depends_on_reading, entries)):
         return replace(evaluation, varies_for=(COMPATIBLE,))
     return evaluation
+
+
+def _depends_on_reading(entry: EndpointEntry) -> bool:
+    """Return True if `spec.compatibility` changes an entry's properties, and no finding shows that."""
+    # An entry without targets gets no remarks, but a pipeline's default targets can publish it.
+    return bool(_newer(entry)) or (not entry.targets and _spell_out_properties(entry) != entry)
 
 
 def _may_have_lost_values(endpoint: SourceEndpoint, entry: EndpointEntry) -> bool:

@@ -36,8 +36,11 @@ def member_targets(view: ServiceView, names: tuple[str, ...]) -> dict[str, Targe
         return PODS_NOT_READ
     nodes = {node.metadata.name: node for node in view.nodes}
     by_hostname: dict[str, list[Targets]] = {}
+    # Many members can name one pod, whose annotation can be long.
+    pods = {member.pod: pod for member, pod in members}
+    declared = {name: _declared(pod) for name, pod in pods.items()}
     for member, pod in members:
-        targets = _declared(pod) or _published(view, member, nodes)
+        targets = declared[member.pod] or _published(view, member, nodes)
         if isinstance(targets, SourceHold):
             return targets
         hostname = (pod.spec.hostname if pod else "") or member.hostname or ""
