@@ -7,7 +7,7 @@ of the event loop, so the names of objects that changed together are counted ove
 """
 
 import asyncio
-from collections import defaultdict, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable
 
 from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
@@ -111,7 +111,11 @@ class Bulks:
         if self._names_so_far > AT_ONCE:
             bulk |= of_many_objects
         # One object or one pipeline can have many names too. They all come in one iteration.
-        if len(others) > AT_ONCE:
+        counts = Counter(changed[host] for host in others)
+        of_large_objects = {host for host in others if counts[changed[host]] > AT_ONCE}
+        bulk |= of_large_objects
+        # A single edit often arrives during the evaluation of a large object, and must not wait behind its names.
+        if len(others) - len(of_large_objects) > AT_ONCE:
             bulk |= others
         return bulk
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
 from tests.sources_controller.objects.sources import forbid
@@ -82,3 +83,17 @@ async def test_a_pipeline_whose_record_sets_are_being_made_is_written_every_othe
 
     assert len(world.records()) == BULK + 40
     assert writes(world, CLUSTER_DNS_PROVIDERS) - before <= 20 / 2 + 2
+
+
+async def test_an_edit_that_comes_together_with_an_object_of_many_names_goes_first(world: World) -> None:
+    many = ",".join(f"h{number}.example.com" for number in range(60))
+    world.put(GATEWAYS, gateway())
+    await world.start()
+
+    world.put(HTTP_ROUTES, http_route("large", annotations={"hostname": many}))
+    world.put(HTTP_ROUTES, http_route("small", "default", hosts=("www.example.com",)))
+    await world.settle()
+
+    created = sorted(world.api.keys(RECORD_SETS), key=lambda key: world.api.version(RECORD_SETS, key))
+    assert len(created) == 61
+    assert created[0].namespace == "default"
