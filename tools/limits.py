@@ -11,6 +11,7 @@ from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, L
 from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
 from libdnsapi._acme.placement import MAX_TOKENS
+from libdnsapi._sources.kinds.istio.evaluation import MOST_MISSING
 from libdnsapi._sources.objects import size_limits
 from libdnsapi._sources.objects.annotations import MOST_REPORTED
 from libdnsapi._sources.pipelines.status import MAX_ZONES
@@ -298,6 +299,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "likewise",
         ),
         Limit("its names times the pipelines in its annotations", f"{size_limits.MOST_PIPELINE_CHOICES:,}", "likewise"),
+        Limit("a route's names times its Gateways and refusing listeners", f"{size_limits.MOST_NAMES:,}", "likewise"),
         Limit(
             "entries of a DNSEndpoint, and those with a wrong form, name or type",
             f"{MOST_ENTRIES:,}, {MOST_MISTAKES:,}",
@@ -305,6 +307,9 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         ),
         Limit("invalid names or targets that are reported for one list", f"{MOST_REPORTED}", "the first are reported"),
         Limit("an object's findings of one reason, also in the metric", f"{MOST_OF_ONE_REASON:,}", "likewise"),
+        Limit(
+            "missing Gateways of a VirtualService with their own grace time", f"{MOST_MISSING}", "the rest share one"
+        ),
         Limit("the text of a Go template", _kibibytes(lexer.MAX_SOURCE), "the object says so in an Event"),
         Limit("parts of a template, and their depth", f"{parser.MAX_NODES:,}, {parser.MAX_DEPTH}", "likewise"),
         Limit("steps of one evaluation", f"{values.MAX_STEPS:,}", "likewise"),

@@ -189,10 +189,10 @@ def _load_balancer_addresses(size: int) -> Objects:
 # The Gateway API.
 
 
-def _gateway(name: str, address: str, protocol: str) -> Objects:
+def _gateway(name: str, address: str, protocol: str, listener_count: int) -> Objects:
     listeners = [
         {"name": f"l{number}", "port": 8000 + number, "protocol": protocol, "hostname": f"*.{UNSERVED}"}
-        for number in range(MOST_LISTENERS)
+        for number in range(listener_count)
     ]
     gateway = _object(GATEWAYS, name, {"gatewayClassName": "any", "listeners": listeners})
     return _with_status(gateway, {"addresses": [{"type": "IPAddress", "value": address}]})
@@ -209,9 +209,10 @@ def _route(names: int, parents: int) -> Objects:
 
 
 def _route_at_gateways(names: int, parents: int, protocol: str = "HTTP") -> Objects:
+    """Return a route and its Gateways. Only the first has all listeners, because the API server checks them slowly."""
     objects: Objects = []
     for number, address in enumerate(_addresses(parents)):
-        objects += _gateway(f"g{number}", address, protocol)
+        objects += _gateway(f"g{number}", address, protocol, MOST_LISTENERS if number == 0 else 1)
     return objects + _route(names, parents)
 
 
