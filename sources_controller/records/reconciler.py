@@ -99,7 +99,7 @@ class HostReconciler:
         self._is_problem = is_problem
         self._naming = naming
         self._keeps_addresses = keeps_addresses
-        self._reported: dict[HostKey, frozenset[SourceKey]] = {}
+        self._reported: dict[HostKey, tuple[SourceKey, ...]] = {}
 
     async def reconcile(self, key: HostKey) -> Result:
         """Plan a host name and write the changes. Deletions wait until all sources are read."""
@@ -222,16 +222,19 @@ class HostReconciler:
             if created is not None:
                 ages[contributor] = created
         has_previews = len(published) < len(existing)
+        endpoints = self._endpoints(key)
+        # Only a name that nobody here asks for can go to a rival. Hundreds of namespaces may share it.
+        is_asked_for = any(endpoint.reading is None for endpoint in endpoints)
         return HostSnapshot(
             host=key,
-            endpoints=self._endpoints(key),
+            endpoints=endpoints,
             table=table,
             existing=existing,
             unseen=unseen,
             ages=ages,
             complete=self._complete(),
             naming=self._naming,
-            rivals=self._rivals(key),
+            rivals=() if is_asked_for or not existing else self._rivals(key),
             keeps_addresses=self._keeps_addresses,
             written_members=self._written_members(existing),
             preview_owners=self._look_up(PREVIEW_OWNERS, key.hostname) if has_previews else (),
@@ -304,12 +307,12 @@ class HostReconciler:
         by_source: dict[SourceKey, list[SourceFinding]] = {}
         for source, finding in (*plan.findings, *refused):
             by_source.setdefault(source, []).append(finding)
-        for source in self._reported.pop(key, frozenset()) - by_source.keys():
+        for source in set(self._reported.pop(key, ())) - by_source.keys():
             self._events.tell(source, key.hostname, (), "Publish")
         for source, findings in by_source.items():
             self._events.tell(source, key.hostname, findings, "Publish")
         if by_source:
-            self._reported[key] = frozenset(by_source)
+            self._reported[key] = tuple(by_source)
 
     def _tell_recoveries(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
         """Report the end of a warning that changed no record, so that no new status will report it."""

@@ -36,7 +36,7 @@ class HostSnapshot:
     naming: str = ""
     waited: frozenset[Wait] = frozenset()
     rivals: tuple[RecordSet, ...] = ()
-    """Our RecordSets of this name in other namespaces whose objects still ask for it."""
+    """Our RecordSets of this name in other namespaces whose objects still ask for it, if none here does."""
     deleted: tuple[RecordSet, ...] = ()
     """Our former members whose records wait for their deletion."""
     keeps_addresses: bool = False
