@@ -1,7 +1,7 @@
 """Creates, updates and deletes one ZoneGrant."""
 
-from contextlib import suppress
 from dataclasses import dataclass
+from datetime import timedelta
 
 import structlog
 
@@ -15,6 +15,8 @@ from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 
 CLUSTER_ROLES = ResourceType("rbac.authorization.k8s.io", "v1", "ClusterRole", "clusterroles", namespaced=False)
+LOOK_AGAIN = timedelta(seconds=10)
+"""How long the cache gets to show a grant of which the API server says that it exists."""
 
 log = structlog.get_logger(__name__)
 
@@ -56,8 +58,10 @@ class GrantReconciler:
                 )
         elif spec.deletions is not None or self._has_room():
             body: JsonObject = {"metadata": await self._metadata(key), "spec": spec.to_json()}
-            with suppress(AlreadyExistsError):
+            try:
                 self.stored.observe(await self.client.create(ZONE_GRANTS, key.namespace, body))
+            except AlreadyExistsError:
+                return Result(requeue_after=LOOK_AGAIN)
         return Result()
 
     def _has_right_owner(self, grant: ZoneGrant) -> bool:

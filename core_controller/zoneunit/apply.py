@@ -33,6 +33,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.ledger.edits import UNTRACKED, EditLedger
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.runtime._absence import unless_gone
+from libdnsapi.runtime._admission import lacks_right
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, NotFoundError
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -233,6 +234,9 @@ class CoreApplier:
             raise
         except DnsapiError as error:
             self._caches.unwritable.note(action.resource, action.key, error, action.uid)
+            if lacks_right(error) and self._caches.unwritable.reason(action.resource, action.key, action.uid) is None:
+                # A refused write waits for its trial, which takes longer than a record waits for its successor.
+                raise ConflictError(409, "Conflict", str(error)) from error
             raise
         self._caches.unwritable.clear(action.resource, (action.key,))
         emit(self._recorder, action.events, self._caches.record_sets)

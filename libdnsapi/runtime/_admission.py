@@ -8,6 +8,8 @@ from libdnsapi.runtime.errors import ForbiddenError, KubernetesError
 _FAILED_CALL = re.compile(r'failed calling webhook "([a-z0-9.-]{1,253})"')
 """From `ErrCallingWebhook` in k8s.io/apiserver. The Status has no field that tells it from other internal errors."""
 _OBSTACLE = re.compile(r"""admission webhook "([a-z0-9.-]+)" denied|ValidatingAdmissionPolicy '[^']+'|\bquota: """)
+_NO_RIGHT = re.compile(r'User "[^"]*" cannot \w+ resource')
+"""From `responsewriters.Forbidden` in k8s.io/apiserver."""
 
 
 def unreachable_webhook(error: BaseException) -> str:
@@ -29,10 +31,15 @@ def find_obstacle(error: BaseException) -> str:
     return found[0] if found and not is_own_webhook(found[1] or "") else ""
 
 
+def lacks_right(error: BaseException) -> bool:
+    """Return True for the 403 of authorization, which an API server that is still starting also sends."""
+    return isinstance(error, ForbiddenError) and _NO_RIGHT.search(error.message) is not None
+
+
 def find_retry_group(error: BaseException) -> str:
     """Return a key for the refusals that may end together and without an event, or "" for any other error.
 
-    A 403 without a named cause is a missing right. An API server that is still starting also sends it, for a moment.
+    All 403s without a named cause form one group, because that is most often a missing right.
     """
     if isinstance(error, ForbiddenError) and not _OBSTACLE.search(error.message):
         return "rights"

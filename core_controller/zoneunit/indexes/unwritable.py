@@ -11,7 +11,7 @@ from datetime import timedelta
 from http import HTTPStatus
 
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
+from libdnsapi.runtime._admission import find_obstacle, lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -25,6 +25,8 @@ from libdnsapi.runtime.errors import (
 
 PATIENCE = timedelta(minutes=2)
 """How long errors other than refusals must last before a claim counts as unwritable."""
+PATIENCE_FOR_RIGHTS = timedelta(seconds=8)
+"""How long a right must be missing. An old record may go as soon as its successor counts as unwritable."""
 REMEMBERED = 1024
 """The maximum number of remembered claims. A forgotten one delays others by one pass."""
 _AWAY = frozenset({0, HTTPStatus.BAD_GATEWAY, HTTPStatus.SERVICE_UNAVAILABLE, HTTPStatus.GATEWAY_TIMEOUT})
@@ -72,7 +74,8 @@ class UnwritableClaims:
         since = old.since if old is not None and old.uid == uid else now
         webhook = unreachable_webhook(error)
         reason = f'it cannot call the webhook "{webhook}"' if webhook else find_obstacle(error) or error.reason
-        self._failures[where] = _Failure(uid, since, now, is_refusal(error), reason)
+        may_pass = lacks_right(error) and now - since < PATIENCE_FOR_RIGHTS.total_seconds()
+        self._failures[where] = _Failure(uid, since, now, is_refusal(error) and not may_pass, reason)
         if len(self._failures) > REMEMBERED:
             self._failures.popitem(last=False)
 

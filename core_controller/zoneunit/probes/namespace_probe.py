@@ -114,6 +114,9 @@ class NamespaceProbe:
         try:
             async with self._room:
                 webhook = await self._find_webhook(watch)
+                # One lost answer is no outage, which would postpone the deletions by minutes.
+                if webhook == UNNAMED and namespace not in self.unreachable:
+                    webhook = await self._find_webhook(watch)
         finally:
             del self._running[namespace]
         if webhook is None:
