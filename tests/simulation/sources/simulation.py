@@ -48,10 +48,17 @@ class SourcesSimulation(Simulation):
     """Begins with one pipeline, in one of the forms that `Pipeline` names."""
 
     def __init__(
-        self, provider: str, *, pipeline: str, policy: str = "sync", protected: bool = False, bulks: bool = False
+        self,
+        provider: str,
+        *,
+        pipeline: str,
+        policy: str = "sync",
+        protected: bool = False,
+        bulks: bool = False,
+        grants: bool = False,
     ) -> None:
         self.time = Stage(PROVIDERS[provider], bulks=bulks)
-        self.world = world = SourcesWorld(self.time)
+        self.world = world = SourcesWorld(self.time, grants=grants)
         self.platform, self.teams = Platform(world), Teams(world)
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import cache, partial
 
+from core_controller.grants.reconciler import CLUSTER_ROLES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.route53.identity import Route53Identity
@@ -25,6 +26,7 @@ from tests.simulation.world.process import Events, Process, assemble_core
 from tests.simulation.world.route53 import SimulatedRoute53, WatchedService
 from tests.simulation.world.world import Stage, World
 
+GRANTS_OWNER = "dnsapi-core"
 SETTINGS = SourcesSettings(source=("ingress", "gateway-httproute", "service", "crd"), pipeline_namespace=HOME)
 
 
@@ -48,7 +50,7 @@ class Account(SimulatedRoute53, IdentityAdapter[Route53Identity]):
 class SourcesWorld(World):
     """It begins with the parent's hosted zone and three processes. The guard has its usual limits."""
 
-    def __init__(self, stage: Stage) -> None:
+    def __init__(self, stage: Stage, *, grants: bool = False) -> None:
         self.provider, self.clock, self.run, self.wait = stage.provider, stage.clock, stage.run, stage.wait
         self.zone, self.child = zones = stage.zone, stage.child
         self.network, self.api, self.events = Network(self.clock, stage.counts), ApiServer(self.clock), Events()
@@ -60,7 +62,11 @@ class SourcesWorld(World):
         self.zone.create()
         self.api.seed(PROVIDERS, self.provider.document)
         engine = partial(_assemble_engine, Account(*(Calls(zone, self.network) for zone in zones)))
-        programs = {"core": assemble_core, "engine": engine, "sources": partial(add_sources, settings=SETTINGS)}
+        core = assemble_core
+        if grants:
+            self.api.seed(CLUSTER_ROLES, {"metadata": {"name": GRANTS_OWNER}})
+            core = partial(assemble_core, grants_owner=GRANTS_OWNER)
+        programs = {"core": core, "engine": engine, "sources": partial(add_sources, settings=SETTINGS)}
         self.processes = {
             route: Process(route, self.api, self.network, self.events, each) for route, each in programs.items()
         }

@@ -105,7 +105,18 @@ class Connection:
 
     def __getattr__(self, verb: str) -> Any:  # noqa: ANN401 — any method of the server
         method = getattr(self._server, verb)
-        return partial(self._write, method) if verb in WRITES else method
+        send = partial(self._write, method) if verb in WRITES else method
+        return partial(self._intercepted, verb, send) if self._network.intercept else send
+
+    async def _intercepted(
+        self, verb: str, send: Callable[..., Any], resource: ResourceType, *args: object, **kwargs: object
+    ) -> object:
+        words = [f"{self._route}:", verb, resource.plural]
+        if subresource := kwargs.get("subresource"):
+            words[-1] += f"/{subresource}"
+        if kwargs.get("dry_run"):
+            words.append("(dry run)")
+        return await self._network.intercept(" ".join(words), partial(send, resource, *args, **kwargs))
 
     async def _write(self, method: Callable[..., Any], resource: ResourceType, *args: object, **kwargs: Any) -> object:  # noqa: ANN401 — the options of any write
         """A dry run changes nothing, so accidents wait for the next real write."""
@@ -130,6 +141,8 @@ class Connection:
     async def watch(
         self, resource: ResourceType, *, resource_version: str, metadata_only: bool = False, **_: object
     ) -> AsyncGenerator[WatchEvent, None]:
+        if self._network.intercept:
+            await self._network.intercept(f"{self._route}: watch {resource.plural}", partial(asyncio.sleep, 0))
         start, stops = int(resource_version), self._server.stops
         self._server.check_watch(start)
         changes = self._server.changes[resource]

@@ -15,6 +15,8 @@ Route = Literal["core", "engine", "sources", "history", "read", "write"]
 """Writes of each process to the API server, those of histories apart; reads and writes at the provider."""
 Request = Callable[[], Awaitable[Any]]
 """Delivers a request and returns the answer."""
+Intercept = Callable[[str, Request], Awaitable[Any]]
+"""Gets the description of a request, such as `core: get zones`. It delivers the request, or answers by itself."""
 ONE_WAY = {"core": 0.01, "engine": 0.01, "sources": 0.01, "history": 0.01, "read": 0.05, "write": 0.05}
 
 
@@ -44,6 +46,8 @@ class Network:
         """When a write of the history failed."""
         self.late_until = -inf
         """When the last request without a sender arrives."""
+        self.intercept: Intercept | None = None
+        """Gets every request to the API server, also the reads and the start of each watch."""
         self._outages: list[tuple[float, float]] = []
 
     def out_of_order(self, seconds: float = 0) -> None:

@@ -108,6 +108,13 @@ class Process:
                 if found is None or int(found["metadata"]["resourceVersion"]) != informer.store.version(key):
                     yield f"{informer.resource.kind} {key}"
 
+    def uncached_objects(self) -> Iterator[str]:
+        """Yield the objects at the API server that the cache of their kind lacks."""
+        for informer in self._manager._informers:
+            for key in self._server.keys(informer.resource):
+                if key not in informer.store:
+                    yield f"{informer.resource.kind} {key}"
+
     def _start(self, delay: float) -> None:
         self.connection = Connection(self._server, self._network, self._route)
         self._task = self._network.clock.loop.create_task(self._run(self.connection, delay))
@@ -135,8 +142,8 @@ async def _open_no_port() -> None:
     """The virtual event loop has no sockets."""
 
 
-def assemble_core(manager: Manager) -> None:
-    add_zoneunit(_core_settings(), manager)
+def assemble_core(manager: Manager, grants_owner: str = "") -> None:
+    add_zoneunit(_core_settings().model_copy(update={"zone_grants_owner": grants_owner}), manager)
 
 
 def assemble_engine(

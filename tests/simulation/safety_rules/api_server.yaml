@@ -1,0 +1,25 @@
+# Wrong answers of an API server that is still starting
+- rule: A 404 removes no object from a cache unless a list lacks it
+  function: runtime._absence:confirm_gone
+  old: if not found
+  new: if True
+  provider: sources
+  story: test_a_false_404_does_not_cost_a_new_record_its_owner
+- rule: A 404 for a whole kind proves no absence
+  function: runtime._absence:confirm_gone
+  old: doubt = "the API server does not know its kind"
+  new: return
+  provider: sources
+  story: test_a_false_404_does_not_freeze_a_zone
+- rule: A 404 for a CRD counts only if its kind cannot be listed
+  function: runtime._definitions:read_definition
+  old: await _confirm_unserved(client, resource)
+  new: pass
+  provider: sources
+  story: test_a_false_404_for_a_crd_does_not_keep_a_deleted_record
+- rule: A 403 for a moment does not make a successor unwritable
+  function: core.indexes.unwritable:UnwritableClaims.note
+  old: ' and not may_pass'
+  new: ''
+  provider: sources
+  story: test_a_moment_without_rights_leaves_no_gap_in_a_hand_over
