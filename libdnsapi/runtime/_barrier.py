@@ -142,5 +142,7 @@ async def await_existing(cache: Follower[Any]) -> None:
     try:
         await cache._reflector._await_existing(cache.store.version, is_large=len(cache) > cache._large)
     except NotFoundError:
-        if not cache.optional:
+        # The objects of a kind go before its CRD. While the watch still shows some, the 404 may be false.
+        is_in_doubt = cache.installed and len(cache) > 0
+        if is_in_doubt or not cache.optional:
             raise

@@ -33,7 +33,8 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.runtime import rest
 from libdnsapi.runtime._absence import unless_gone
-from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime._admission import find_retry_group, unreachable_webhook
+from libdnsapi.runtime._isolation import TRIAL_PERIOD
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError, UnavailableError
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -111,16 +112,18 @@ class PipelineReconciler:
         if source is None or source.metadata.deleting:
             return Result()
         try:
-            await self._update(key, source)
+            next_look = await self._update(key, source)
         except UnavailableError as error:
             if not (webhook := unreachable_webhook(error)):
                 raise
             await self._report(source, self._tables.pipeline(source), None, None, webhook)
             return Result(requeue_after=WEBHOOK_RETRY)
-        return Result(requeue_after=CHECK)
+        return Result(requeue_after=next_look)
 
-    async def _update(self, key: ObjectKey, source: PipelineObject) -> None:
+    async def _update(self, key: ObjectKey, source: PipelineObject) -> timedelta:
+        """Write a pipeline's objects and status. Return when to do so again."""
         pipeline = self._tables.pipeline(source)
+        next_look = CHECK
         refusal = None
         taken = None
         is_valid = pipeline.problem is None and key not in self._tables.owner_conflicts
@@ -128,11 +131,13 @@ class PipelineReconciler:
             objects, taken = self._list_needed_objects(source, pipeline)
             stopped, why = self._stopped(source, pipeline)
             allowed = [wanted for wanted in objects if wanted.key.name not in stopped]
-            refusal = await self._manage(source, allowed) or why
+            refusal, next_look = await self._manage(source, allowed)
+            refusal = refusal or why
         if (refusal is not None) != (key in self._tables.refused):
             self._tables.refused ^= {key}
             self._rebuild()
         await self._report(source, pipeline, refusal, taken, self._blocked_by(key))
+        return next_look
 
     def _rebuild(self) -> None:
         changed = self._tables.rebuild()
@@ -229,19 +234,21 @@ class PipelineReconciler:
         stopped, why = stopped_zones(fresh, identity, skipped_zones(source, fresh, identity), wanted)
         return {zone_name(pipeline, zone) for zone in stopped}, why
 
-    async def _manage(self, source: PipelineObject, objects: list[ManagedObject]) -> str | None:
-        """Create the objects that a managed pipeline needs. Return what the API server refused."""
+    async def _manage(self, source: PipelineObject, objects: list[ManagedObject]) -> tuple[str | None, timedelta]:
+        """Create the objects that a managed pipeline needs. Return what was refused, and when to try again."""
         for wanted in objects:
             shown = f"{wanted.resource.kind} {wanted.key}"
             try:
                 # Two pipelines can inherit Zones of one class. The first one keeps the class.
                 if not await self._ensure(wanted) and not (wanted.is_kept and wanted.resource is not ZONES):
-                    return f"{shown} exists and was not made for this pipeline; it is left alone"
+                    return f"{shown} exists and was not made for this pipeline; it is left alone", CHECK
             except (ForbiddenError, InvalidError, NotFoundError) as error:
-                return f"{shown} cannot be made: {error.message}"
+                # No event shows that a right, a namespace or a kind has come.
+                may_pass = isinstance(error, NotFoundError) or find_retry_group(error)
+                return f"{shown} cannot be made: {error.message}", TRIAL_PERIOD if may_pass else CHECK
             if wanted.annotations.get(ALLOW_MARKER_ADOPTION_ANNOTATION):
                 self._permitted.setdefault(source.key, set()).add(wanted.key)
-        return None
+        return None, CHECK
 
     async def _end_take_over(self, pipeline: ObjectKey) -> None:
         """Remove the permissions to adopt, also from Zones whose pipeline is gone or no longer manages them."""

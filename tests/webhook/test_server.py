@@ -135,6 +135,14 @@ async def test_a_deletion_whose_owner_cannot_be_looked_up_is_refused(webhook: Ru
     assert "could not be checked" in str(response["status"])
 
 
+async def test_a_false_404_for_its_zone_does_not_let_a_ledger_be_deleted(webhook: Running) -> None:
+    webhook.server.seed(ZONES, zone())
+    usual = await webhook.review(f"{VALIDATE}zoneunit", deletion(zone_unit()))
+    webhook.server.fail(Fault(verb="get", resource=ZONES, error=refused(404, "NotFound")))
+    response = await webhook.review(f"{VALIDATE}zoneunit", deletion(zone_unit()))
+    assert (response["allowed"], response["status"]) == (False, usual["status"])
+
+
 async def test_a_used_provider_cannot_be_deleted(webhook: Running) -> None:
     webhook.server.seed(ZONES, zone())
     webhook.server.seed(RECORD_SETS, record_set())

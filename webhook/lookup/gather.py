@@ -1,6 +1,7 @@
 """Collects one snapshot for each review from the caches. Where old data could do harm, the API server is asked."""
 
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from dataclasses import replace
 
 from pydantic import ValidationError
@@ -209,11 +210,14 @@ class ClusterLookup:
         namespace, name = text_at(reference, "namespace") or review.namespace, text_at(reference, "name")
         if not name:
             return None
-        try:
+        with suppress(NotFoundError):
             raw = await self._client.get(resource, ObjectKey(namespace, name), metadata_only=True)
-        except NotFoundError:
-            return None
-        return PartialObject.model_validate_json(raw)
+            return PartialObject.model_validate_json(raw)
+        # The 404 may be false. Only a second one, for the whole kind, is taken for the removal of its CRD.
+        with suppress(NotFoundError):
+            for found in await self._client.named(resource, name, namespace=namespace):
+                return PartialObject.model_validate_json(found.raw)
+        return None
 
     def _leaving(self, review: Review) -> bool:
         """Return True if the namespace is being deleted.

@@ -23,3 +23,9 @@
   new: ''
   provider: sources
   story: test_a_moment_without_rights_leaves_no_gap_in_a_hand_over
+- rule: A 404 for a list does not open the barrier while the watch shows objects
+  function: runtime._barrier:await_existing
+  old: is_in_doubt or not
+  new: not
+  provider: sources
+  story: test_a_false_404_for_a_list_does_not_delete_the_name_of_a_route_whose_watch_is_behind

@@ -1,10 +1,12 @@
 """Single answers of the API server that once stopped a controller, or cost a record or its owner."""
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.testing.faults import Fault, refused
 from tests.simulation.single_answers.answers import REFUSALS, Case
 from tests.simulation.single_answers.sweep import play_case
 from tests.simulation.sources.simulation import SourcesSimulation
+from tests.sources_controller.world import HTTP_ROUTES
 
 
 def test_a_false_404_does_not_freeze_a_zone() -> None:
@@ -48,3 +50,24 @@ def test_a_right_that_stays_missing_is_reported_and_the_record_follows_when_it_i
         fault.times = 0
         s.time.wait(20)
         assert s.answer("www") == ["192.0.2.1"]
+
+
+def test_a_false_404_for_a_list_does_not_delete_the_name_of_a_route_whose_watch_is_behind() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("Ingress/team-a/web")
+        s.teams.apply("HTTPRoute/team-a/api", hosts="api")
+        s.time.wait(60)
+        s.machine.delay_watch("sources", "HTTPRoute", 30)
+        s.world.api.fail(Fault(refused(*REFUSALS["404"]), "list", HTTP_ROUTES))
+        s.teams.move("Ingress/team-a/web", "HTTPRoute/team-a/web")
+        s.time.wait(20)
+        assert s.answer("www") == ["192.0.2.1"]
+
+
+def test_a_managed_pipeline_makes_its_zone_soon_after_it_has_got_the_right() -> None:
+    with SourcesSimulation("route53", pipeline="managed") as s:
+        fault = s.world.api.fail(Fault(refused(*REFUSALS["403"]), "create", ZONES, times=1000))
+        s.time.wait(60)
+        fault.times = 0
+        s.time.wait(16)
+        assert len(s.world.api.keys(ZONES)) == 1
