@@ -1,7 +1,8 @@
 """The largest source objects that an API server stores, in the shapes that a generator can produce by accident.
 
-An object may have 1.5 MiB, and its annotations 256 KiB together. A pipeline serves example.com and none serves
-example.net. Most shapes with many valid names use the latter, because writing their RecordSets takes minutes.
+An object may have 1.5 MiB, and its annotations 256 KiB together. Some shapes end at a limit of the sources, because
+an object past it costs less. A pipeline serves example.com and none serves example.net.
+Most shapes with many valid names use the latter, because writing their RecordSets takes minutes.
 """
 
 import sys
@@ -176,7 +177,7 @@ def _tls_hosts(size: int) -> Objects:
 
 
 def _hosts_times_addresses(size: int) -> Objects:
-    """Return an Ingress behind every node of a large cluster. Each of its record sets alone would be valid."""
+    """Return an Ingress behind every node of a large cluster. Each record set alone would be valid."""
     spec = {"rules": [{"host": host} for host in _hosts(size, SERVED)]}
     return _with_status(_object(INGRESSES, "large", spec), _load_balancer(size // 150))
 
@@ -282,7 +283,7 @@ _ALL = (
     Shape("entries-for-one-name", 16_000, _entries_for_one_name),
     Shape("set-identifiers", 9_000, _set_identifiers),
     Shape("texts-of-one-entry", 100_000, _texts_of_one_entry),
-    Shape("tls-hosts", 70_000, _tls_hosts),
+    Shape("tls-hosts", MOST_NAMES - 1, _tls_hosts),
     Shape("hosts-times-addresses", 60_000, _hosts_times_addresses),
     Shape("load-balancer-addresses", 60_000, _load_balancer_addresses),
     Shape("route-names", 14_000, _route_names),
