@@ -89,6 +89,9 @@ def _drop_newcomers(
         return endpoints, []
     live_hosts = [record_set for record_set in live if target_of(record_set) is not None]
     holders = asking_for_host.intersection(group_by_source(live_hosts))
+    # The CNAME's object has gone, and another asks for one. A TXT that was kept out must not end the name's answers.
+    if not holders and live_hosts and not any(endpoint.type in ALIAS_TYPES for endpoint in endpoints):
+        holders = asking_for_host
     if not holders:
         return endpoints, []
 

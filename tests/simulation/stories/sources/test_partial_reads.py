@@ -43,7 +43,6 @@ def test_a_text_replaces_no_cname_while_routes_cannot_be_listed() -> None:
         s.time.wait(10)
         s.teams.move(WEB, ROUTE)
         assert after(s, 120)[0] == ANSWERS["host"]
-        s.teams.delete("DNSEndpoint/team-a/text")
 
 
 def test_a_record_with_an_unread_contributor_is_not_replaced() -> None:
