@@ -131,6 +131,10 @@ class Pipeline:
     of_other_providers: tuple[ObjectKey, ...] = ()
     """The Zones in `spec.zones.refs` that only the pipeline's type excludes."""
     _positions: dict[str, list[int]] = field(default_factory=dict, init=False, repr=False, compare=False)
+    _last_longest: dict[str, Mapping[Visibility, tuple[TargetZone, ...]]] = field(
+        init=False, repr=False, compare=False, default_factory=dict
+    )
+    """The last result of `longest_zones`, by name. One name can have thousands of endpoints, and each asks for it."""
 
     def __post_init__(self) -> None:
         """Index the Zones by domain, so that the work for a name does not grow with their number."""
@@ -229,13 +233,17 @@ class Pipeline:
         """Return the Zones that may get a name."""
         return tuple(dict.fromkeys(zone for zones in self.longest_zones(name).values() for zone in zones))
 
-    def longest_zones(self, name: str) -> dict[Visibility, tuple[TargetZone, ...]]:
+    def longest_zones(self, name: str) -> Mapping[Visibility, tuple[TargetZone, ...]]:
         """Return for each visibility the Zones with the longest domain that contains a name."""
+        if (known := self._last_longest.get(name)) is not None:
+            return known
         found = {}
         for visibility in self.visibilities:
             if fitting := self.zones_around(name, visibility):
                 longest = max(len(zone.domain) for zone in fitting)
                 found[visibility] = tuple(zone for zone in fitting if len(zone.domain) == longest)
+        self._last_longest.clear()
+        self._last_longest[name] = found
         return found
 
     def zones_around(self, name: str, visibility: Visibility) -> list[TargetZone]:

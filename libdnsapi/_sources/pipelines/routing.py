@@ -188,7 +188,7 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
 
     routings = [_placed(endpoint, pipeline) for pipeline in takers]
     routing = routings[0] if len(routings) == 1 else _joined(routings)
-    return replace(routing, unselected=tuple(unselected))
+    return replace(routing, unselected=tuple(unselected)) if unselected else routing
 
 
 def _report_ambiguity(name: str, pipelines: list[Pipeline]) -> SourceFinding:
