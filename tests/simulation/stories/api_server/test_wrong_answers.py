@@ -1,5 +1,7 @@
 """Single answers of the API server that once stopped a controller, or cost a record or its owner."""
 
+import pytest
+
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.testing.faults import Fault, refused
@@ -31,6 +33,11 @@ def test_a_moment_without_rights_leaves_no_gap_in_a_hand_over() -> None:
 
 def test_one_lost_answer_does_not_postpone_a_deletion() -> None:
     assert play_case(Case("protected deletion", "core: create recordsets (dry run)", "lost"))
+
+
+@pytest.mark.repetition
+def test_a_lost_intent_costs_a_protected_zone_only_a_second_count_of_the_deletion() -> None:
+    assert play_case(Case("protected deletion", "engine: replace zoneunits/status", "lost"))
 
 
 def test_a_grant_of_which_the_api_server_falsely_says_that_it_exists_is_created() -> None:
