@@ -41,6 +41,8 @@ NOT_READ = SourceHold(
 )
 LARGE_BYTES = 32 * 1024
 """An object of this size takes long enough to read that it gets special care."""
+LARGE_RELATED_BYTES = 256 * 1024
+"""The same for its Gateways or EndpointSlices together. Ordinary ones are larger than their objects."""
 
 
 class References(Protocol):
@@ -203,7 +205,7 @@ Detach = Callable[[T], Evaluate[T] | Parents[T]]
 class Adapter(Generic[T]):
     """One kind of source."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — what only some kinds have, by keyword
         self,
         watch: Watch[T],
         claimants: Claimants,
@@ -212,11 +214,13 @@ class Adapter(Generic[T]):
         *,
         legacy_ingress: bool = False,
         detach: Detach[T] | None = None,
+        count_related_bytes: Callable[[T], int] | None = None,
     ) -> None:
         """Set up one kind of source. No object is evaluated before the kinds in `needs` are completely listed.
 
         With `legacy_ingress`, the annotation `ingress` provides targets. `detach` reads all that one object needs from
         the caches, and returns an `evaluate` for it that can run in a thread, with the object's parents if it has any.
+        `count_related_bytes` returns the size of what `detach` would read.
         """
         self.kind = watch.kind.kind
         self.watched = watch.kind
@@ -224,6 +228,7 @@ class Adapter(Generic[T]):
         self._claimants = claimants
         self._evaluate = evaluate
         self._detach = detach
+        self._count_related_bytes = count_related_bytes
         self._needs = needs
         self._legacy_ingress = legacy_ingress
         self._large_heads: dict[ObjectKey, tuple[bytes, PartialObject]] = {}
@@ -267,8 +272,15 @@ class Adapter(Generic[T]):
         return self._prepare(key, lapsed, None)()
 
     def is_long_work(self, key: ObjectKey) -> bool:
-        """Return True if an object is large, and can be evaluated in a thread."""
-        return self._detach is not None and len(self._watch.raw(key) or b"") >= LARGE_BYTES
+        """Return True if an object or those that it needs are large, and it can be evaluated in a thread."""
+        if self._detach is None:
+            return False
+        if self._watch.count_bytes([key]) >= LARGE_BYTES:
+            return True
+        if self._count_related_bytes is None or self._watch.store is None:
+            return False
+        found = self._watch.store.fitting(key)
+        return found is not None and self._count_related_bytes(found) >= LARGE_RELATED_BYTES
 
     def prepare(self, key: ObjectKey, *, lapsed: Container[SourceHold]) -> Callable[[], SourceEvaluation | None]:
         """Read all that an object needs, and return the rest of `evaluate`. Only for one that `is_long_work`."""

@@ -105,6 +105,10 @@ class Watch(Generic[T]):
         """Return an object's bytes, as far as they are kept."""
         return self.store.raw(key) if self.store is not None else None
 
+    def count_bytes(self, keys: Iterable[ObjectKey]) -> int:
+        """Return the size of the objects with these keys together."""
+        return sum(len(self.raw(key) or b"") for key in keys)
+
     def keys(self) -> list[ObjectKey]:
         """Return the keys of all objects."""
         return self.store.keys() if self.store is not None else []

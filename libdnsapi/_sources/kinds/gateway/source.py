@@ -77,7 +77,12 @@ class _Routes:
             watch.on_seen(lambda: sources.evaluate_all(self._routes))
         sources.on_relabelled(lambda namespace: self._look_behind(BY_NAMESPACE, namespace))
         self.adapter = Adapter(
-            self._routes, sources.claimants, self._evaluate, needs=(self._gateways,), detach=self._detach
+            self._routes,
+            sources.claimants,
+            self._evaluate,
+            needs=(self._gateways,),
+            detach=self._detach,
+            count_related_bytes=self._count_parents_bytes,
         )
 
     def _gateway_changed(self, change: Change[Gateway]) -> None:
@@ -101,6 +106,10 @@ class _Routes:
     def _detach(self, route: GatewayRoute) -> Parents[GatewayRoute]:
         parents = self._find_parents(route)
         return Parents((*parents.gateways.values(), *parents.sets.found.values()), partial(_evaluate_at, parents))
+
+    def _count_parents_bytes(self, route: GatewayRoute) -> int:
+        of_gateways = self._gateways.count_bytes(parent_gateways(route))
+        return of_gateways + self._listener_sets.count_bytes(parent_listener_sets(route))
 
     def _find_parents(self, route: GatewayRoute) -> RouteParents:
         """Return the objects that decide where a route is attached."""

@@ -63,8 +63,13 @@ def virtual_services(sources: SourceWatches) -> Adapter[VirtualService]:
     def evaluate(claimant: Claimant, found: VirtualService, rules: Rules) -> SourceEvaluation:
         return detach(found).evaluate(sources.claimants, claimant, found, rules)
 
+    def count_bytes(found: VirtualService) -> int:
+        return lookup.gateways.count_bytes(set(found.gateway_keys))
+
     needs = (lookup.gateways, lookup.services)
-    return Adapter(routes, sources.claimants, evaluate, needs, legacy_ingress=True, detach=detach)
+    return Adapter(
+        routes, sources.claimants, evaluate, needs, legacy_ingress=True, detach=detach, count_related_bytes=count_bytes
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,7 +47,13 @@ class _Services:
         for watch in (self._slices, self._nodes):
             watch.on_seen(lambda: sources.evaluate_all(self._services))
         self._pods = Pods(sources, self._pod_changed, lambda: sources.evaluate_all(self._services))
-        self.adapter = Adapter(self._services, sources.claimants, self._evaluate, detach=self._detach)
+        self.adapter = Adapter(
+            self._services,
+            sources.claimants,
+            self._evaluate,
+            detach=self._detach,
+            count_related_bytes=self._count_members_bytes,
+        )
 
     def _slice_changed(self, change: Change[EndpointSlice]) -> None:
         """Queue the Service that a slice belongs or belonged to."""
@@ -89,6 +95,11 @@ class _Services:
             self._pods.ask(service.metadata.namespace)
             pods = self._pods.of(slices)
         return lambda claimant, _, rules: evaluate_service(ServiceView(claimant, service, slices, nodes, pods), rules)
+
+    def _count_members_bytes(self, service: KubernetesService) -> int:
+        if service.spec.cluster_ip != HEADLESS:
+            return 0
+        return self._slices.count_bytes(self._slices.by_index(BY_SERVICE, str(service.key)))
 
     def _read_members(
         self, service: KubernetesService
