@@ -1,14 +1,19 @@
 """The largest source objects that an API server stores, in the shapes that a generator can produce by accident.
 
-An object may have 1.5 MiB, and its annotations 256 KiB together. A pipeline serves example.com and none serves
-example.net. Most shapes with many valid names use the latter, because writing their RecordSets takes minutes.
+An object may have 1.5 MiB, and its annotations 256 KiB together. Some shapes end at a limit of the sources, because
+an object past it costs less. A pipeline serves example.com and none serves example.net.
+Most shapes with many valid names use the latter, because writing their RecordSets takes minutes.
 """
 
+import sys
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import timedelta
 
+from libdnsapi._sources.objects.size_limits import MOST_NAMES
 from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.testing.clock import settle
 from sources_controller.settings import KNOWN_SOURCES
 from tests.libdnsapi._sources.kinds.istio.istio_objects import ISTIO_GATEWAYS, VIRTUAL_SERVICES
 from tests.sources_controller.world import (
@@ -60,6 +65,15 @@ def world_for_shapes() -> World:
     world.zone(SERVED)
     world.cluster_provider("main", "example-com", config={ROUTING_POLICIES: "true"})
     return world
+
+
+async def take_in(world: World, objects: Objects) -> None:
+    """Store objects, and let the controller do all its work on them. Half a minute passes."""
+    for kind, document in objects:
+        world.put(kind, document)
+    for _ in range(30):
+        await settle(sys.maxsize)
+        await world.clock.advance(timedelta(seconds=1))
 
 
 def _object(kind: ResourceType, name: str, spec: Document, annotations: dict[str, str] | None = None) -> Objects:
@@ -148,6 +162,10 @@ def _long_labels(size: int) -> Objects:
     return _annotated_ingress({"hostname": ",".join(f"{label}{number}" for number in range(size))})
 
 
+def _international_names(size: int) -> Objects:
+    return _annotated_ingress({"hostname": ",".join(f"bü{number}.{UNSERVED}" for number in range(size))})
+
+
 def _deep_json(size: int) -> Objects:
     template = '{{ fromJson "' + "[" * size + "]" * size + '" }}'
     return _annotated_ingress({"target-from": f"ingresses.networking.k8s.io/large#{template}"})
@@ -159,9 +177,9 @@ def _tls_hosts(size: int) -> Objects:
 
 
 def _hosts_times_addresses(size: int) -> Objects:
-    """Return an Ingress behind every node of a large cluster. Each of its record sets alone would be valid."""
+    """Return an Ingress behind every node of a large cluster. Each record set alone would be valid."""
     spec = {"rules": [{"host": host} for host in _hosts(size, SERVED)]}
-    return _with_status(_object(INGRESSES, "large", spec), _load_balancer(size // 100))
+    return _with_status(_object(INGRESSES, "large", spec), _load_balancer(size // 150))
 
 
 def _load_balancer_addresses(size: int) -> Objects:
@@ -172,10 +190,10 @@ def _load_balancer_addresses(size: int) -> Objects:
 # The Gateway API.
 
 
-def _gateway(name: str, address: str, protocol: str) -> Objects:
+def _gateway(name: str, address: str, protocol: str, listener_count: int) -> Objects:
     listeners = [
         {"name": f"l{number}", "port": 8000 + number, "protocol": protocol, "hostname": f"*.{UNSERVED}"}
-        for number in range(MOST_LISTENERS)
+        for number in range(listener_count)
     ]
     gateway = _object(GATEWAYS, name, {"gatewayClassName": "any", "listeners": listeners})
     return _with_status(gateway, {"addresses": [{"type": "IPAddress", "value": address}]})
@@ -192,9 +210,10 @@ def _route(names: int, parents: int) -> Objects:
 
 
 def _route_at_gateways(names: int, parents: int, protocol: str = "HTTP") -> Objects:
+    """Return a route and its Gateways. Only the first has all listeners, because the API server checks them slowly."""
     objects: Objects = []
     for number, address in enumerate(_addresses(parents)):
-        objects += _gateway(f"g{number}", address, protocol)
+        objects += _gateway(f"g{number}", address, protocol, MOST_LISTENERS if number == 0 else 1)
     return objects + _route(names, parents)
 
 
@@ -259,18 +278,20 @@ _ALL = (
     Shape("names-times-targets", 8_500, _names_times_targets),
     Shape("long-annotation", 13_000, _long_annotation),
     Shape("long-labels", 360, _long_labels),
+    Shape("international-names", 11_500, _international_names),
     Shape("deep-json", 1_000, _deep_json),
     Shape("entries-for-one-name", 16_000, _entries_for_one_name),
     Shape("set-identifiers", 9_000, _set_identifiers),
     Shape("texts-of-one-entry", 100_000, _texts_of_one_entry),
-    Shape("tls-hosts", 70_000, _tls_hosts),
-    Shape("hosts-times-addresses", 40_000, _hosts_times_addresses),
-    Shape("load-balancer-addresses", 40_000, _load_balancer_addresses),
+    Shape("tls-hosts", MOST_NAMES - 1, _tls_hosts),
+    Shape("hosts-times-addresses", 60_000, _hosts_times_addresses),
+    Shape("load-balancer-addresses", 60_000, _load_balancer_addresses),
     Shape("route-names", 14_000, _route_names),
     Shape("route-names-times-parents", 14_000, _route_names_times_parents),
+    Shape("route-just-within-the-limit", MOST_NAMES // MOST_PARENTS, _route_names_times_parents),
     Shape("route-refused-by-listeners", 14_000, _route_refused_by_listeners),
     Shape("route-without-parents", 14_000, _route_without_parents),
-    Shape("istio-hosts-times-gateways", 70_000, _istio_hosts_times_gateways),
+    Shape("istio-hosts-times-gateways", MOST_NAMES, _istio_hosts_times_gateways),
     Shape("istio-missing-gateways", 80_000, _istio_missing_gateways),
     Shape("traefik-long-rule", 48_000, _traefik_long_rule),
     Shape("traefik-broken-rules", 38_000, _traefik_broken_rules),
