@@ -103,7 +103,7 @@ def _decide_role(
     """
     old = _follow_spec(snapshot, found)
     role = _note_changes(old, _read_role(snapshot, old, found), snapshot.now)
-    role = update_own_turn(snapshot, role)
+    role = update_own_turn(snapshot, role, found)
 
     spec = snapshot.unit.spec.zone.active_passive
     if spec is None or spec.group != role.group:

@@ -30,28 +30,24 @@ def note_new_ledger(snapshot: ZoneSnapshot) -> UnitState:
 
 
 def find_own_turn(snapshot: ZoneSnapshot, found: Sequence[RecordSet]) -> int:
-    """Return the turn that a ledger may take by itself after its first read of the record, or 0."""
+    """Return the turn that a new ledger would take after its first read, or 0. `update_own_turn` says if it may."""
     if not note_new_ledger(snapshot).new_ledger:
         return 0
     if not found:
         return FIRST_TURN
 
     named = ActiveLedger.parse(found)
-    own_name = snapshot.settings.cluster_name
-    # Clusters without a name would all take each other's place.
-    if named is None or not own_name or named.name != own_name:
-        return 0
-    return named.turn + 1
+    return named.turn + 1 if named else 0
 
 
-def update_own_turn(snapshot: ZoneSnapshot, role: StoredRole) -> StoredRole:
+def update_own_turn(snapshot: ZoneSnapshot, role: StoredRole, found: Sequence[RecordSet]) -> StoredRole:
     """Return the role without its own turn, unless that still holds."""
-    if not role.own_turn or _keeps_own_turn(snapshot, role):
+    if not role.own_turn or _keeps_own_turn(snapshot, role, found):
         return role
     return role.model_copy(update={"own_turn": 0})
 
 
-def _keeps_own_turn(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
+def _keeps_own_turn(snapshot: ZoneSnapshot, role: StoredRole, found: Sequence[RecordSet]) -> bool:
     # With Manual the pages go. Any that appear later may be a RecordSet's.
     if not snapshot.activates_itself:
         return False
@@ -59,7 +55,9 @@ def _keeps_own_turn(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
         return role.turn == role.own_turn
 
     # The record has changed since the first read: another ledger was faster, or it is unclear which one is active.
-    if role.own_turn != role.turn + 1 or role.active or role.is_unclear:
+    if role.own_turn != role.turn + 1 or role.is_unclear:
+        return False
+    if role.own_turn > FIRST_TURN and not _has_own_name(snapshot, found):
         return False
     # A person activates this ledger, and may have said no to some records.
     if role.activation_token in snapshot.confirmed_adoptions:
@@ -69,6 +67,16 @@ def _keeps_own_turn(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
         return False
     # This is a spare, or a cluster that has returned and got a new Zone from Git.
     return not snapshot.group_zones.has_passive
+
+
+def _has_own_name(snapshot: ZoneSnapshot, found: Sequence[RecordSet]) -> bool:
+    named = ActiveLedger.parse(found)
+    # If the record was deleted since the first read, nothing shows whether another ledger has taken the turn.
+    if named is None:
+        return False
+    own_name = snapshot.settings.cluster_name
+    # Clusters without a name would all take each other's place.
+    return bool(own_name) and named.name == own_name
 
 
 def _is_from_backup(snapshot: ZoneSnapshot) -> bool:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
+from libdnsapi.api._active_passive import Role
 from libdnsapi.api._waits import UNREAD_CAUSES, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns._active_passive import OtherActive
@@ -122,7 +123,7 @@ def assemble(
         waiting=work.waiting,
         open_names=work.open_names,
         read_again=work.read_again,
-        receipts=receipts if snapshot.role is not None and not snapshot.is_passive else None,
+        receipts=receipts if snapshot.role is not None and snapshot.role.effective is Role.ACTIVE else None,
     )
 
 
