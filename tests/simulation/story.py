@@ -13,6 +13,7 @@ from traceback import extract_tb
 from typing import Any
 
 from tests.simulation.acme.simulation import ChallengeSimulation
+from tests.simulation.active_passive.simulation import RebuildSimulation
 from tests.simulation.actors.contents import MORE_NAMES
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.dnssec.simulation import DnssecSimulation
@@ -103,6 +104,8 @@ class Story:
             return DnssecSimulation
         if "follower" in self.options:
             return PairSimulation
+        if "zones" in self.options:
+            return RebuildSimulation
         if "teams" in self.options:
             return ChallengeSimulation
         return SourcesSimulation if "pipeline" in self.options else Simulation
@@ -142,7 +145,8 @@ class Story:
 
     def _list_restore(self) -> list[Step]:
         """Half of a restore breaks promises for reasons of its own."""
-        return [each for each in self.steps if each.action.startswith(("etcd.", "backups."))]
+        parts = ("etcd.", "backups.", "operator.lose_cluster", "operator.install")
+        return [each for each in self.steps if each.action.startswith(parts)]
 
     def __str__(self) -> str:
         option = "".join(f", {name}={value!r}".replace("'", '"') for name, value in self.options.items() if value)

@@ -16,7 +16,7 @@ SEEDS = yaml.safe_load(Path(__file__).with_name("seeds.yaml").read_text())
 SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-together", "challenges", "sources-rebuilt"}
 """The kinds that reach most lines for their time."""
 PROVIDERS = {"route53", "rfc2136", "cloudflare", "google", "azure", "bridge"}
-FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "route53-groups"}
+FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "rebuilds", "route53-groups"}
 TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd"}
 IN_CI = PROVIDERS | FEATURES | TROUBLES
 """`make test-more` plays the first story of these kinds. Most safety rules without a saved story name one of them."""

@@ -1,6 +1,7 @@
 """The kinds of story: the usual one for each provider, and those about one subject. Several providers take turns."""
 
 from tests.simulation.acme.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
+from tests.simulation.active_passive.author import RebuildsAuthor
 from tests.simulation.authors import lists, policies, protection, short, unmanaged
 from tests.simulation.authors.active_passive import SwitchesAuthor
 from tests.simulation.authors.author import Author
@@ -115,6 +116,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
     "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
+    "rebuilds": (RebuildsAuthor.PROVIDERS, RebuildsAuthor),
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),

@@ -14,34 +14,35 @@ from tests.simulation.world.records import DOMAIN
 OTHER_DOMAIN = "example.org"
 
 
-def swapped(value: Any) -> Any:  # noqa: ANN401 — any argument, answer or object
+def swapped(value: Any, other: str = OTHER_DOMAIN) -> Any:  # noqa: ANN401 — any argument, answer or object
     """Exchange the two domains, so that a name in the leader's domain would be wrong at the follower."""
+    swap = partial(swapped, other=other)
     if isinstance(value, Completed):
-        return Completed(swapped(value.handles))
+        return Completed(swap(value.handles))
     if type(value) is str:
-        return DOMAIN.join(part.replace(DOMAIN, OTHER_DOMAIN) for part in value.split(OTHER_DOMAIN))
+        return DOMAIN.join(part.replace(DOMAIN, other) for part in value.split(other))
     if isinstance(value, Mapping):
-        return dict(map(swapped, value.items()))
+        return dict(map(swap, value.items()))
     if isinstance(value, list | tuple | AbstractSet):
-        return getattr(value, "_make", tuple)(map(swapped, value))
+        return getattr(value, "_make", tuple)(map(swap, value))
     if is_dataclass(value):
-        return replace(value, **{each.name: swapped(getattr(value, each.name)) for each in fields(value) if each.init})
+        return replace(value, **{each.name: swap(getattr(value, each.name)) for each in fields(value) if each.init})
     return value
 
 
 class OtherDomain:
     """The `Service` that the follower's engine calls."""
 
-    def __init__(self, connect: Callable[[], Service]) -> None:
+    def __init__(self, connect: Callable[[], Service], domain: str = OTHER_DOMAIN) -> None:
         self._inner = connect()
+        self._swap = partial(swapped, other=domain)
 
     def __getattr__(self, name: str) -> object:
         method = getattr(self._inner, name)
-        return partial(_call, method) if iscoroutinefunction(method) else lambda *args: method(*swapped(args))
+        return partial(self._call, method) if iscoroutinefunction(method) else lambda *args: method(*self._swap(args))
 
-
-async def _call(method: Callable[..., Any], *args: object, **kwargs: object) -> object:
-    try:
-        return swapped(await method(*swapped(args), **kwargs))
-    except ServiceError as error:
-        raise swapped(error) from None
+    async def _call(self, method: Callable[..., Any], *args: object, **kwargs: object) -> object:
+        try:
+            return self._swap(await method(*self._swap(args), **kwargs))
+        except ServiceError as error:
+            raise self._swap(error) from None

@@ -52,6 +52,9 @@ class Excuse(Enum):
     PUT_BACK_OF_VALUE = "At the bridge, a value that a stranger deletes during a failed edit looks like our damage."
     DELETED_BUT_SHOWN = "While reads lag, a deletion without an answer looks like one that never arrived."
     RESTORED_WITHOUT_ITEM = "A RecordSet that a backup tool restores without an item looks like a new one."
+    OUTDATED_RECEIPT = (
+        "Until the pages follow, a receipt fits a retained record, or a stranger's copy of the published one."
+    )
     ZONE_DENIED = "A zone that the provider denies for three minutes looks like a deleted one."
 
     # Third limit: the provider cannot do better.

@@ -30,15 +30,19 @@ LONGEST_RETRY = 30
 class Pipeline:
     """The one pipeline. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
 
-    def __init__(self, world: SourcesWorld, form: str, policy: str, *, protected: bool = False) -> None:
+    def __init__(
+        self, world: SourcesWorld, form: str, policy: str, *, protected: bool = False, rebuildable: bool = False
+    ) -> None:
         self._world, self._is_managed = world, form == "managed"
         self._resource = DNS_PROVIDERS if form == "tenant" else CLUSTER_DNS_PROVIDERS
         self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
         self._spec = {"type": "aws", "policy": policy, "config": {"aws-routing-policies": "true"}}
-        self._protection = {"protection": {}} if protected else {}
+        self._zone_fields = {"protection": {}} if protected else {}
+        if rebuildable:
+            self._zone_fields["activePassive"] = {"group": "main", "activation": "Automatic"}
         self._quotas = {}
         if self._is_managed:
-            self._spec |= self._protection
+            self._spec |= self._zone_fields
             self._spec["config"]["aws-account-id"] = ACCOUNT
             self._spec |= {"allowedNamespaces": SELECTOR, "allowedRecords": {"name": {"pattern": ".*"}}}
         else:
@@ -95,7 +99,7 @@ class Pipeline:
                 spec = {"domainName": zone.domain, "zoneClassRef": {"name": "public"}, "provider": PROVIDER}
                 spec |= {"allowedRecordSets": [allow()]}
                 spec |= {"adoption": {"hostedZoneId": zone.id}} if self._has_ids else {}
-                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._protection | self._quotas}
+                body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._zone_fields | self._quotas}
                 self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
 
     def confirm(self) -> None:

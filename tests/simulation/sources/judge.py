@@ -74,7 +74,8 @@ class SourcesJudge:
 
     @property
     def zones(self) -> dict[str, Served]:
-        return {each.domain: Served(each.name_servers, each.records) for each in self._zones if each.id}
+        existing = (zone for zone in self._zones if zone.id)
+        return {zone.domain: Served(zone.name_servers, _without_role(zone.records)) for zone in existing}
 
     def broken(self, promise: str, what: str) -> None:
         self._findings.append((promise, f"at {self.now:.2f} s, {what}"))
@@ -121,7 +122,7 @@ class SourcesJudge:
                 self._first_read.setdefault(record, self.now)
 
     def written(self, zone: Zone, write: Write) -> None:
-        before, after = set(write.before.values()), set(write.after.values())
+        before, after = set(_without_role(write.before).values()), set(_without_role(write.after).values())
         if not write.ours:
             self.strangers |= after - before
             return
@@ -256,6 +257,11 @@ class SourcesJudge:
     def _found(self, findings: Iterable[Finding]) -> None:
         for finding in findings:
             self.broken(*finding)
+
+
+def _without_role(records: Records) -> Records:
+    """The role's record and the pages of receipts have no RecordSet. The stories of the kind `rebuilds` judge them."""
+    return {id_: record for id_, record in records.items() if not record.key.name.startswith("_dnsapi-active-")}
 
 
 def _replaces(write: Write, record: Record) -> bool:

@@ -35,8 +35,11 @@ class Operator:
         self._backup = json.dumps({"items": saved}) if saved else ""
 
     def rebuild(self, *, zone_ids: bool = True) -> None:
+        self.lose_cluster()
+        self.install(zone_ids=zone_ids)
+
+    def install(self, *, zone_ids: bool = True) -> None:
         """Load the backup if there is one, and apply the manifests. Without `zone_ids`, Git does not name the zones."""
-        self._lose_cluster()
         self._platform.install_kinds()
         if self._backup:
             with TemporaryDirectory() as folder:
@@ -67,7 +70,7 @@ class Operator:
             if not self._tokens:
                 return
 
-    def _lose_cluster(self) -> None:
+    def lose_cluster(self) -> None:
         """Wait for calls that are on their way. From then on, another judge decides."""
         world, api, old = self._world, self._world.api, self._world.judge
         world.network.accidents.clear()

@@ -47,7 +47,7 @@ class Neighbour(Stranger):
 class SourcesSimulation(Simulation):
     """Begins with one pipeline, in one of the forms that `Pipeline` names."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the options of a story
         self,
         provider: str,
         *,
@@ -56,11 +56,12 @@ class SourcesSimulation(Simulation):
         protected: bool = False,
         bulks: bool = False,
         grants: bool = False,
+        rebuildable: bool = False,
     ) -> None:
         self.time = Stage(PROVIDERS[provider], bulks=bulks)
         self.world = world = SourcesWorld(self.time, grants=grants)
         self.platform, self.teams = Platform(world), Teams(world)
-        self.pipeline = Pipeline(world, pipeline, policy, protected=protected)
+        self.pipeline = Pipeline(world, pipeline, policy, protected=protected, rebuildable=rebuildable)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
         self.kept_records = KeptRecordsOwner(world)
         self.operator = Operator(world, self.time, (self.platform, self.pipeline, self.teams))

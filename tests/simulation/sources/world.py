@@ -98,4 +98,4 @@ def _assemble_engine(account: Account, manager: Manager) -> None:
 
 @cache
 def _engine_settings() -> Route53Settings:
-    return Route53Settings(_cli_parse_args=[], workers=2)
+    return Route53Settings(_cli_parse_args=[], workers=2, cluster_name="lab")
