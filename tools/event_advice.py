@@ -85,8 +85,7 @@ WARNINGS: dict[str, Advice] = {
         "[Add the field](active-passive.md#a-zone-without-the-field). If no other cluster is left, delete that record.",
     ),
     WarningReason.NOT_REBUILDABLE: Advice(
-        "The Zone has `activation: Automatic`, but a rebuilt cluster would not get all its names back. Records are "
-        "published as usual.",
+        "The Zone has `activation: Automatic`, but a rebuilt cluster would not get all its names back.",
         "Do what the message says. The most common cause is a missing `global.clusterName`.",
     ),
     WarningReason.HIDDEN_BY_DELEGATION: Advice(

@@ -160,7 +160,7 @@ def test_a_cluster_without_a_name_shows_its_warning(publish: Publish) -> None:
     running = publish(activePassive=AUTOMATIC)
 
     assert "NotRebuildable" in called("zones", "-A").out
-    assert "has the warning NotRebuildable" in findings.zones(running).message
+    assert "has the warning NotRebuildable: This cluster has no name" in findings.zones(running).message
 
 
 def test_plan_of_a_new_zone_cannot_tell_its_role_and_states_the_price(lost: Publishing) -> None:

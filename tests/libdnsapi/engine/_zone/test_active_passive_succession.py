@@ -1,5 +1,6 @@
 """Which ledger becomes active without a person, with `activation: Automatic`."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -56,6 +57,20 @@ async def test_only_the_same_name_succeeds(old_name: str, new_name: str) -> None
     new = await site.build("new", a("www", GREEN), name=new_name)
     assert (new.status.role, new.calls.writes) == ("Passive", 0)
     assert ("global.clusterName" in (new.status.rebuild_problem or "")) is (new_name == "")
+
+
+async def test_a_cluster_that_gets_its_name_late_fails_until_a_person_activates_it() -> None:
+    site, _ = await lose_cluster()
+    new = await site.build("new", a("www", GREEN), name="")
+    assert "kubectl dns activate" in new.status.rebuild_problem
+
+    new.settings = replace(new.settings, cluster_name="lab")
+    new.start()
+    await new.work()
+    assert (new.status.active, new.zone_condition()) == (None, "False ProviderConflict")
+    assert "did not take over at its start" in new.zone_message()
+    await new.activate()
+    assert (await site.values("www"), new.status.rebuild_problem) == ([GREEN], None)
 
 
 @pytest.mark.parametrize("first_field", [None, {"group": "prod"}])

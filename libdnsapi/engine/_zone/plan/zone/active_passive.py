@@ -247,12 +247,13 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
     role = Role.ACTIVE
     active = own_name or old.ledger
     predecessor = old.predecessor
+    is_replaced = False
     if named.ledger != old.ledger:
         role = Role.PASSIVE
         predecessor = named.ledger
         # With this cluster's name, the record is about an earlier ledger of this Zone, which no longer publishes.
         # But if this ledger was active itself, the other one is the rebuilt cluster.
-        is_replaced = snapshot.activates_itself and (old.role is Role.ACTIVE or old.active == own_name)
+        is_replaced = snapshot.activates_itself and (old.role is Role.ACTIVE or old.is_replaced)
         is_own_cluster = bool(own_name) and named.name == own_name and not is_replaced
         active = "" if is_own_cluster else named.title
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
@@ -262,7 +263,7 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         active = ""
     turn = max(old.turn, named.turn)
     news = {"role": role, "turn": turn, "active": active, "predecessor": predecessor, "is_unclear": False}
-    return old.model_copy(update=news)
+    return old.model_copy(update=news | {"is_replaced": is_replaced})
 
 
 def _as_unclear(role: StoredRole) -> StoredRole:

@@ -47,7 +47,8 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
     if role.is_unclear and not record.found:
         message = pause_message(snapshot, f"the TXT record {name} is not created")
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
-    return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, _describe_record(name, record, role))
+    message = _describe_record(name, record, role, is_automatic=snapshot.activates_itself)
+    return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, message)
 
 
 def _lacks_publisher(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
@@ -57,7 +58,7 @@ def _lacks_publisher(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
     return role.role is Role.PASSIVE and not role.active
 
 
-def _describe_record(name: str, record: ObservedActiveRecord, role: StoredRole) -> str:
+def _describe_record(name: str, record: ObservedActiveRecord, role: StoredRole, *, is_automatic: bool) -> str:
     """Return what is wrong with the record, and the next step."""
     named = ActiveLedger.parse(record.found or ())
     nobody = "No cluster is known to publish this Zone"
@@ -70,6 +71,11 @@ def _describe_record(name: str, record: ObservedActiveRecord, role: StoredRole) 
         return (
             f"Nothing is written here: the TXT record {name} went back from turn {role.turn} to turn {named.turn}, "
             f"and names cluster {named.title}. Run `kubectl dns activate` here. Then you can activate any cluster."
+        )
+    if named is not None and not role.is_unclear and is_automatic:
+        return (
+            f"{nobody}: the TXT record {name} belongs to another cluster of this name, and this one did not take over "
+            f"at its start. It may have got its name or the field later, or have a passive Zone. {_ACTIVATE}"
         )
     if named is not None and not role.is_unclear:
         return (

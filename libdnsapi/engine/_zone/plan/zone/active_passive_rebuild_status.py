@@ -14,6 +14,10 @@ _NO_NAME = (
     "This cluster has no name, so a rebuilt one would stay passive. Set the chart value global.clusterName, and use "
     "the same name for each rebuild."
 )
+_NO_NAME_AND_PASSIVE = (
+    "This cluster has no name, so it is passive. If it replaces a lost one, set the chart value global.clusterName to "
+    "that one's name, and then run `kubectl dns activate`."
+)
 _TRIES = 2
 
 
@@ -21,7 +25,10 @@ def report_rebuild(
     status: ActivePassiveStatus, snapshot: ZoneSnapshot, observation: Observation, survey: ReceiptSurvey | None
 ) -> ActivePassiveStatus:
     """Return the status with the fields of `activation: Automatic`."""
-    problem = None if snapshot.settings.cluster_name else _NO_NAME
+    problem = None
+    if not snapshot.settings.cluster_name:
+        has_stayed_passive = snapshot.is_passive and not (snapshot.role and snapshot.role.awaits_own_turn)
+        problem = _NO_NAME_AND_PASSIVE if has_stayed_passive else _NO_NAME
     if status.role != Role.ACTIVE:
         return status.model_copy(update={"rebuild_problem": problem})
 
