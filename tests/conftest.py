@@ -17,6 +17,7 @@ __all__ = ["only_loopback", "only_loopback_at_the_end", "plain_children"]
 # Pytest explains a failed assert only in test files, and in the modules that are named here.
 pytest.register_assert_rewrite(
     "tests.charts.rights",
+    "tests.dialects.active_passive_receipts",
     "tests.examples.provider",
     "tests.golden.provider_checks",
     "tests.golden.related_checks",

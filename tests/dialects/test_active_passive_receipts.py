@@ -1,0 +1,60 @@
+"""Each cloud's emulator keeps a full page of receipts. A rebuilt cluster finds the zone by its domain or by its id."""
+
+from pathlib import Path
+
+import pytest
+
+from azure_controller.dialect import DIALECT as AZURE
+from e2e.emulators.route53.launch import emulator
+from google_controller.dialect import DIALECT as GOOGLE
+from libdnsapi.testing.conformance import ProviderSetup
+from route53_controller.dialect import ROUTE53
+from route53_controller.service import Route53Service
+from tests.azure_controller import builders as azure
+from tests.cloudflare_controller import builders as cloudflare
+from tests.dialects.active_passive_receipts import check_full_page
+from tests.google_controller.builders import google
+from tests.route53_controller.aws.adapter import Adapter
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.repetition
+async def test_route53_keeps_a_full_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    with emulator(tmp_path) as remote:
+        remote.settings(insyncDelaySeconds=0, respellValues=True)
+        for service in ("ROUTE_53", "STS"):
+            monkeypatch.setenv(f"AWS_ENDPOINT_URL_{service}", remote.http)
+        monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
+        adapter = Adapter(remote)
+        try:
+            setup = ProviderSetup(ROUTE53, Route53Service(adapter.client()))
+            await check_full_page(setup, lambda zone_id: {"hostedZoneId": zone_id})
+        finally:
+            await adapter.connections.aclose()
+
+
+async def test_cloudflare_keeps_a_full_page() -> None:
+    emulated = cloudflare.without_sockets()
+    emulated.world.zones.clear()
+    emulated.world.respells = True
+    await check_full_page(ProviderSetup(cloudflare.DIALECT, emulated.service), lambda zone_id: {"zoneID": zone_id})
+
+
+@pytest.mark.repetition
+async def test_google_keeps_a_full_page() -> None:
+    async with google() as emulated:
+
+        def adopt_by_name(_zone_id: str) -> dict[str, str]:
+            (zone,) = emulated.world.zones.values()
+            return {"managedZone": zone.body["name"]}
+
+        await check_full_page(ProviderSetup(GOOGLE, emulated.service()), adopt_by_name)
+
+
+@pytest.mark.repetition
+async def test_azure_keeps_a_full_page_and_ignores_the_case_of_the_id() -> None:
+    emulated = azure.without_sockets()
+    emulated.world.zones.clear()
+    adoption = {"resourceID": emulated.zone.id.replace("dnszones", "dnsZones").replace("example.com", "Example.com")}
+    await check_full_page(ProviderSetup(AZURE, emulated.service), lambda _: adoption)
