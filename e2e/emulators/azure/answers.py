@@ -1,6 +1,10 @@
-"""The public zones as the DNS port serves them. Aliases and TXT, SRV and CAA records are left out."""
+"""The public zones as the DNS port serves them. Aliases, SRV and CAA records are left out."""
 
 from collections.abc import Iterator
+
+import dns.rdataclass
+import dns.rdatatype
+import dns.rdtypes.ANY.TXT
 
 from e2e.emulators.azure.records import PUBLIC
 from e2e.emulators.azure.world import World, Zone
@@ -30,3 +34,9 @@ def _list_records(zone: Zone) -> Iterator[tuple[str, str, int, str]]:
         found = properties.get(PUBLIC.get(type_, "SOARecord"), []) if type_ in _FORMS else []
         for record in found if isinstance(found, list) else [found]:
             yield properties["fqdn"], type_, properties["TTL"], _FORMS[type_].format_map(record)
+        for record in properties.get("TXTRecords", ()):
+            yield properties["fqdn"], type_, properties["TTL"], " ".join(map(_quote, record["value"]))
+
+
+def _quote(text: str) -> str:
+    return dns.rdtypes.ANY.TXT.TXT(dns.rdataclass.IN, dns.rdatatype.TXT, [text.encode()]).to_text()

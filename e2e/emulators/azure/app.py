@@ -53,11 +53,19 @@ def create_app(world: World) -> web.Application:
         zones = [{**zone.body(), "recordSets": list(zone.sets.values())} for zone in world.zones.values()]
         return web.json_response({"zones": zones, "calls": world.calls})
 
+    async def put_address(request: web.Request) -> web.Response:
+        """Write an A record into a public zone, as a stranger would."""
+        given = await request.json()
+        zone = world.zones[given["domain"], False]
+        zone.store(given["host"], "A", {"TTL": 60, "ARecords": [{"ipv4Address": given["address"]}]})
+        return web.json_response({})
+
     app = web.Application()
     app.router.add_route("*", "/subscriptions/{path:.*}", api)
     app.router.add_post("/{tenant}/oauth2/v2.0/token", entra)
     app.router.add_get("/metadata/identity/oauth2/token", node)
     app.router.add_get("/_control/state", state)
+    app.router.add_post("/_control/addresses", put_address)
     return app
 
 

@@ -30,10 +30,19 @@ def create_app(world: World) -> web.Application:
     async def add_zone(request: web.Request) -> web.Response:
         return web.json_response(world.add_zone(**await request.json()).body)
 
+    async def put_address(request: web.Request) -> web.Response:
+        """Write an A record as a stranger would."""
+        given = await request.json()
+        (zone,) = (zone for zone in world.zones.values() if zone.body["dnsName"] == f"{given['domain']}.")
+        name = f"{given['host']}.{given['domain']}."
+        zone.record_sets[name, "A"] = {"name": name, "type": "A", "ttl": 60, "rrdatas": [given["address"]]}
+        return web.json_response({})
+
     app = web.Application(client_max_size=16 * 1024**2)
     app.router.add_route("*", f"{ROOT}/{{path:.*}}", respond)
     app.router.add_get("/_control/state", state)
     app.router.add_post("/_control/zones", add_zone)
+    app.router.add_post("/_control/addresses", put_address)
     add_tokens(app, world)
     return app
 
