@@ -96,7 +96,7 @@ judge-bind: $(VENV)
 	$(call say,a resolver judges the commands on BIND)
 	@$(FOLLOWERS) e2e/followers/test_judge.py
 
-replacement: $(VENV) ## two clusters replace each other at five providers, also with suspended and killed controllers
+replacement: $(VENV) ## two clusters switch, or one is rebuilt, at five providers; needs the history of the checkout
 	$(call say,active and passive clusters)
 	@unset CERT_MANAGER; mkdir -p .local && $(GUARDED) $(PYTEST) $(E2E_ARGS) e2e/active_passive
 

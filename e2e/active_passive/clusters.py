@@ -39,7 +39,7 @@ class Cluster:
         self.name, self.stack, self.kube = name, stack, stack.kube()
         folder, file = stack.layout.directory.parent, stack.layout.directory / "values.json"
         self.shell = Reader(folder / "kubeconfig", folder)
-        self._rendered = charts.render(values.read(file), file)
+        self._rendered = charts.render(values.read(file), file, stack.runner.source)
 
     def add(self, service: Service, options: Mapping[str, str] | None = None, **variables: str) -> None:
         """Start a further service of the chart, unless it runs. `options` replace the chart's."""
@@ -57,6 +57,15 @@ class Cluster:
             self.stack = replace(self.stack, runner=runner)
         runner.start(service)
         await_service(runner, service)
+
+    def restart(self, service: Service, cluster_name: str) -> None:
+        """Start a controller again, as after an upgrade of the chart with this `global.clusterName`."""
+        runner = self.stack.runner
+        arguments = replaced(runner.chart_arguments[service.name], {"--cluster-name": cluster_name})
+        runner = replace(runner, chart_arguments={**runner.chart_arguments, service.name: arguments})
+        self.stack = replace(self.stack, runner=runner)
+        daemons.stop_recorded(service.name, self.stack.layout.pids)
+        self.add(service)
 
     @contextmanager
     def suspend(self, services: Sequence[Service]) -> Iterator[None]:
@@ -86,7 +95,7 @@ class Pair(NamedTuple):
 
 @contextmanager
 def run_pair(directory: Path, say: Say, chosen: Document, *, keep: bool = False) -> Iterator[Pair]:
-    """Run two new clusters with these chart values. With `keep`, they outlive the block."""
+    """Run two new clusters with these chart values, which may name them. With `keep`, they outlive the block."""
     for name in (BLUE, GREEN):
         Stack.down(directory / name)
     with ExitStack() as started:
@@ -95,15 +104,28 @@ def run_pair(directory: Path, say: Say, chosen: Document, *, keep: bool = False)
             say(f"starting the cluster {name}")
             if not keep:
                 started.callback(Stack.down, directory / name)
-            stack = up(directory / name, say, beside=beside, chosen=chosen | {"global": {"clusterName": name}})
+            stack = up(directory / name, say, beside=beside, chosen={"global": {"clusterName": name}} | chosen)
             clusters[name] = Cluster(name, stack)
             started.enter_context(closing(clusters[name].kube))
         pair = Pair(**clusters)
-        _write_kubeconfig(pair)
+        write_kubeconfig(pair)
         yield pair
 
 
-def _write_kubeconfig(pair: Pair) -> None:
+@contextmanager
+def run_beside(first: Cluster, name: str, chosen: Document) -> Iterator[Cluster]:
+    """Run a further new cluster that uses the emulators of the first."""
+    home = first.stack.layout.directory
+    directory = home.parent / name
+    try:
+        cluster = Cluster(name, up(directory, print, beside=home, chosen=chosen))
+        with closing(cluster.kube):
+            yield cluster
+    finally:
+        Stack.down(directory)
+
+
+def write_kubeconfig(pair: Pair) -> None:
     """Set no current context, so that a command that loses its --context fails."""
     merged: Document = {"apiVersion": "v1", "kind": "Config", "clusters": [], "users": [], "contexts": []}
     for cluster in pair:

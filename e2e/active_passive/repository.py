@@ -50,10 +50,14 @@ class Domain:
         spec = {"rules": [{"host": name}]}
         return sources.document("networking.k8s.io/v1", "Ingress", self.team, name, spec, ttl=str(self.ttl))
 
-    def build_mx(self, preference: int = 10) -> Document:
-        """Return the MX of the apex."""
+    def build_mx(self, preference: int = 10, namespace: str = "") -> Document:
+        """Return the MX of the apex, by default as the team's."""
         body = {"records": [{"preference": preference, "exchange": "mail.example.net"}]}
-        return self._build_record(self.team, "@", "MX", body)
+        return self._build_record(namespace or self.team, "@", "MX", body)
+
+    def build_address(self, host: str, address: str) -> Document:
+        """Return a team's hand-written A RecordSet."""
+        return self._build_record(self.team, host, "A", {"addresses": [address]})
 
     def build_delegation(self, child: "Domain") -> Document:
         """Return the NS RecordSet for a child Zone."""
