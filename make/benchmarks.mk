@@ -3,7 +3,7 @@
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
-.PHONY: bench-teams bench-first-address bench-switch bench-namespaces bench-preview bench-large-objects
+.PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-large-objects
 
 N ?= 10000
 ZONES ?= 200
@@ -23,6 +23,9 @@ bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTE
 
 bench-switch: $(VENV) ## NAMES=1000 move to another cluster, beside a failover within one; RUNS=3; JSON lines
 	@$(PY) -m benchmarks.active_passive $(call given,NAMES,names) $(call given,RUNS,runs)
+
+bench-rebuild: $(VENV) ## a rebuilt cluster takes NAMES=1000 Ingresses back, beside failovers within one; RUNS=1; JSON lines
+	@$(PY) -m benchmarks.active_passive_rebuild $(call given,NAMES,names) $(call given,RUNS,runs)
 
 bench-first-address: $(VENV) ## 1,000 routes get their first address; RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.first_address $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns)
