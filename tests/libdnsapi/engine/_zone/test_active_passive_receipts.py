@@ -78,6 +78,17 @@ async def test_a_left_over_keeps_its_receipt_through_rebuilds_until_it_changes()
     assert (third.marked(), third.status.left_over) == ({"www", "late"}, None)
 
 
+async def test_a_record_is_no_left_over_from_the_moment_of_its_takeover() -> None:
+    site = RebuiltSite()
+    await site.build("old", a("www"), a("gone"))
+    new = await site.prepare("new")
+    await new.step()
+    assert new.status.left_over == 2
+    await new.set_items(a("www"))
+    await new.step()
+    assert new.status.left_over == 1
+
+
 @pytest.mark.parametrize("rebuilds", [0, 1])
 async def test_a_retained_record_loses_its_receipt(rebuilds: int) -> None:
     site = RebuiltSite()

@@ -5,6 +5,7 @@ confirmation after a rebuild. So they need no stored intent.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from libdnsapi.api._active_passive import Role
@@ -121,12 +122,20 @@ def _update_survey(
         begins_to_write = writes_now and bool(old.changes)
         if snapshot.now < due_at and not begins_to_write:
             work.wake_at = earliest(work.wake_at, due_at)
-            return old
+            return _drop_taken_records(old, work)
 
     own = _list_own_receipts(snapshot, role) if snapshot.activates_itself else frozenset[bytes]()
     inherited, left_over = _list_unspent_receipts(snapshot, observation, work)
     changes, omitted = list_page_changes(snapshot, pages, own=own, inherited=inherited - own)
     return ReceiptSurvey(snapshot.now, rules, basis, changes, left_over, omitted)
+
+
+def _drop_taken_records(survey: ReceiptSurvey, work: ZoneWork) -> ReceiptSurvey:
+    """Return an old survey without the left-overs that have got an owner since, so that the status is true at once."""
+    if not survey.left_over:
+        return survey
+    unowned = {record_set.key for record_set in work.unowned or ()}
+    return replace(survey, left_over=survey.left_over & unowned)
 
 
 def _list_own_receipts(snapshot: ZoneSnapshot, role: StoredRole) -> frozenset[bytes]:
