@@ -275,7 +275,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "ObjectTooLarge": Advice(
         f"The object is past a [limit](limits.md#sources). {_KEPT}",
-        "Correct what the message names, or divide the names among several objects.",
+        "Reduce what the message counts. Too many names can be divided among several objects.",
     ),
     "EvaluationFailed": Advice("The sources have a bug.", "Report it with the log lines that have the object's name."),
 }

@@ -167,6 +167,7 @@ def test_an_entry_is_checked_without_its_event(type_: str, target: str, is_valid
         ([event("NotSelected", NAME), event("RecordSetCreated", "A new.web", 1)], False),
         ([event("IngressWithoutAddress", NAME)], False),
         ([event("InvalidTTL", "ttl is wrong")], False),
+        ([event("ObjectTooLarge", "the object asks for more than 50,000 names")], False),
         ([event("NotSelected", NAME, by="another-controller")], False),
     ],
 )

@@ -446,7 +446,7 @@ OF_OBJECTS = {
     "the object has too many names and pipelines": Story(
         "ObjectTooLarge",
         [ingress(HOST, ADDRESS, hostname=MANY_NAMES, provider=MANY_NAMES)],
-        "Correct what the message names",
+        "Reduce what the message counts",
         [ingress(HOST, ADDRESS)],
     ),
 }
