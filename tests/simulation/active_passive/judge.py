@@ -34,7 +34,8 @@ class RebuildJudge:
         """When a cluster last wrote a record, or an object."""
         self.disturbed_at = -inf
         """When a stranger last wrote the role's record or a page."""
-        self._programmed: dict[Ledger, set[tuple[Key, str]]] = {}
+        self._programmed: dict[Ledger, set[tuple[Key, str, int]]] = {}
+        """The record set, namespace and generation of each entry that is Programmed."""
         self._findings: list[Finding] = []
 
     @property
@@ -151,9 +152,8 @@ class RebuildJudge:
             self.publications.add(ledger, key, content(record for record in after if record not in self.strangers))
             return
         is_asked_for = any(asked == key for asked, _ in ledger.asked_deletions)
-        is_withdrawn = key in ledger.owned and self.provider.has_ids and bool(ledger.list_namespaces(key))
         is_replaced = bool(successors) and key not in ledger.owned
-        if not (is_asked_for or is_replaced or is_withdrawn or key.name in ledger.confirmed_names):
+        if not (is_asked_for or is_replaced or key.name in ledger.confirmed_names):
             yield ASKED, f"{ledger} deleted {key}"
         # At Azure, a deletion is undone if its successor is refused.
         if self.provider.dialect.traits.atomic:
@@ -213,11 +213,12 @@ class RebuildJudge:
         programmed = set()
         for item, entry in items:
             if is_programmed(entry) and not entry.get("deletionCompleted") and not item.get("deletionRequested"):
-                programmed.add((key_of(item), item["recordSetNamespace"]))
+                programmed.add((key_of(item), item["recordSetNamespace"], entry.get("observedGeneration", 0)))
         # The entries of a backup are about the lost cluster.
         is_loaded = ledger.is_from_backup and not ledger.zone
-        for key, namespace in () if is_loaded else sorted(programmed - self._programmed.get(ledger, set())):
-            self._claim(ledger, key, namespace)
+        if not is_loaded:
+            for key, namespace, _ in sorted(programmed - self._programmed.get(ledger, set())):
+                self._claim(ledger, key, namespace)
         self._programmed[ledger] = programmed
 
         wanted = {key_of(item) for item, _ in items}

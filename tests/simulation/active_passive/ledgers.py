@@ -39,6 +39,9 @@ class Read:
     shown: Records
     names: Container[str] | None
 
+    def shows(self, name: str) -> bool:
+        return self.names is None or name in self.names
+
 
 class Ledger:
     """One Zone in one cluster. The judge keeps its conclusions about it here too."""
@@ -153,7 +156,7 @@ class Ledger:
     def find_read(self, name: str, time: float) -> Read | None:
         """Return the last read that showed a name before this time."""
         for read in reversed(self.reads):
-            if read.time <= time and (read.names is None or name in read.names):
+            if read.time <= time and read.shows(name):
                 return read
         return None
 

@@ -1,10 +1,9 @@
 """What must be true of one zone when all clusters are at rest."""
 
 from collections.abc import Iterator
-from math import inf
 
 from tests.simulation.active_passive.judge import RebuildJudge
-from tests.simulation.active_passive.ledgers import Ledger, is_programmed, read_role
+from tests.simulation.active_passive.ledgers import ROLE_KEY, Ledger, is_programmed, read_role
 from tests.simulation.active_passive.roles import is_page
 from tests.simulation.judge.active_passive_statuses import TRUE
 from tests.simulation.judge.answers import HOST_TYPES
@@ -42,14 +41,14 @@ def _check_passive(judge: RebuildJudge, ledger: Ledger) -> Iterator[Finding]:
     if marked and ledger.status.get("role") == "Passive":
         yield TRUE, f"{ledger} is passive, and marks {sorted(marked)} as left over"
 
-    # Of two clusters that start together, either may win. A Zone that is passive keeps its whole group passive.
-    has_rival = any(ledger.created_at < other.named_at < inf for other in judge.ledgers)
+    # A record that changes after the first read ends the chance. A Zone that is passive keeps its whole group passive.
+    present = at(judge.zone.records, ROLE_KEY)
+    has_seen_change = any(at(read.shown, ROLE_KEY) != present for read in ledger.reads if read.shows(ROLE_KEY.name))
     has_passive_sibling = any(other is not ledger and other.status.get("role") != "Active" for other in ledger.siblings)
     named = read_role(judge.zone.records)
     is_new = ledger.was_always_automatic and not ledger.is_from_backup
     has_the_name = not named.ledger or (ledger.cluster_name and named.cluster == ledger.cluster_name)
-    is_undisturbed = not has_rival and not has_passive_sibling and judge.disturbed_at < ledger.created_at
-    if is_new and has_the_name and is_undisturbed:
+    if is_new and has_the_name and not has_seen_change and not has_passive_sibling:
         yield BACK, f"{ledger} has not made itself active"
 
 
@@ -60,6 +59,10 @@ def _check_claim(judge: RebuildJudge, ledger: Ledger, claim: Document) -> Iterat
             yield TRUE, f"{_name(claim)} is Programmed, and the provider has {at(judge.zone.records, key)}"
         return
     if condition(status, "Accepted")["status"] != "True" or "deletionTimestamp" in claim["metadata"]:
+        return
+
+    # A refusal is final until the next edit.
+    if key.name in judge.zone.refuses and condition(status, "Programmed")["reason"] == "ProviderInvalidRequest":
         return
 
     at_name = {record.key for record in judge.zone.records.values() if record.key.name == key.name}

@@ -70,7 +70,8 @@ def check_role_record(ledger: Ledger, write: Write) -> Iterator[Finding]:
         return
     if ledger.has_confirmed_role:
         ledger.has_succeeded = ledger.has_confirmed_role = False
-        ledger.owned.clear()  # what it owned in an earlier turn needs a confirmation again
+        if ledger.status.get("role") == "Passive":
+            ledger.owned.clear()  # what it owned in an earlier turn needs a confirmation again
     elif seen.ledger:
         for reason in list_reasons_to_stay_passive(ledger, seen.cluster):
             yield SUCCESSION, f"{ledger} took the role, although {reason}"
