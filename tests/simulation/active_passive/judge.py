@@ -73,6 +73,10 @@ class RebuildJudge:
 
     def object_changed(self, ledger: Ledger, kind: str, document: Document, *, gone: bool) -> None:
         self.last_write = self.zone.now
+        # A passive Zone of the group can end a succession whose write no read has shown yet. That costs the receipts.
+        is_unconfirmed = ledger is self.active and ledger.status.get("role") != "Active"
+        if is_unconfirmed and any(sibling.replaced_at < inf for sibling in ledger.siblings):
+            self.publications.end_promises()
         ledger.object_changed(kind, document, gone=gone)
         if kind in {"ZoneUnit", "ZoneUnitSlice"}:
             self._follow_entries(ledger)
@@ -158,6 +162,8 @@ class RebuildJudge:
         # At Azure, a deletion is undone if its successor is refused.
         if self.provider.dialect.traits.atomic:
             ledger.owned.pop(key, None)
+        else:
+            ledger.begun.update(successors)
         self.publications.end(key, self.zone.now)
 
     def _check_takeover(
@@ -229,12 +235,16 @@ class RebuildJudge:
 
     def _claim(self, ledger: Ledger, key: Key, namespace: str) -> None:
         read = ledger.find_read(key.name, self.zone.now)
-        if key not in ledger.owned:
+        if key not in ledger.owned and not Excuse.EQUAL_WHILE_UNANSWERED.covers(self._fits_half_a_change(ledger, key)):
             self.found(self._check_takeover(ledger, key, [namespace], self.zone.records, self.zone.now))
         ledger.owned[key] = namespace
         seen = content(at(read.shown, key)) if read else frozenset()
         if seen == self.content(key) and (ledger is self.active or not ledger.activation):
             self.publications.add(ledger, key, seen)
+
+    def _fits_half_a_change(self, ledger: Ledger, key: Key) -> bool:
+        wanted = [content_of(item) for item, _ in ledger.list_items() if key_of(item) == key]
+        return key in ledger.begun and self.content(key) in wanted
 
     def _promise_settled_records(self, active: Ledger) -> None:
         if active.activation != "Automatic" or not active.has_worked_for(SETTLED):

@@ -21,14 +21,15 @@ class Named:
 
     ledger: str = ""
     cluster: str = ""
+    turn: int = 0
 
 
 def read_role(records: Records) -> Named:
     text = "\n".join(record.value for record in at(records, ROLE_KEY))
     if not text:
         return Named()
-    parts = re.fullmatch(r"v=1 ledger=(\S+) turn=\d+(?: name=(\S+))?", text)
-    return Named(parts[1], parts[2] or "") if parts else Named("?")
+    parts = re.fullmatch(r"v=1 ledger=(\S+) turn=(\d+)(?: name=(\S+))?", text)
+    return Named(parts[1], parts[3] or "", int(parts[2])) if parts else Named("?")
 
 
 @dataclass(frozen=True)
@@ -61,7 +62,7 @@ class Ledger:
         self.confirmed_names: set[str] = set()
         """The names at which a person has confirmed a takeover."""
         self.has_confirmed_role = False
-        self.was_passive = False
+        self.was_passive = self.was_active = False
         self.reads: list[Read] = []
         self._objects: dict[str, Document] = {}
         self._inventory: dict[str, Document] = {}
@@ -74,8 +75,12 @@ class Ledger:
         """The record sets that it may change, with their namespaces."""
         self.given_up: dict[Key, tuple[float, str]] = {}
         """When it last ceased to own a record set, and for which namespace it had it."""
+        self.begun: set[Key] = set()
+        """Without atomic batches: the record sets for which it has made room."""
         self.named_at = inf
         """When the role's record last began to name it."""
+        self.last_activation = Named(), Named()
+        """What the record said before and after that."""
         self.replaced_at = inf
         """Since when it names another ledger, while this one is not new."""
         self.has_succeeded = False
@@ -188,6 +193,7 @@ class Ledger:
             self.created_at = self.now
             self.siblings.append(self)
         self.zone = zone
+        self.was_active |= self.status.get("role") == "Active"
         # A new ledger is also called passive while it waits for its turn, but then it knows of no active cluster.
         self.was_passive |= self.status.get("role") == "Passive" and "active" in self.status
         for token in self._offers.keys() & _annotation(zone, "confirm-adoptions").split(","):

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
-from tests.simulation.active_passive.ledgers import ROLE_KEY, Ledger
+from tests.simulation.active_passive.ledgers import ROLE_KEY, Ledger, Named, read_role
 from tests.simulation.judge.active_passive import PROMISE
 from tests.simulation.judge.ownership import content
 from tests.simulation.judge.writes import Finding
@@ -65,8 +65,7 @@ def check_role_record(ledger: Ledger, write: Write) -> Iterator[Finding]:
         yield PROMISE, f"{ledger} deleted the record"
         return
 
-    is_mending = ledger.named_at < inf and seen.ledger in {"", ledger.id}
-    if is_mending:
+    if ledger.named_at < inf and _repeats_activation(ledger, seen, write):
         return
     if ledger.has_confirmed_role:
         ledger.has_succeeded = ledger.has_confirmed_role = False
@@ -80,6 +79,20 @@ def check_role_record(ledger: Ledger, write: Write) -> Iterator[Finding]:
         for reason in _list_replaced_siblings(ledger):
             yield SUCCESSION, f"{ledger} took the first role, although {reason}"
     ledger.named_at = ledger.now
+    ledger.last_activation = seen, read_role(write.after)
+
+
+def _repeats_activation(ledger: Ledger, seen: Named, write: Write) -> bool:
+    """Return True if a ledger that the record has named writes it again without a new activation."""
+    replaced, written = ledger.last_activation
+    is_same_turn = read_role(write.after).turn == written.turn
+    # The call is late, or no read has shown the result of the first one.
+    is_unconfirmed = seen == replaced and not ledger.was_active
+    if is_same_turn and (write.sent_at < ledger.named_at or is_unconfirmed):
+        return True
+    # The active ledger mends a record that is missing, or has gone back to an earlier turn.
+    is_outdated = is_same_turn and 0 < seen.turn < written.turn and ledger.status.get("role") != "Passive"
+    return seen.ledger in {"", ledger.id} or is_outdated
 
 
 def list_reasons_to_stay_passive(ledger: Ledger, active_cluster: str) -> Iterator[str]:
