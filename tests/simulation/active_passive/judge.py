@@ -140,7 +140,8 @@ class RebuildJudge:
         if write.sent_at < given_up_at:  # the call was under way when the ledger let go
             ledger.owned.setdefault(key, former_namespace)
         successors = [new for new in write.creates if self.provider.excludes(new, key)]
-        namespaces = ledger.list_namespaces(key) or [ledger.owned.get(key, "")]
+        namespaces = ledger.list_namespaces(key) or ledger.list_former_namespaces(key, write.sent_at)
+        namespaces = namespaces or [ledger.owned.get(key, "")]
         is_overwritten = any(record not in after for record in before)
         if key not in ledger.owned and is_overwritten:
             heirs = namespaces

@@ -65,6 +65,8 @@ class Ledger:
         self.was_passive = self.was_active = False
         self.reads: list[Read] = []
         self._objects: dict[str, Document] = {}
+        self._left_at: dict[tuple[Key, str], float] = {}
+        """By record set and namespace: when its item left the ledger. Infinite while it is there."""
         self._inventory: dict[str, Document] = {}
         self._offers: dict[str, str] = {}
         """By token: the name at which it confirms a takeover. The token of an activation has none."""
@@ -136,6 +138,7 @@ class Ledger:
                 del stores[kind][uid]
         if kind in {"ZoneUnit", "ZoneUnitSlice"}:
             self._note_offers()
+            self._note_items()
 
     def list_items(self) -> Iterator[tuple[Document, Document]]:
         """Yield each item with its entry, which may be empty."""
@@ -147,6 +150,11 @@ class Ledger:
     def list_namespaces(self, key: Key) -> list[str]:
         """Return the namespaces whose items have a record set."""
         return [item["recordSetNamespace"] for item, _ in self.list_items() if key_of(item) == key]
+
+    def list_former_namespaces(self, key: Key, sent_at: float) -> list[str]:
+        """Return the namespaces whose items have left since the controller decided on a call."""
+        recent = (place for place, left_at in self._left_at.items() if left_at > sent_at - PREPARATION)
+        return [namespace for item_key, namespace in recent if item_key == key]
 
     def list_marked_leftovers(self) -> set[Key]:
         """Return what the list of unmanaged records marks. The judge knows each zone by the same domain."""
@@ -221,6 +229,12 @@ class Ledger:
             self._settings.append((self.now, *settings))
         if token := unit.get("status", {}).get("zone", {}).get("activePassive", {}).get("token"):
             self._offers[token] = ""
+
+    def _note_items(self) -> None:
+        for place, left_at in self._left_at.items():
+            self._left_at[place] = min(left_at, self.now)
+        for item, _ in self.list_items():
+            self._left_at[key_of(item), item["recordSetNamespace"]] = inf
 
     def _note_offers(self) -> None:
         for item, entry in self.list_items():

@@ -48,8 +48,11 @@ class RebuildSimulation(Simulation):
             for site in cluster.sites.values():
                 self.clusters.use(cluster.number, site.ending)
                 self.owner.resume()
+        zones = self.zones.values()
         works_again_at = max(cluster.network.works_again_at for cluster in self.clusters.all)
         self.time.wait(max(0, works_again_at - self.time.zone.now) + COMPARISON + SETTLED)
+        if len(running) > 1 and any(zone.judge.last_write > self.time.zone.now - COMPARISON for zone in zones):
+            self.time.wait(COMPARISON)  # a passive cluster sees the active one's repairs only at its next comparison
         self._check_rest(running)
         self._check_silence(running)
         self._delete_record_sets(running)
