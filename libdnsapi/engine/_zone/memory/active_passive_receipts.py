@@ -44,7 +44,8 @@ class ReceiptMemory:
         self.writing.clear()
         if self.survey is not None:
             remaining = tuple(change for change in self.survey.changes if change not in changes)
-            self.survey = replace(self.survey, changes=remaining)
+            # If the next read shows the same pages as before, that is no reason to keep this survey.
+            self.survey = replace(self.survey, changes=remaining, basis=None)
             self.has_begun = bool(remaining)
 
     def note_failure(

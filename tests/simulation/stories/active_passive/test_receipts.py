@@ -190,3 +190,15 @@ def test_a_cluster_whose_role_is_unknown_marks_no_leftovers() -> None:
         s.roles.damage_record()
         s.time.wait(120)
         assert not s.world.ledger.list_marked_leftovers()
+
+
+def test_a_page_that_is_deleted_before_it_was_read_back_is_written_again() -> None:
+    with RebuildSimulation("cloudflare", zones=1) as s:
+        apply_git(s)
+        s.time.wait(5)
+        s.stranger.write_at_call("delete", "write", after=True)
+        settle(s)
+        replace_cluster(s)
+        apply_git(s)
+        s.time.wait(60)
+        assert answers(s) == SECOND
