@@ -64,6 +64,8 @@ class SlowProvider(FaultyProvider):
     def hang(self, seconds: float) -> None:
         """Have this cluster's calls for this zone wait."""
         self._site.hangs_until = self._site.clock.monotonic() + seconds
+        # A pass that waits for a call sees no change of its ledger meanwhile.
+        self._network.stalls["engine"].append((self._site.clock.monotonic(), self._site.hangs_until))
         self._network.out_of_order(seconds)
 
 
