@@ -3,11 +3,11 @@
 import orjson
 from pydantic import ValidationError
 
-from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.client.cluster import MERGE, Cluster, Document, collection
 from kubectl_dns.objects import ledgers, reading
 from kubectl_dns.objects.ledgers import Ledger, LedgerObject
 from kubectl_dns.objects.models import Namespace, ZoneUnit, ZoneUnitSlice
-from kubectl_dns.objects.zone_actions import MERGE, annotate
+from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.readers.files import decoded
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_kubectl
