@@ -9,8 +9,6 @@ from kubectl_dns.objects.source_kinds import Request, Source, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi._sources.forecast.outcomes import RequestOutcome
-from libdnsapi._sources.objects.size_limits import TOO_LARGE
 from libdnsapi.api._source_advice import MORE_HOSTS, REMARKS, SOURCES, find_event_step
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")
@@ -52,9 +50,9 @@ def find_cause(
     reasons = SOURCES.keys() - REMARKS - _IN_STATUS - (_OF_THE_OBJECT if is_judged else set())
     if has_lost:
         reasons |= _LOSSES
-    # The forecast applies the same limits, so such an Event is about an earlier version of the object.
-    if request.outcome is not None and request.outcome.fate is RequestOutcome.WRITTEN:
-        reasons.discard(TOO_LARGE)
+    # The forecast applies the same limits. If it finds nothing, such an Event is about an earlier version.
+    if request.outcome is not None and request.outcome.cause is None:
+        reasons.discard("ObjectTooLarge")
     source = request.source
     names = {request.name, *request.siblings}
 
