@@ -1,4 +1,4 @@
-"""`python -m tools.trust [--check]`: the table of who may set what, in docs/reference/security.md."""
+"""`python -m tools.trust [--check]`: what a team can gain by a name or field, in docs/reference/security.md."""
 
 import sys
 from collections.abc import Iterable
@@ -7,19 +7,19 @@ from tools.generated import ROOT, run, with_table
 from tools.trust_rows import IDENTITIES, TRUST_ROWS, TrustRow
 
 PAGE = ROOT / "docs" / "reference" / "security.md"
-HEAD = ("on", "names", "meant for", "what enforces that, and what remains")
+HEAD = ("on", "names", "the rule, and what remains")
 
 
 def render_page() -> str:
-    """Return the page with today's table."""
-    return with_table(PAGE.read_text(), HEAD, map(_render_row, TRUST_ROWS))
+    """Return the page with today's table. A row by which a team gains nothing asks for no decision, and is left out."""
+    rows = [_render_row(row) for row in TRUST_ROWS if row.remains]
+    return with_table(PAGE.read_text(), HEAD, rows)
 
 
 def _render_row(row: TrustRow) -> tuple[str, ...]:
     kinds = dict.fromkeys("identity" if kind in IDENTITIES else kind for kind in row.kinds)
     form = f"{row.form}s" if len(row.names) > 1 else row.form
-    defence = f"{row.defence} **{row.remains}**" if row.remains else row.defence
-    return ", ".join(kinds), f"{form} {', '.join(_shorten_names(row.names))}", row.writer, defence
+    return ", ".join(kinds), f"{form} {', '.join(_shorten_names(row.names))}", f"{row.defence} **{row.remains}**"
 
 
 def _shorten_names(names: Iterable[str]) -> list[str]:

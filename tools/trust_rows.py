@@ -47,7 +47,7 @@ class TrustRow(NamedTuple):
     defence: str
     """What enforces the writer, or why a team that sets the name gains nothing."""
     remains: str = ""
-    """What a team can gain nevertheless."""
+    """What a team can gain nevertheless. The manual shows the rows that have this."""
 
 
 def _prefix(prefix: str, names: str) -> tuple[str, ...]:
@@ -72,7 +72,7 @@ _OF_RECORD_SETS = (
         Form.FIELD,
         _prefix("spec.", "ttl a aaaa cname txt mx caa options"),
         Writer.TEAM,
-        "They are the content of the team's own record. The Provider's schema limits `options`.",
+        "The Provider's schema limits `options`.",
         "A record may point at any target, and use any health check of the account.",
     ),
     TrustRow(
@@ -87,9 +87,8 @@ _OF_RECORD_SETS = (
         Form.FIELD,
         ("spec.adoption",),
         Writer.TEAM,
-        "In protected and shared zones, and for a record that differs, it needs the Zone's `allow-adoption`. "
-        "`allow-marker-adoption` permits only the marker settings that the Zone's owner wrote, never a team's choice.",
-        "In other Zones, a team can take the unmanaged records among its names.",
+        "The Zone [may have to allow the adoption](../how-to/take-over.md#when-the-zone-must-allow-it).",
+        "Where it need not, a team can take the unmanaged records among its names.",
     ),
     TrustRow(
         _RECORD_SET,
@@ -118,10 +117,9 @@ _OF_RECORD_SETS = (
         Form.FINALIZER,
         (f"{DNS}recordset-finalizer",),
         Writer.CONTROLLER,
-        "Adding it gains nothing, because only the ledger says who owns a name.",
-        "A team that removes it and deletes the RecordSet at once leaves its record, because dnsapi never deletes a "
-        "record only because its RecordSet is missing. The record counts in the quotas, and the Zone warns with "
-        "`RecordSetsMissing`.",
+        "The ledger says who owns a name, and a missing RecordSet deletes no record.",
+        "A team that removes it and deletes the RecordSet at once leaves its record. The record counts in the quotas, "
+        "and the Zone warns with `RecordSetsMissing`.",
     ),
     TrustRow(
         _RECORD_SET,
@@ -149,8 +147,7 @@ _OF_RECORD_SETS = (
         Form.ANNOTATION,
         (f"{SOURCES}policy",),
         Writer.CONTROLLER,
-        "It keeps a record only if a pipeline that never deletes serves this Zone and namespace. Core reads the "
-        "pipelines when the namespace is deleted.",
+        "It keeps a record only if a pipeline that never deletes serves this Zone and namespace.",
         "If the RecordSet names a pipeline that does not exist, the record stays until the "
         "[Zone's owner decides](sources.md#policies-that-never-delete), and counts in no quota meanwhile.",
     ),
@@ -171,9 +168,8 @@ _OF_RECORD_SETS = (
             "needs-delegation differences refused-tags kept-without-address",
         ),
         Writer.CONTROLLER,
-        "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its real "
-        "`spec.name`, after core has checked that. With the right `hostname`, a refused RecordSet can get "
-        "`SameValues`, which says only what public DNS shows.",
+        "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its checked "
+        "`spec.name`. A forged `hostname` can get it `SameValues`, which says only what public DNS shows.",
         "The history and a pipeline's status can ascribe a team's RecordSet to that pipeline.",
     ),
     TrustRow(
@@ -181,7 +177,8 @@ _OF_RECORD_SETS = (
         Form.LABEL,
         ("app.kubernetes.io/managed-by", *_prefix(SOURCES, "owner pipeline source orphaned")),
         Writer.CONTROLLER,
-        "As for the annotations above. Admission and the Zone's rules apply to the sources too.",
+        "Admission and the Zone's rules apply to the sources too.",
+        "As with the annotations, the RecordSet can look like a pipeline's.",
     ),
     TrustRow(
         _RECORD_SET,
@@ -215,8 +212,8 @@ _OF_SOURCE_OBJECTS = (
         Form.FIELD,
         ("spec", "status"),
         Writer.TEAM,
-        "The sources write RecordSets in the object's namespace, so all rows above apply. A Gateway lends its names "
-        "only to the routes that it admits.",
+        "The sources write RecordSets in the object's namespace, under its rules. A Gateway lends its names only to "
+        "the routes that it admits.",
         "A team learns the addresses of the nodes, and of any Gateway or Service that its objects can select.",
     ),
     TrustRow(
