@@ -6,6 +6,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from e2e.kube import Document, load_documents
+from libdnsapi import __version__
+from tools.passages import IN_COMMANDS, rewrite
 
 _FENCE = re.compile(r"^(?P<indent> *)```(?P<language>\w*)\n(?P<text>.*?)^(?P=indent)```$", re.MULTILINE | re.DOTALL)
 _SHELL = frozenset({"", "sh", "bash", "console"})
@@ -22,8 +24,9 @@ def commands(page: Path, heading: str = "") -> list[str]:
     In a block with `$ ` prompts only those lines are commands, what stands below them is output. With a `heading`,
     only its section is read.
     """
+    text = _read_with_local_files(page)
     found: list[str] = []
-    for block in _blocks(_section(page.read_text(), heading) if heading else page.read_text()):
+    for block in _blocks(_section(text, heading) if heading else text):
         prompted = [line[2:] for line in _joined(block) if line.startswith("$ ")]
         found += prompted or _joined(block)
     return [_COMMENT.sub("", command).strip() for command in found if not command.startswith("#")]
@@ -31,7 +34,7 @@ def commands(page: Path, heading: str = "") -> list[str]:
 
 def inline(page: Path) -> list[str]:
     """Return the commands that stand in a page's sentences, as `make`, `kubectl`, `helm` and `python -m` ones."""
-    text = _FENCE.sub("", page.read_text())
+    text = _FENCE.sub("", _read_with_local_files(page))
     found = (" ".join(code.split()) for code in re.findall(r"`([^`]+)`", text))
     return [code for code in found if _PROGRAM.match(code)]
 
@@ -58,6 +61,11 @@ def words(command: str) -> list[str]:
 def from_checkout(command: str) -> str:
     """Return a command with the charts of the checkout in place of the packaged ones."""
     return re.sub(r"\b(dnsapi(?:-crds)?)-\d\S*\.tgz", r"charts/\1", command)
+
+
+def _read_with_local_files(page: Path) -> str:
+    """Return a page whose commands name the files of `make dist`, because tests run before the release is published."""
+    return rewrite(page.read_text(), IN_COMMANDS, {"version": __version__})
 
 
 def _section(text: str, heading: str) -> str:

@@ -11,6 +11,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from e2e.guard.fixtures import guard, only_loopback, only_loopback_at_the_end, plain_children
+from kubectl_dns.terminal import manual
 
 __all__ = ["only_loopback", "only_loopback_at_the_end", "plain_children"]
 
@@ -42,6 +43,8 @@ pytest.register_assert_rewrite(
 )
 
 guard()
+# Transcripts and expected messages hold for each copy of the project. test_manual.py has the messages with an address.
+manual.ADDRESS = ""
 gc.set_threshold(50_000)  # with the default, a tenth of the time goes into looking for garbage
 
 _PATIENT = settings(deadline=None, suppress_health_check=[HealthCheck.too_slow], print_blob=True)

@@ -1,5 +1,11 @@
-"""Names pages of the manual by their titles, because an installed program has no copy of the repository."""
+"""Names pages of the manual by their titles, because an installed program has no copy of the repository.
 
+If the project has an address, the page's URL follows its title.
+"""
+
+from libdnsapi import __version__, _project
+
+ADDRESS = _project.ADDRESS
 NAMESPACE = "dns-system"
 """The namespace in which the manual installs dnsapi."""
 TITLES = {
@@ -32,7 +38,26 @@ _SECTIONS = {WEBHOOK_UNREACHABLE: "DnsapiWebhookUnreachable", WEBHOOK_SELECTORS:
 def page(path: str) -> str:
     """Return the text that refers to a page, given by its path below docs."""
     if path.startswith("runbooks/"):
-        return f"the manual's runbook {path.removeprefix('runbooks/').removesuffix('.md')}"
+        return f"the manual's runbook {path.removeprefix('runbooks/').removesuffix('.md')}{_link(path)}"
     title = TITLES[path.partition("#")[0]]
     section = f", section {_SECTIONS[path]}" if path in _SECTIONS else ""
-    return f'the manual\'s page "{title}"{section}'
+    return f'the manual\'s page "{title}"{section}{_link(path)}'
+
+
+def link_provider(name: str) -> str:
+    """Return what follows the mention of a built-in provider's page: its URL in brackets, if there is one."""
+    return _link(f"providers/{name}.md")
+
+
+def _link(path: str) -> str:
+    """Return a space and the URL of a page in brackets, or "" if the project has no address."""
+    if not ADDRESS:
+        return ""
+    return f" ({_project.find_source(f'docs/{path}', ADDRESS)})"
+
+
+def name_chart() -> list[str]:
+    """Return the arguments by which the manual's commands give Helm the chart of this version."""
+    if not ADDRESS:
+        return [f"dnsapi-{__version__}.tgz"]
+    return [f"oci://{_project.find_registry(ADDRESS)}/charts/dnsapi", "--version", __version__]

@@ -60,9 +60,8 @@ def add_other_projects(kube: Kube) -> None:
     kube.apply({"apiVersion": f"{rbac}/v1", "kind": "Role", "metadata": names, "rules": rules})
     kube.apply({"apiVersion": f"{rbac}/v1", "kind": "RoleBinding", "metadata": names} | binding)
     listener = {"name": "http", "port": 80, "protocol": "HTTP", "allowedRoutes": {"namespaces": {"from": "All"}}}
-    gateway = document(
-        GATEWAY, "Gateway", "dns-platform", "public", {"gatewayClassName": "any", "listeners": [listener]}
-    )
+    kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "ingress"}})
+    gateway = document(GATEWAY, "Gateway", "ingress", "public", {"gatewayClassName": "any", "listeners": [listener]})
     Implementer(kube, ("192.0.2.81",)).implement(kube.apply(gateway))
 
 

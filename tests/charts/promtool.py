@@ -9,6 +9,7 @@ from typing import Any
 import yaml
 
 from e2e.toolchain.promtool import find_promtool
+from libdnsapi._project import find_source
 from tests.charts.alerts import Case, Series
 from tests.charts.conftest import CHART
 
@@ -37,7 +38,7 @@ def question(name: str, case: Case, series: Series, fires: bool) -> dict[str, An
     """Return one test in promtool's form."""
     series = series | processes_of(series)
     alert = ALERTS[name]
-    link = alert["annotations"]["runbook_url"].replace("RUNBOOKS/", "docs/runbooks/")
+    link = alert["annotations"]["runbook_url"].replace("RUNBOOKS/", find_source("docs/runbooks/"))
     annotations = {"summary": case.summary, "runbook_url": link}
     expected = {"exp_labels": {**alert["labels"], **case.labels}, "exp_annotations": annotations}
     asked = {"alertname": name, "eval_time": f"{case.minute}m", "exp_alerts": [expected] if fires else []}

@@ -87,6 +87,6 @@ def test_the_wheel_of_the_command_line_can_be_built_from_what_the_images_may_cop
     seen = {line.removeprefix("!") for line in (ROOT / ".dockerignore").read_text().splitlines() if line[:1] == "!"}
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())
     wheel = project["tool"]["hatch"]["build"]["targets"]["wheel"]
-    needed = [*wheel["packages"], *wheel["force-include"], project["project"]["readme"], "pyproject.toml"]
+    needed = [*wheel["packages"], *wheel["force-include"], "README.md", "pyproject.toml"]
 
     assert {Path(one).parts[0] for one in needed} <= seen

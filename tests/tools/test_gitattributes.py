@@ -14,8 +14,9 @@ from tools.generated import ROOT
 
 pytestmark = pytest.mark.needs("git")
 
-NO_WHOLE_FILES = {"__init__", "generated", "dnssec_states", "lifecycle", "provider_lists", "trust", "versions"}
-"""Modules that mention `--check` and own no file. The last five write parts of hand-written files."""
+NO_WHOLE_FILES = {"__init__", "generated"}
+NO_WHOLE_FILES |= {"address", "dnssec_states", "lifecycle", "provider_lists", "trust", "versions"}
+"""Modules that mention `--check` and own no file. Those of the second line write parts of hand-written files."""
 
 
 @pytest.fixture(scope="module")

@@ -34,6 +34,7 @@ REASONS = {
         "charts/dnsapi*/Chart.yaml",
         "charts/dnsapi/*/NOTES.txt",
     ),
+    "The README's commands install Route 53.": ("tools/address.py",),
     "A message has Route 53 as its example.": (
         "libdnsapi/api/advice.py",
         "libdnsapi/api/dns/zoneclass.py",

@@ -16,7 +16,13 @@ from tools.manual.repository import with_site_links
     ],
 )
 def test_a_link_that_leaves_docs_leads_to_a_copy_or_becomes_a_path(page: str, link: str, expected: str) -> None:
-    assert with_site_links(link, page) == expected
+    assert with_site_links(link, page, address="") == expected
+
+
+def test_with_an_address_such_a_link_leads_to_the_repository() -> None:
+    address = "https://github.com/example-org/dnsapi"
+
+    assert with_site_links("[a](../tools/drift.py)", "index.md", address) == f"[a]({address}/blob/HEAD/tools/drift.py)"
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,6 @@ from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.terminal import manual, yaml_output
 from kubectl_dns.terminal.commands import spell_dns, spell_helm, spell_kubectl
 from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
-from libdnsapi import __version__
 
 PAGE = "docs/reference/external-dns.md"
 _STOPS = {
@@ -80,11 +79,11 @@ def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     if any(draft.rights for draft in drafts):
         yield Step("Grant the rights above.")
     file = drafts[0].request.values_file
-    chart = f"dnsapi-{__version__}.tgz"
-    upgrade = ["upgrade", "--install", "dnsapi", chart, "--namespace", drafts[0].release_namespace]
+    chart = manual.name_chart()
+    upgrade = ["upgrade", "--install", "dnsapi", *chart, "--namespace", drafts[0].release_namespace]
     yield Step(
         f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
-        f"If you installed dnsapi from another chart than {chart}, name that chart instead:",
+        f"If you installed dnsapi from another chart than {chart[0]}, name that chart instead:",
         (spell_helm(*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"),),
     )
     yield from (step for draft in drafts for step in draft.steps)

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.shared.accounts.secrets import store_step
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api._dnssec import SIGNED
 from libdnsapi.api.meta import JsonObject
@@ -95,7 +96,8 @@ def _policy_step(request: ZoneRequest, holder: str) -> Step:
     partition = _partition(request)
     needs_own_policy = request.dnssec or request.follows or partition != "aws"
     if not needs_own_policy:
-        return Step(f'Give {holder} the policy under Permissions on the manual\'s page "Route 53".')
+        link = manual.link_provider("route53")
+        return Step(f'Give {holder} the policy under Permissions on the manual\'s page "Route 53"{link}.')
 
     unneeded = ["ListHostedZones", "DeleteHostedZone"]
     if request.zone_id:

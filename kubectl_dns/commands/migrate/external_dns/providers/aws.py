@@ -12,6 +12,7 @@ from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutco
 from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.shared.accounts.providers.route53 import ASSUMING_ACTIONS, actions_without, policy
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
 
 TTL = 300
@@ -152,7 +153,8 @@ def _trust(draft: Draft, own: str) -> Step:
         words = f"The role {own} must also trust dnsapi's service account. Add it to the condition on `sub`:"
         return Step(words, (f"system:serviceaccount:{draft.release_namespace}:dnsapi-route53",))
     account = f"the service account {draft.release_namespace}/dnsapi-route53"
-    words = f"Give {account} the role that ExternalDNS runs with, as the manual's page on Route 53 shows."
+    link = manual.link_provider("route53")
+    words = f"Give {account} the role that ExternalDNS runs with, as the manual's page on Route 53 shows{link}."
     if draft.get_value("aws-assume-role"):
         words += f" If it gets another role, that one needs {ASSUMING_ACTIONS}, also in the trust policy."
     return Step(words)

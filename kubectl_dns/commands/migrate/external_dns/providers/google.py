@@ -10,6 +10,7 @@ from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.commands.migrate.external_dns.table.google import KEY_VARIABLE
 from kubectl_dns.shared.accounts.secrets import create_command
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.google._pipeline import KEY_FILE, PROJECT, VISIBILITY
 from libdnsapi.api.google.identity import PROJECT_PATTERN, PROJECT_WORDS, SERVICE_ACCOUNT_PATTERN
@@ -67,9 +68,10 @@ def _key(draft: Draft) -> None:
     """Tell the user to store the service account's key. The file is mounted, so no variable names its Secret."""
     secrets.require(draft, {KEY_FILE: ""}, "the key")
     create = create_command(draft.spec["credentialsRef"]["name"], draft.home, [KEY_FILE])
+    link = manual.link_provider("google")
     words = (
         f"Store the service account's key. FILE is the JSON file that {KEY_VARIABLE} names. If that configures "
-        "federation, remove spec.credentialsRef and follow the manual's page on Google Cloud DNS instead:"
+        f"federation, remove spec.credentialsRef and follow the manual's page on Google Cloud DNS{link} instead:"
     )
     draft.steps[-1] = Step(words, (create,))
 
