@@ -1,4 +1,4 @@
-"""The command line of `dnsapi`. Exit status: 0 done, 1 the output could not be written, 2 wrong usage."""
+"""The command line of `dnsapi`."""
 
 import argparse
 import sys
@@ -7,7 +7,7 @@ from pathlib import Path
 
 from dnsapi import manifests
 from kubectl_dns.start.examples import format_examples
-from kubectl_dns.start.program import COMMANDS
+from kubectl_dns.start.program import COMMANDS, PRINTING_STATUSES
 from libdnsapi import __version__
 from libdnsapi.api._providers import BUILT_IN
 
@@ -52,7 +52,7 @@ def _add(
     parser = commands.add_parser(
         name,
         help=summary,
-        description=f"P{summary[1:]}.\n\n{format_examples(name)}",
+        description=f"P{summary[1:]}.\n\n{PRINTING_STATUSES}\n\n{format_examples(name)}",
         formatter_class=argparse.RawDescriptionHelpFormatter,
         allow_abbrev=False,
     )

@@ -10,7 +10,7 @@ import click
 from dnsapi import manifests
 from kubectl_dns.start.examples import EXAMPLES
 from kubectl_dns.start.main import program
-from kubectl_dns.start.program import COMMANDS, KUBECTL, PRINTING, SECTIONS
+from kubectl_dns.start.program import COMMANDS, KUBECTL, PRINTING, PRINTING_STATUSES, SECTIONS
 from tools.completion import walk_commands
 from tools.generated import ROOT, run
 from tools.kinds import KINDS
@@ -23,10 +23,14 @@ HEAD = """\
 
 This page lists every command with its examples and options. `kubectl dns COMMAND --help` prints the same.
 If the plugin is new to you, [install it and try the everyday commands](../how-to/kubectl-dns.md) first.
-[Names, states and output](kubectl-dns.md) has the rare cases, and the [glossary](../glossary.md) explains the words.
+[Names, states and output](kubectl-dns.md) has the rules and the JSON formats, and the
+[glossary](../glossary.md) explains the words.
 
 In the examples, `team-a` is a team's namespace, and `dns-platform/example.com` is a Zone in the namespace
 `dns-platform`. Replace these and the other names with your own.
+
+Each command lists its exit statuses. The status 2 means that there is no answer, as after wrong usage, an unreadable
+file, a lost connection or missing RBAC permissions. An interrupted command exits with 130.
 """
 SHARED_HEAD = """\
 ## Shared options
@@ -101,6 +105,7 @@ def _render_printing_command(name: str) -> Iterator[str]:
     yield f"{PRINTING[name]}\n"
     yield _render_usage(name, "[NAME]...")
     yield f"It needs no cluster. With NAME, it prints only these: {known}.\n"
+    yield f"{PRINTING_STATUSES}\n"
     yield from _render_examples(name)
 
 

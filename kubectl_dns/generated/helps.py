@@ -64,7 +64,10 @@ Usage: kubectl dns explain [OPTIONS] NAME [TYPE]
   a name without a RecordSet, it says which wildcard, delegation or unmanaged
   record answers.
 
-  Exit status: 0 all records are live, 1 a record is not live, 2 unknown.
+  Exit status: 0 all records are live, or another record gives the answer; 1 a
+  record is not live or waits for its deletion, an edit is refused, or the
+  Zone or provider blocks changes; 2 an error, or you may not read enough to
+  tell.
 
 Examples:
   # Find out why a name does not work
@@ -117,6 +120,9 @@ Usage: kubectl dns records [OPTIONS] [PATTERN]
   A record that waits for its deletion in a protected Zone is listed with the
   time at which it is due. To list the copies in a follower Zone, name that
   Zone with --zone.
+
+  Exit status: 0 listed, even if there are problems; 2 an error, or the API
+  server did not list a kind of source object.
 
 Examples:
   # List the records of a namespace
@@ -181,6 +187,9 @@ Usage: kubectl dns zones [OPTIONS]
   ZoneGrants, unless the operator has turned those off. The column NAMES is a
   regular expression for the name without the domain.
 
+  Exit status: 0 listed, even if there are problems; 2 an error, or the API
+  server did not list a kind of source object.
+
 Examples:
   # See which names your namespace may use
   kubectl dns zones -n team-a
@@ -220,6 +229,8 @@ Usage: kubectl dns ui [OPTIONS]
   It runs on this machine with your own RBAC permissions, and installs nothing
   in the cluster. The printed address works once. From a remote shell, choose
   a --port, and forward the same port with `ssh -L`. Press Ctrl-C to stop.
+
+  Exit status: 0 stopped; 2 an error.
 
 Examples:
   # Open the read-only console
@@ -263,7 +274,8 @@ Usage: kubectl dns create [OPTIONS] NAME TYPE VALUE...
   it has spaces: TXT 'v=spf1 mx -all'. NAME and the names in values are full
   names, such as www.example.com. To change an existing record, use `set`.
 
-  Exit status: 0 done, 1 refused or in conflict, 4 timed out.
+  Exit status: 0 saved, and with --wait also live; 1 refused, in conflict or
+  not confirmed, or --wait does not help; 2 an error; 4 timed out.
 
 Examples:
   # Create a record, and wait until it is live
@@ -325,7 +337,9 @@ Usage: kubectl dns set [OPTIONS] NAME TYPE [VALUE]...
   `create`. Without --add or --remove, they replace all old values. With --ttl
   and no VALUE, only the TTL changes.
 
-  Exit status: 0 done; 1 no such record, refused or in conflict; 4 timed out.
+  Exit status: 0 saved or unchanged, and with --wait also live; 1 no such
+  record, refused, in conflict or not confirmed, somebody else has changed it,
+  or --wait does not help; 2 an error; 4 timed out.
 
 Examples:
   # Point a name to another address
@@ -388,7 +402,9 @@ Usage: kubectl dns wait [OPTIONS] NAME...
   group, the answer of any member is enough. For a private Zone, only --name-
   server is queried. `gone`: the objects and their RecordSets no longer exist.
 
-  Exit status: 0 done, 1 waiting does not help, 2 cannot tell, 4 timed out.
+  Exit status: 0 done; 1 waiting does not help, as after a refusal or in a
+  passive cluster; 2 an error, or you may not read enough to tell; 4 timed
+  out.
 
 Examples:
   # Wait until the host names of an Ingress are published
@@ -451,8 +467,9 @@ Usage: kubectl dns plan [OPTIONS]
   a protected Zone, notes say which deletions wait or are held, and which
   records are taken over.
 
-  Exit status: 0 all would be accepted; 1 something would be refused; 2
-  unknown; 3 with --exit-code: all would be accepted, and there are changes.
+  Exit status: 0 all would be accepted; 1 something would be refused; 2 an
+  error, or a result is unknown; 3 with --exit-code: all would be accepted,
+  and there are changes.
 
 Examples:
   # Preview a folder of manifests before you apply it
@@ -512,7 +529,8 @@ Usage: kubectl dns history [OPTIONS] [NAME]
   If you may not read a Zone's history, it shows the Events of your
   RecordSets, the last edit of each, and your deletions that still wait.
 
-  Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
+  Exit status: 0 shown; 1 nothing is known about NAME; 2 an error, or you may
+  read neither the history nor the Events.
 
 Examples:
   # Show the changes of a name
@@ -561,8 +579,9 @@ Usage: kubectl dns undo [OPTIONS] [NAME]
   If you may not read a Zone's history, you can undo your deletions that still
   wait, and the last edit of each RecordSet.
 
-  Exit status: 0 the manifests undo everything; 1 standard error lists further
-  steps, refusals or doubts; 2 unknown.
+  Exit status: 0 the manifests undo everything; 1 the history has no such
+  change, or standard error lists further steps, refusals or doubts; 2 an
+  error, or you may not read enough to find the change.
 
 Examples:
   # Undo the last change of a name: save the manifests, then apply them
@@ -600,12 +619,14 @@ Usage: kubectl dns init [OPTIONS] DOMAIN
   Print a Namespace, an identity, a ZoneClass and a protected Zone for DOMAIN.
 
   The identity names your account at the DNS provider. In a protected Zone, a
-  deleted record stays for five minutes, so that you can undo a mistake.
+  deleted record stays for the deletion delay, so that you can undo a mistake.
 
   Pipe the output to `kubectl apply -f -`, or save it in Git. Standard error
   names the permissions that the credentials need, the chart values and the
   next step. This command needs no cluster, and never reads or prints a
   secret.
+
+  Exit status: 0 printed; 2 an option is wrong or missing.
 
 Examples:
   # Use an existing Route 53 zone, admit a team, and publish its Ingresses
@@ -747,6 +768,9 @@ Usage: kubectl dns import [OPTIONS] [FILE]
   The RecordSets are checked by the provider's rules, without a cluster. A
   summary on standard error names what is guessed, changed or left out.
 
+  Exit status: 0 written; 1 with --strict: something is left out; 2 an error,
+  such as an unreadable FILE.
+
 Examples:
   # Write RecordSets for the records that the provider already has
   kubectl dns import --zone dns-platform/example.com > recordsets.yaml
@@ -832,6 +856,8 @@ Usage: kubectl dns export [OPTIONS] [NAMESPACE/]ZONE
   A team that may not read the Zone gets the records of its namespace. Whoever
   may read the Zone gets those of all namespaces, even with --namespace.
 
+  Exit status: 0 written, even if something is left out; 2 an error.
+
 Examples:
   # Back up a Zone and its RecordSets
   kubectl dns export dns-platform/example.com > backup.yaml
@@ -902,13 +928,15 @@ Usage: kubectl dns migrate external-dns [OPTIONS] [[NAMESPACE/]DEPLOYMENT]...
 
   A report on standard error says how each flag was translated, and names the
   chart values, the missing permissions and the next steps. No secret is
-  printed. The exit status is 1 if an installation cannot be translated, if
-  dnsapi could publish more than ExternalDNS did, or if an upgrade of dnsapi
-  has not finished.
+  printed.
 
   If something is missing, the report ends with the command to run next. With
   several Deployments, you can give --set, --var, --witness, --zone or --aws-
   account-id to only one of them: write `DEPLOYMENT:` before the value.
+
+  Exit status: 0 translated; 1 an installation cannot be translated, dnsapi
+  could publish more than ExternalDNS did, or an upgrade of dnsapi has not
+  finished; 2 an error.
 
 Examples:
   # Translate the ExternalDNS that runs in the cluster
@@ -981,9 +1009,9 @@ Usage: kubectl dns migrate status [OPTIONS] [NAMESPACE/]PIPELINE
   PIPELINE is a DNSProvider or ClusterDNSProvider. You need the RBAC
   permission to annotate its Zones.
 
-  Exit status: 0 no DNS answer would change (a TTL may); 2 unknown; 3 an
-  answer would change, or the switch has left out a record without a marker; 4
-  timed out.
+  Exit status: 0 no DNS answer would change (a TTL may); 2 an error, or
+  something cannot be compared; 3 an answer would change, or the switch has
+  left out a record without a marker; 4 timed out.
 
 Examples:
   # See what the switch would do to each name
@@ -1026,7 +1054,8 @@ Usage: kubectl dns migrate remove-markers [OPTIONS] [NAMESPACE/]PIPELINE
   If dnsapi holds the removal because it deletes many records, confirm it with
   `kubectl dns confirm` and run this command again.
 
-  Exit status: 0 removed; 1 refused, held, or some markers stay; 4 timed out.
+  Exit status: 0 removed; 1 refused, held, or some markers stay; 2 an error; 4
+  timed out.
 
 Examples:
   # See which markers would be removed
@@ -1064,8 +1093,9 @@ Usage: kubectl dns check [OPTIONS]
   Check the installation: API, webhook, controllers, accounts, Zones and
   records. Nothing is written.
 
-  Exit status: 0 nothing failed, 1 a check failed, 2 the cluster gave no
-  answer. Credentials that do not work are a failure.
+  Exit status: 0 nothing failed; 1 a check failed, or with --strict there is a
+  warning; 2 an error, or nothing failed but a request got no answer.
+  Credentials that do not work are a failure.
 
 Examples:
   # Check the installation
@@ -1130,6 +1160,10 @@ Usage: kubectl dns confirm [OPTIONS] [NAMESPACE/]ZONE [NAME]
   has shown. With --only or --release-rest, it stays valid while teams delete
   more records, and those later deletions stay held.
 
+  Exit status: 0 confirmed or listed, or nothing waits; 1 the answer was no,
+  or these deletions cannot be confirmed with NAME or --only; 2 an error, such
+  as an outdated token; 4 timed out.
+
 Examples:
   # List the held deletions, and confirm them after a question
   kubectl dns confirm dns-platform/example.com
@@ -1191,7 +1225,7 @@ Usage: kubectl dns keep [OPTIONS] [NAMESPACE/]ZONE
   stays only because the new RecordSet for its name is blocked.
 
   Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or the
-  delay of a record ended first; 4 timed out.
+  delay of a record ended first; 2 an error; 4 timed out.
 
 Examples:
   # Keep the records of all held deletions, and save their manifests
@@ -1234,7 +1268,8 @@ Usage: kubectl dns reconcile [OPTIONS] [NAMESPACE/]ZONE
   Differences are corrected, unless the Zone is paused. In a zone that several
   clusters share, a record with other content is never overwritten.
 
-  Exit status: 0 compared, 1 the Zone cannot be compared, 4 timed out.
+  Exit status: 0 compared, or with --no-wait requested; 1 the Zone cannot be
+  compared; 2 an error; 4 timed out.
 
 Examples:
   # Check a Zone for drift now
@@ -1266,6 +1301,8 @@ Usage: kubectl dns pause [OPTIONS] [NAMESPACE/]ZONE
   Pause a Zone: dnsapi still checks it for drift, but changes nothing at the
   DNS provider.
 
+  Exit status: 0 paused; 2 an error.
+
 Examples:
   # Stop all changes of a Zone at the provider
   kubectl dns pause dns-platform/example.com
@@ -1295,7 +1332,7 @@ Usage: kubectl dns resume [OPTIONS] [NAMESPACE/]ZONE
   It warns if a deleted RecordSet has the annotation `deletion-policy`, but
   its record would be deleted anyway. On a terminal, it then asks.
 
-  Exit status: 0 resumed; 1 the answer was no.
+  Exit status: 0 resumed; 1 the answer was no; 2 an error.
 
 Examples:
   # End the pause of a Zone
@@ -1328,6 +1365,10 @@ Usage: kubectl dns move [OPTIONS] [NAMESPACE/]RECORDSET
   together.
 
   If the command is interrupted, run it again: it continues where it stopped.
+
+  Exit status: 0 moved, or with --dry-run allowed; 1 it is a follower's copy,
+  or the new RecordSet cannot take the record over; 2 an error, or the move is
+  not allowed; 4 timed out.
 
 Examples:
   # Give the RecordSet `www` of team-a to team-b
@@ -1372,8 +1413,9 @@ Usage: kubectl dns activate [OPTIONS] [[NAMESPACE/]ZONE]
   last question is about the switch. Without a terminal, run --dry-run, and
   give the confirmation codes that it prints to --confirm.
 
-  Exit status: 0 active and live; 1 something was left out, or the answer was
-  no; 4 timed out.
+  Exit status: 0 active and live; 1 the answer was no, a Zone or row was left
+  out, or the output says that the switch is not complete; 2 an error; 4 timed
+  out.
 
 Examples:
   # See what a switch to the cluster `green` would change
@@ -1429,8 +1471,8 @@ Usage: kubectl dns restore [OPTIONS] [FILE]
   restore. Finishing also frees the names of RecordSets that no longer exist.
   Their records stay at the provider.
 
-  Exit status: 0 done; 1 something was left out, or the answer was no; 4 timed
-  out.
+  Exit status: 0 done; 1 something was left out, or the answer was no; 2 an
+  error; 4 timed out.
 
 Examples:
   # Take over existing records that block Ingresses or RecordSets
@@ -1482,6 +1524,9 @@ Usage: kubectl dns release [OPTIONS]
 
   You need the RBAC permission to patch all kinds of dnsapi, ZoneUnits too.
   The role dnsapi-platform does not have it.
+
+  Exit status: 0 done; 1 some objects could not be read or released; 2 the
+  answer was no, or another error.
 
 Examples:
   # After an uninstall, list the objects that still have finalizers

@@ -44,6 +44,7 @@ PRINTING = {
     "providers": "Print the Provider objects as YAML.",
 }
 """Commands of the package `dnsapi`: they need no extra."""
+PRINTING_STATUSES = "Exit status: 0 printed; 1 the output could not be written; 2 wrong usage."
 
 SECTIONS = {
     "Everyday commands (for teams)": (

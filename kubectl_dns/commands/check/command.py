@@ -45,8 +45,8 @@ def command(  # noqa: PLR0913 — one argument for each option
 ) -> int:
     """Check the installation: API, webhook, controllers, accounts, Zones and records. Nothing is written.
 
-    Exit status: 0 nothing failed, 1 a check failed, 2 the cluster gave no answer. Credentials that do not work are a
-    failure.
+    Exit status: 0 nothing failed; 1 a check failed, or with --strict there is a warning; 2 an error, or nothing failed
+    but a request got no answer. Credentials that do not work are a failure.
     """
     if pre and rollback_to:
         raise click.UsageError("--pre and --rollback-to cannot be used together")

@@ -70,6 +70,9 @@ def command(  # noqa: PLR0913 — one argument an option
     In a script, first run --dry-run, which shows a confirmation token. Then use --yes --held TOKEN. The token is only
     valid for the deletions that --dry-run has shown. With --only or --release-rest, it stays valid while teams delete
     more records, and those later deletions stay held.
+
+    Exit status: 0 confirmed or listed, or nothing waits; 1 the answer was no, or these deletions cannot be confirmed
+    with NAME or --only; 2 an error, such as an outdated token; 4 timed out.
     """
     is_partial = bool(only) or release_rest
     _check_name(name, is_partial=is_partial)

@@ -38,7 +38,9 @@ def command(  # noqa: PLR0913 — one argument an option
     Each Zone, type and set identifier of the name is explained separately. For a name without a RecordSet, it says
     which wildcard, delegation or unmanaged record answers.
 
-    Exit status: 0 all records are live, 1 a record is not live, 2 unknown.
+    Exit status: 0 all records are live, or another record gives the answer; 1 a record is not live or waits for its
+    deletion, an edit is refused, or the Zone or provider blocks changes; 2 an error, or you may not read enough to
+    tell.
     """
     namespace = namespace_of(connection)
     with connection.open() as cluster:

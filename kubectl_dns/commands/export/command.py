@@ -31,6 +31,8 @@ def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: 
 
     To change many records, export csv or tsv, edit the table, and `import` it. A team that may not read the Zone gets
     the records of its namespace. Whoever may read the Zone gets those of all namespaces, even with --namespace.
+
+    Exit status: 0 written, even if something is left out; 2 an error.
     """
     if unmanaged and shape == "manifests":
         importing = spell_dns("import", zone=zone, namespace=connection.namespace)

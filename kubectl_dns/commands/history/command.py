@@ -39,7 +39,7 @@ def command(
     If you may not read a Zone's history, it shows the Events of your RecordSets, the last edit of each, and your
     deletions that still wait.
 
-    Exit status: 0 shown, 1 nothing is known about NAME, 2 unknown.
+    Exit status: 0 shown; 1 nothing is known about NAME; 2 an error, or you may read neither the history nor the Events.
     """
     namespace = namespace_of(connection)
     if name:

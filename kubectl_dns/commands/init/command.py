@@ -107,12 +107,14 @@ def _provider_options(function: F) -> F:
 def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
     """Print a Namespace, an identity, a ZoneClass and a protected Zone for DOMAIN.
 
-    The identity names your account at the DNS provider. In a protected Zone, a deleted record stays for five minutes,
-    so that you can undo a mistake.
+    The identity names your account at the DNS provider. In a protected Zone, a deleted record stays for the deletion
+    delay, so that you can undo a mistake.
 
     Pipe the output to `kubectl apply -f -`, or save it in Git. Standard error names the permissions that the
     credentials need, the chart values and the next step. This command needs no cluster, and never reads or prints a
     secret.
+
+    Exit status: 0 printed; 2 an option is wrong or missing.
     """
     given = {key: options.pop(key.replace("-", "_")) for key in OPTIONS}
     config = {key: _text(value) for key, value in given.items() if value or value == ""}

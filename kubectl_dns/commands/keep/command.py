@@ -58,8 +58,8 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace. In other Zones it stops if another namespace waits for one of the names. It leaves out a record that
     stays only because the new RecordSet for its name is blocked.
 
-    Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or the delay of a record ended first; 4 timed
-    out.
+    Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or the delay of a record ended first; 2 an error;
+    4 timed out.
     """
     patience = seconds("--timeout", timeout)
     if not (yes or dry_run or sys.stdin.isatty()):

@@ -48,6 +48,9 @@ def command(
     In a protected Zone, the A, AAAA, HTTPS and SVCB RecordSets of its name move together.
 
     If the command is interrupted, run it again: it continues where it stopped.
+
+    Exit status: 0 moved, or with --dry-run allowed; 1 it is a follower's copy, or the new RecordSet cannot take the
+    record over; 2 an error, or the move is not allowed; 4 timed out.
     """
     text = typed_names.without_kind("recordsets", recordset)
     patience = seconds("--timeout", timeout)

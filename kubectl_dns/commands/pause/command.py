@@ -14,7 +14,10 @@ from kubectl_dns.terminal.commands import spell_dns
 @click.argument("zone", metavar="[NAMESPACE/]ZONE", type=ZONE)
 @connected
 def command(connection: ConnectionOptions, zone: str) -> None:
-    """Pause a Zone: dnsapi still checks it for drift, but changes nothing at the DNS provider."""
+    """Pause a Zone: dnsapi still checks it for drift, but changes nothing at the DNS provider.
+
+    Exit status: 0 paused; 2 an error.
+    """
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         annotate(cluster, "zones", key, PAUSE)

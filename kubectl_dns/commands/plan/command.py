@@ -70,8 +70,8 @@ def command(  # noqa: PLR0913 — one argument an option
     Only values that differ are shown, and another spelling is no difference. In a protected Zone, notes say which
     deletions wait or are held, and which records are taken over.
 
-    Exit status: 0 all would be accepted; 1 something would be refused; 2 unknown; 3 with --exit-code: all would be
-    accepted, and there are changes.
+    Exit status: 0 all would be accepted; 1 something would be refused; 2 an error, or a result is unknown; 3 with
+    --exit-code: all would be accepted, and there are changes.
     """
     if prune and offline:
         raise CommandError("--prune needs a cluster. With --offline, use --old")

@@ -38,7 +38,7 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     Differences are corrected, unless the Zone is paused. In a zone that several clusters share, a record with other
     content is never overwritten.
 
-    Exit status: 0 compared, 1 the Zone cannot be compared, 4 timed out.
+    Exit status: 0 compared, or with --no-wait requested; 1 the Zone cannot be compared; 2 an error; 4 timed out.
     """
     until = time.monotonic() + seconds("--timeout", timeout)
     request = datetime.now(UTC).isoformat()

@@ -105,6 +105,9 @@ def command(  # noqa: PLR0913 — one argument an option
 
     A record that waits for its deletion in a protected Zone is listed with the time at which it is due. To list the
     copies in a follower Zone, name that Zone with --zone.
+
+    Exit status: 0 listed, even if there are problems; 2 an error, or the API server did not list a kind of source
+    object.
     """
     needs_record_sets = any((problems, selector, owner, state, shape == "name"))
     if unmanaged and needs_record_sets:

@@ -48,7 +48,8 @@ def command(  # noqa: PLR0913 — one argument an option
     NAME is a full DNS name or rset/OBJECT. The VALUEs are written as for `create`. Without --add or --remove, they
     replace all old values. With --ttl and no VALUE, only the TTL changes.
 
-    Exit status: 0 done; 1 no such record, refused or in conflict; 4 timed out.
+    Exit status: 0 saved or unchanged, and with --wait also live; 1 no such record, refused, in conflict or not
+    confirmed, somebody else has changed it, or --wait does not help; 2 an error; 4 timed out.
     """
     options = results.read_options(shared)
     request = selection.read(name, words, namespace_of(connection), ttl, zone)

@@ -38,6 +38,8 @@ def command(  # noqa: PLR0913 — one argument an option
 
     It runs on this machine with your own RBAC permissions, and installs nothing in the cluster. The printed address
     works once. From a remote shell, choose a --port, and forward the same port with `ssh -L`. Press Ctrl-C to stop.
+
+    Exit status: 0 stopped; 2 an error.
     """
     gc.enable()  # unlike other commands, this one runs for hours
     signal.signal(signal.SIGTERM, signal.default_int_handler)

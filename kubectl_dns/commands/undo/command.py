@@ -34,7 +34,8 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     If you may not read a Zone's history, you can undo your deletions that still wait, and the last edit of each
     RecordSet.
 
-    Exit status: 0 the manifests undo everything; 1 standard error lists further steps, refusals or doubts; 2 unknown.
+    Exit status: 0 the manifests undo everything; 1 the history has no such change, or standard error lists further
+    steps, refusals or doubts; 2 an error, or you may not read enough to find the change.
     """
     if not (name or start):
         hint = "For your deletions: undo --since 20m. For a whole Zone: undo --zone example.com --since 20m"

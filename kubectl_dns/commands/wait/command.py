@@ -92,7 +92,8 @@ def command(  # noqa: PLR0913 — one argument an option
     leads to an address. For a routing group, the answer of any member is enough. For a private Zone, only --name-server
     is queried. `gone`: the objects and their RecordSets no longer exist.
 
-    Exit status: 0 done, 1 waiting does not help, 2 cannot tell, 4 timed out.
+    Exit status: 0 done; 1 waiting does not help, as after a refusal or in a passive cluster; 2 an error, or you may not
+    read enough to tell; 4 timed out.
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")

@@ -38,6 +38,9 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     For one namespace, it also lists the names and types that the namespace may use in the Zones of other namespaces. It
     reads them from the namespace's ZoneGrants, unless the operator has turned those off. The column NAMES is a regular
     expression for the name without the domain.
+
+    Exit status: 0 listed, even if there are problems; 2 an error, or the API server did not list a kind of source
+    object.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
     with connection.open() as cluster:

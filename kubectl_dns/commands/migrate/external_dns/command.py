@@ -88,11 +88,13 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
     It reads running Deployments: those that you name, or all that it finds. With --filename it reads files instead.
 
     A report on standard error says how each flag was translated, and names the chart values, the missing permissions
-    and the next steps. No secret is printed. The exit status is 1 if an installation cannot be translated, if dnsapi
-    could publish more than ExternalDNS did, or if an upgrade of dnsapi has not finished.
+    and the next steps. No secret is printed.
 
     If something is missing, the report ends with the command to run next. With several Deployments, you can give --set,
     --var, --witness, --zone or --aws-account-id to only one of them: write `DEPLOYMENT:` before the value.
+
+    Exit status: 0 translated; 1 an installation cannot be translated, dnsapi could publish more than ExternalDNS did,
+    or an upgrade of dnsapi has not finished; 2 an error.
     """
     request = Request(namespace=connection.namespace, **options)
     if blanks := dict.fromkeys([*BLANK.findall(str(connection.flags)), *request.blanks]):

@@ -49,7 +49,7 @@ def command(connection: ConnectionOptions, *, pipeline: str, yes: bool, dry_run:
     If dnsapi holds the removal because it deletes many records, confirm it with `kubectl dns confirm` and run this
     command again.
 
-    Exit status: 0 removed; 1 refused, held, or some markers stay; 4 timed out.
+    Exit status: 0 removed; 1 refused, held, or some markers stay; 2 an error; 4 timed out.
     """
     patience = seconds("--timeout", timeout)
     with connection.open() as cluster:

@@ -29,8 +29,8 @@ def command(connection: ConnectionOptions, *, pipeline: str, timeout: str, every
 
     PIPELINE is a DNSProvider or ClusterDNSProvider. You need the RBAC permission to annotate its Zones.
 
-    Exit status: 0 no DNS answer would change (a TTL may); 2 unknown; 3 an answer would change, or the switch has left
-    out a record without a marker; 4 timed out.
+    Exit status: 0 no DNS answer would change (a TTL may); 2 an error, or something cannot be compared; 3 an answer
+    would change, or the switch has left out a record without a marker; 4 timed out.
     """
     until = time.monotonic() + seconds("--timeout", timeout)
     with connection.open() as cluster:
