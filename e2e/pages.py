@@ -24,7 +24,7 @@ def commands(page: Path, heading: str = "") -> list[str]:
     In a block with `$ ` prompts only those lines are commands, what stands below them is output. With a `heading`,
     only its section is read.
     """
-    text = _read_with_local_files(page)
+    text = read_with_local_files(page)
     found: list[str] = []
     for block in _blocks(_section(text, heading) if heading else text):
         prompted = [line[2:] for line in _joined(block) if line.startswith("$ ")]
@@ -34,7 +34,7 @@ def commands(page: Path, heading: str = "") -> list[str]:
 
 def inline(page: Path) -> list[str]:
     """Return the commands that stand in a page's sentences, as `make`, `kubectl`, `helm` and `python -m` ones."""
-    text = _FENCE.sub("", _read_with_local_files(page))
+    text = _FENCE.sub("", read_with_local_files(page))
     found = (" ".join(code.split()) for code in re.findall(r"`([^`]+)`", text))
     return [code for code in found if _PROGRAM.match(code)]
 
@@ -63,7 +63,7 @@ def from_checkout(command: str) -> str:
     return re.sub(r"\b(dnsapi(?:-crds)?)-\d\S*\.tgz", r"charts/\1", command)
 
 
-def _read_with_local_files(page: Path) -> str:
+def read_with_local_files(page: Path) -> str:
     """Return a page whose commands name the files of `make dist`, because tests run before the release is published."""
     return rewrite(page.read_text(), IN_COMMANDS, {"version": __version__})
 

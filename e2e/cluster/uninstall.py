@@ -31,7 +31,8 @@ SMALL = (
 
 def commands(heading: str) -> list[str]:
     """Return the commands of helm and kubectl between a heading and the next one, without those of the plugin."""
-    section = " ".join(PAGE.read_text().split(f"# {heading}\n")[1].split("\n#")[0].replace("\\\n", "").split())
+    text = pages.read_with_local_files(PAGE)
+    section = " ".join(text.split(f"# {heading}\n")[1].split("\n#")[0].replace("\\\n", "").split())
     found = [one for one in set(pages.pasted(PAGE)) if one.startswith(("helm ", "kubectl ")) and one in section]
     return sorted((one for one in found if not one.startswith("kubectl dns")), key=section.index)
 
