@@ -118,8 +118,8 @@ _OF_RECORD_SETS = (
         (f"{DNS}recordset-finalizer",),
         Writer.CONTROLLER,
         "The ledger says who owns a name, and a missing RecordSet deletes no record.",
-        "A team that removes it and deletes the RecordSet at once leaves its record. The record counts in the quotas, "
-        "and the Zone warns with `RecordSetsMissing`.",
+        "A team that removes the finalizer and deletes the RecordSet at once leaves its record. The record counts in "
+        "the quotas, and the Zone warns with `RecordSetsMissing`.",
     ),
     TrustRow(
         _RECORD_SET,
