@@ -1,12 +1,16 @@
 # ruff: noqa: INP001 — MkDocs loads this file by its path
 """Connects `tools/manual` to MkDocs. It is not in `tools`, because only `make docs` installs MkDocs."""
 
+from pathlib import Path
+
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 
 from tools.generated import ROOT
-from tools.manual import clipboard, repository, search, tables
+from tools.manual import clipboard, exact_names, repository, search, tables
+
+_names_by_section: dict[str, list[str]] = {}
 
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
@@ -22,6 +26,13 @@ def on_page_markdown(markdown: str, page: Page, **_: object) -> str:
     return repository.with_site_links(markdown, page.file.src_uri)
 
 
-def on_page_content(html: str, **_: object) -> str:
-    """Tell the copy buttons what to copy, and long field names where to break."""
+def on_page_content(html: str, page: Page, **_: object) -> str:
+    """Note a page's names for the search. Tell the copy buttons what to copy, and long field names where to break."""
+    for anchor, names in exact_names.list_names(page.file.src_uri, html).items():
+        _names_by_section[f"{page.url}#{anchor}".removesuffix("#")] = names
     return tables.with_breaks(clipboard.with_copy_texts(html))
+
+
+def on_post_build(config: MkDocsConfig) -> None:
+    """Let the search prefer the pages that have a whole name."""
+    exact_names.extend_worker(Path(config.site_dir), _names_by_section)

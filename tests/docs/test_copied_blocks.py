@@ -39,3 +39,7 @@ def test_each_block_of_commands_can_be_pasted(page: Path) -> None:
 @pytest.mark.parametrize("script", ["kubectl get zone <name>", "echo 'open", "cat <<EOF\nno end", "kubectl get zone |"])
 def test_a_broken_command_is_found(script: str) -> None:
     assert complaint(script)
+
+
+def test_the_site_begins_with_the_example_of_the_readme() -> None:
+    assert blocks(ROOT / "docs" / "index.md")[0] == blocks(ROOT / "README.md")[0]

@@ -22,3 +22,28 @@ SEARCHES = {
     "SPF": ("teams/mail",),
     "existing hosted zone": ("how-to/zones", "how-to/install", "providers/route53"),
 }
+
+NAMES = {
+    "txt-owner-id": "reference/external-dns",
+    "--txt-owner-id": "reference/external-dns",
+    "domain-filter": "reference/external-dns",
+    "- --domain-filter=example.com": "reference/external-dns",
+    "--policy": "reference/external-dns",
+    "--aws-batch-change-size": "reference/external-dns",
+    "--pdns-server": "reference/external-dns",
+    "EXTERNAL_DNS_TXT_PREFIX": "reference/external-dns",
+    "txtOwnerId": "reference/external-dns",
+    "domainFilters": "reference/external-dns",
+    "external-dns.alpha.kubernetes.io/hostname": "teams/ingress",
+    'external-dns.alpha.kubernetes.io/ttl: "60"': "teams/ingress",
+    "external-dns.kubernetes.io/hostname": "reference/sources",
+    "external-dns.alpha.kubernetes.io/aws-weight": "reference/sources",
+    "external-dns.alpha.kubernetes.io/aws-geolocation-country-code": "reference/sources",
+    "external-dns.alpha.kubernetes.io/webhook-anything": "reference/sources",
+    "dns.appthrust.io/paused": "reference/annotations",
+    "core.replicas": "reference/values",
+    "route53.aws.roleARN": "reference/values",
+    "bridge.instances.hetzner.webhook.image.tag": "reference/values",
+    "spec.allowedRecordSets": "reference/fields/zone",
+}
+"""Flags, annotations, chart values and fields, as people paste them. Each has a page that must be found."""

@@ -8,9 +8,9 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
-from e2e.browser.manual.searches import SEARCHES
+from e2e.browser.manual.searches import NAMES, SEARCHES
 
 pytestmark = pytest.mark.repetition
 
@@ -42,6 +42,18 @@ def test_a_right_page_is_among_the_first_three(tab: Page, words: str) -> None:
     found = first_results(tab, words)
 
     assert set(found) & set(SEARCHES[words]), found
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_page_with_a_whole_name_is_among_the_first_three(tab: Page, name: str) -> None:
+    assert NAMES[name] in first_results(tab, name)
+
+
+def test_the_first_screen_shows_the_example_and_the_console(tab: Page, address: str) -> None:
+    tab.goto(address)
+
+    expect(tab.locator("pre").first).to_be_in_viewport(ratio=1)
+    expect(tab.get_by_role("img", name="The console")).to_be_in_viewport()
 
 
 def test_the_search_has_no_stubs_decisions_or_internals(site: Path) -> None:
