@@ -10,16 +10,15 @@ NEEDS_ATTENTION = "Needs attention"
 
 def records(person: Person, items: list[Document]) -> None:
     """Compare a list of records, in its order."""
-    rows = person.table("Records", "Name", "Type", "TTL", "Values", "Zone", "State", "Owner")
+    rows = person.table("Records", "Name", "Type", "TTL", "Values", "State", "Owner")
     assert [(*row[:-1], row[-1].split()[0]) for row in rows] == [
         (
             one["name"],
             one["type"],
             str(one["ttl"]),
             " ".join(one["values"]),
-            _key(one["zone"]),
             _state(one),
-            _key(one["owner"]),
+            one["owner"]["namespace"],
         )
         for one in items
     ]
@@ -28,7 +27,7 @@ def records(person: Person, items: list[Document]) -> None:
 def problems(person: Person, options: str = "") -> None:
     """Compare the problems of the start page."""
     items = person.json(f"records --problems {options}")["items"]
-    expected = [(one["name"], _key(one["owner"]), _state(one)) for one in items]
+    expected = [(one["name"], one["owner"]["namespace"], _state(one)) for one in items]
     assert sorted(person.table("Problems", "Name", "Owner", "State")) == sorted(expected)
 
 
@@ -72,14 +71,15 @@ def explanation(person: Person, arguments: str) -> None:
 def writes(person: Person, arguments: str) -> None:
     """Compare a history. The page has the newest write first."""
     entries = reversed(person.json(f"history {arguments}")["entries"])
-    expected = [(one["name"], one["type"], one["cause"], _key(one["recordSet"])) for one in entries]
-    assert person.table("Writes", "Name", "Type", "Cause", "RecordSet") == expected
+    expected = [(one["name"], one["type"], one["cause"], one["recordSet"]["namespace"]) for one in entries]
+    assert person.table("Writes", "Name", "Type", "Cause", "Owner") == expected
 
 
 def deletions(person: Person, items: list[Document]) -> None:
     """Compare the waiting deletions with those among these records."""
     expected = [(one["name"], " ".join(one["values"]), one["deletionDueAt"]) for one in items if one["deletionDueAt"]]
-    assert sorted(person.table("Deletions", "Name", "Values", "Due")) == sorted(expected)
+    rows = person.table("Deletions", "Name", "Values", "Due")
+    assert sorted((name, values, due.split()[0]) for name, values, due in rows) == sorted(expected)
 
 
 def plan(person: Person, manifests: str) -> None:

@@ -75,9 +75,9 @@ def test_the_owner_finds_out_whose_name_it_is_and_what_changed(sign_in: SignIn) 
     agreement.records(owner, owner.json("records --all-namespaces --points-to 203.0.113.0/24")["items"])
     owner.page.get_by_label("Zone", exact=True).select_option(ZONE)
     owner.click("Filter", "Refresh")
-    assert owner.table("Records", "Owner") == [("payments/checkout",), ("payments/legacy",)]
+    assert owner.table("Records", "Name") == [("checkout.example.com",), ("legacy.pay.example.com",)]
 
-    owner.click(ZONE)
+    owner.click(f"Zone {ZONE}")
     servers = owner.json("zones")["items"][0]["nameServers"]
     for text in ("wildcard", "delegated to Zone payments/pay.example.com", "www|checkout", *servers):
         assert text in owner.text
@@ -85,7 +85,7 @@ def test_the_owner_finds_out_whose_name_it_is_and_what_changed(sign_in: SignIn) 
     owner.photograph("owner-zone", end=owner.page.locator("section:has(.tree)"))  # the picture in the README
     owner.click("History")
     agreement.writes(owner, f"--zone {ZONE}")
-    assert any("198.51.100.20" in old and NEW_ADDRESS in new for old, new in owner.table("Writes", "Old", "New"))
+    assert any(re.match(f"Old 198.51.100.20 .*New {NEW_ADDRESS}", text) for (text,) in owner.table("Writes", "Values"))
     owner.inspect("owner-history")
 
     owner.click("Back to the Zone", "Export", "json")

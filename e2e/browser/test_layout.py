@@ -11,21 +11,25 @@ from playwright.sync_api import Browser
 from e2e.browser.person import Person
 from e2e.browser.session import session
 from e2e.kube import Document
-from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.ui.clients import Start
 from tests.kubectl_dns.commands.ui.conftest import start  # noqa: F401 — a fixture
-from tests.kubectl_dns.commands.ui.records import refusal
+from tests.kubectl_dns.commands.ui.real_names import ACM, DKIM, DOMAIN, SHARED, ZONE, list_long_names, list_records
 from tests.kubectl_dns.histories import RecordedCluster
-from tests.kubectl_dns.memory_cluster import claim, zone
 
 Open = Callable[[list[Document]], Person]
-DOMAIN, ZONE = "example.org", {"namespace": "dns-platform", "name": "example.org"}
-DKIM = "v=DKIM1; k=rsa; p=" + "MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAu5oIUrFDWZK7F4thFxpZa2or6jBEX3cSL6b2" * 5
-BALANCER = "k8s-ingress-nginx-5f3c9a1b2d-0123456789abcdef.elb.eu-central-1.amazonaws.com"
-TEAMS = ("shop", "payments", "customer-portal", "data-science", "internal-tools")
 LINE_PIXELS = 40
 """A row with one line of text is lower than this, and a row with two lines is higher."""
+FEWEST_CHARACTERS = 40
+"""Of a value. This shows an IPv6 address whole, and tells two load balancers apart."""
 
+_COUNT_CHARACTERS = """cells => cells.map(cell => {
+    const code = cell.querySelector("code");
+    const letters = document.createRange();
+    letters.setStart(code.firstChild, 0);
+    letters.setEnd(code.firstChild, 1);
+    const room = cell.clientWidth - parseFloat(getComputedStyle(cell).paddingRight);
+    return Math.floor(room / letters.getBoundingClientRect().width);
+})"""
 _MEASURE_ROWS = """table => [...table.tBodies[0].rows].map(row => ({
     text: row.innerText,
     height: row.getBoundingClientRect().height,
@@ -37,34 +41,6 @@ _MEASURE_ROWS = """table => [...table.tBodies[0].rows].map(row => ({
 }))"""
 
 
-def record(namespace: str, name: str, record_type: str, body: Document, **changes: object) -> Document:
-    """Return a live RecordSet with the object name that `kubectl dns create` would give it."""
-    full_name = f"{name}.{DOMAIN}".removeprefix("@.")
-    made = claim(f"{full_name}-{record_type.lower()}", metadata__namespace=namespace, status__fqdn=full_name)
-    made["spec"].pop("a")
-    made["spec"] |= {"zoneRef": ZONE, "name": name, "type": record_type, record_type.lower(): body}
-    return changed(made, **changes)
-
-
-def list_records(count: int) -> list[Document]:
-    """Return the records of a usual zone, with one conflict, and fill it with the hosts of the teams."""
-    lost = refusal("RecordSetConflict")
-    records = [
-        record("dns-platform", "@", "A", {"addresses": ["192.0.2.1", "192.0.2.2", "192.0.2.3"]}),
-        record("dns-platform", "@", "MX", {"records": [{"preference": 10, "exchange": "mail.example.org"}]}),
-        record("dns-platform", "@", "TXT", {"values": ["v=spf1 include:_spf.example.net -all", "verify=1"]}),
-        record("dns-platform", "mail-2027._domainkey", "TXT", {"values": [DKIM]}),
-        record("shop", "www", "CNAME", {"target": BALANCER}),
-        record("shop", "*.pull-requests.staging.shop", "AAAA", {"addresses": ["2001:db8:85a3::8a2e:370:7334"]}),
-        record("payments", "checkout", "A", {"addresses": ["203.0.113.10"]}),
-        record("shop", "checkout", "A", {"addresses": ["198.51.100.50"]}, status__conditions=lost),
-    ]
-    for number in range(count - len(records)):
-        team = TEAMS[number % len(TEAMS)]
-        records.append(record(team, f"web-app-{number}.{team}", "A", {"addresses": [f"198.51.100.{number % 250}"]}))
-    return records
-
-
 @pytest.fixture
 def open_console(
     start: Start,  # noqa: F811 — the imported fixture
@@ -72,12 +48,11 @@ def open_console(
     screenshots: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> Iterator[Open]:
-    """Yield a function that shows these records to an administrator."""
+    """Yield a function that shows these objects to an administrator."""
     with ExitStack() as endings:
 
-        def opened(records: list[Document]) -> Person:
-            shared = changed(zone(DOMAIN, DOMAIN), metadata__namespace=ZONE["namespace"])
-            client = start(RecordedCluster(monkeypatch, shared, *records), ZONE["namespace"])
+        def opened(objects: list[Document]) -> Person:
+            client = start(RecordedCluster(monkeypatch, *objects), ZONE["namespace"])
             tab = endings.enter_context(session(browser, width=1280))
             tab.page.goto(client.console.guard.new_address(), wait_until="commit")
             tab.page.get_by_role("heading", name="Start").wait_for()
@@ -101,14 +76,14 @@ def check_table(person: Person, title: str) -> None:
 
 @pytest.mark.parametrize("count", [16, pytest.param(500, marks=pytest.mark.repetition)])
 def test_columns_line_up_and_no_ordinary_row_wraps(open_console: Open, count: int) -> None:
-    owner = open_console(list_records(count))
+    owner = open_console([SHARED, *list_records(count)])
 
     owner.click("Names")
     assert f"{count} record sets of {count}" in owner.text
     owner.inspect(f"layout-{count}-names")
     check_table(owner, "Records")
 
-    owner.click(f"dns-platform/{DOMAIN}")
+    owner.click("Start", DOMAIN)
     owner.inspect(f"layout-{count}-zone")
     check_table(owner, "Tree of names")
     assert owner.page.get_by_role("row").filter(has_text="checkout").count() == 2
@@ -117,3 +92,48 @@ def test_columns_line_up_and_no_ordinary_row_wraps(open_console: Open, count: in
     owner.press(f"mail-2027._domainkey.{DOMAIN}")
     assert DKIM in owner.text.replace('" "', "")
     owner.inspect(f"layout-{count}-key")
+
+
+def list_faults(person: Person, name: str) -> list[str]:
+    """Take a screenshot. Return the tables that scroll sideways, or leave their values too little room."""
+    person.inspect(f"long-{name}")
+    faults = []
+    for table in person.page.get_by_role("table").all():
+        title = table.get_attribute("aria-label")
+        if excess := table.evaluate("table => table.parentNode.scrollWidth - table.parentNode.clientWidth"):
+            faults.append(f"{name}: {title} is {excess} px too wide")
+        characters = table.locator("td.values:has(code)").evaluate_all(_COUNT_CHARACTERS)
+        if characters and min(characters) < FEWEST_CHARACTERS:
+            faults.append(f"{name}: {title} shows {min(characters)} characters")
+    return faults
+
+
+@pytest.mark.repetition
+def test_long_names_leave_room_for_the_values_on_every_page(open_console: Open) -> None:
+    owner = open_console(list_long_names())
+    faults = list_faults(owner, "start")
+
+    for name, clicks in {
+        "names": ["Names"],
+        "name": [f"{ACM}.{DOMAIN}"],
+        "zone": [f"Zone dns-platform/{DOMAIN}"],
+        "history": ["History"],
+        "unmanaged": ["Back to the Zone", "Records"],
+        "rivals": [f"checkout.{DOMAIN}"],
+        "deletions": ["Deletions"],
+        "confirm": ["Delete now…"],
+        "undo": ["Deletions", "Bring back"],
+    }.items():
+        owner.click(*clicks)
+        faults += list_faults(owner, name)
+    owner.click("Preview")
+    owner.page.get_by_label("Zone", exact=True).select_option(f"dns-platform/{DOMAIN}")
+    owner.preview(f"mail-2027._domainkey.{DOMAIN}", "TXT", DKIM.replace("MIIB", "MIIC"))
+    faults += list_faults(owner, "preview")
+
+    # In a narrow window a table may scroll, but the page may not.
+    owner.page.set_viewport_size({"width": 600, "height": 800})
+    for page in ("Start", "Names", "Deletions"):
+        owner.click(page)
+        owner.inspect(f"long-narrow-{page.lower()}")
+    assert not faults, "\n".join(faults)

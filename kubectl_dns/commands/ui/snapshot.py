@@ -2,6 +2,7 @@
 
 import threading
 import time
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
@@ -49,6 +50,8 @@ class Snapshot:
     """True if the API server did not list a kind of source objects."""
     zones: Sequence[ListedZone] | None
     grants: Sequence[Grant] | None
+    ambiguous_zones: frozenset[ObjectKey]
+    """The Zones that a record's name does not tell, because another one has the same domain."""
     limits: Sequence[str]
     """What the lists may lack."""
     view: View
@@ -104,6 +107,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         has_failed_kinds=bool(troubles.failures),
         zones=listed,
         grants=granted if has_grants else None,
+        ambiguous_zones=_find_ambiguous_zones(view),
         limits=[*_limits(view, found, is_narrowed=cluster.is_narrowed)],
         view=view,
         lists=_drop_ledgers(cluster.lists),
@@ -118,6 +122,12 @@ def _read_zones(cluster: CachingCluster, session: Session, view: View) -> list[L
         return [zone for zone in read_zones(cluster, namespace) if zone.key == session.zone]
     shows_all = view.context.has_all_zones and not session.only_home
     return read_zones(cluster, "" if shows_all else session.home)
+
+
+def _find_ambiguous_zones(view: View) -> frozenset[ObjectKey]:
+    """Return the followers, and the other Zones that share a domain. A leader's records are the ordinary ones."""
+    domains = Counter(place.domain for place in view.known if place.leader is None)
+    return frozenset(place.zone for place in view.known if place.leader is not None or domains[place.domain] > 1)
 
 
 def _describe_scope(namespace: str, zone: ObjectKey | None) -> str:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns.commands.records.filters import RecordFilter
+from kubectl_dns.commands.ui.owner_search import Owned, find_owned
 from kubectl_dns.commands.ui.visit import Page, Visit
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.objects import waiting
@@ -47,16 +48,18 @@ def names(visit: Visit) -> Page:
     """List the records that match a search and the filters."""
     chosen = _read_filter(visit)
     text = _URL.sub(r"\1", visit.text("q"))
-    search = _Search(text, chosen)
+    scope = _select_scope(visit)
+    owned = find_owned(visit, text, scope)
+    search = _Search(text, chosen, owned)
     zone = visit.chosen_zone
     namespace = visit.text("namespace")
 
     found = []
     in_values = []
-    for record in _select_scope(visit):
+    for record in scope:
         if search.finds(record):
             found.append(record)
-        elif search.finds_in_value(record):
+        elif search.finds_in_value(record) or search.finds_in_namespace(record):
             in_values.append(record)
 
     # An unmanaged record has no namespace and no state.
@@ -68,6 +71,8 @@ def names(visit: Visit) -> Page:
 
     where = {"zone": zone, "namespace": namespace or visit.snapshot.namespace}
     commands = [_records_command(visit, reading, **where) for reading in search.readings]
+    commands += [_records_command(visit, chosen, **(where | options)) for options in owned.options]
+    commands += [visit.command("explain", source, no_dns=True) for source in owned.sources]
     values = {
         "rows": visit.rows(found),
         "in_values": visit.rows(in_values, "in_values"),
@@ -75,7 +80,8 @@ def names(visit: Visit) -> Page:
         "doubts": [inventory.doubt for inventory in inventories if inventory.doubt][:_DOUBTS],
         "choices": _list_choices([*(visit.snapshot.records or ()), *visit.snapshot.copies]),
         "search": text,
-        "is_name": len(search.readings) > 1,
+        "zone": zone,
+        "explainable": [text] if len(search.readings) > 1 else owned.sources,
     }
     return Page("names", "Names", commands, values)
 
@@ -83,25 +89,35 @@ def names(visit: Visit) -> Page:
 class _Search:
     """A text from the search field, together with the filters."""
 
-    def __init__(self, text: str, chosen: RecordFilter) -> None:
-        self.readings = _readings(text, chosen)
+    def __init__(self, text: str, chosen: RecordFilter, owned: Owned) -> None:
+        self.readings = [] if owned.has_kind else _readings(text, chosen)
+        self._owned = owned
         self._alternatives = [reading.tests() for reading in self.readings]
         self._filters = chosen.tests()
         self._part = text.casefold().removesuffix(".")
 
     def finds(self, record: ClaimedRecord) -> bool:
-        """Return True if `kubectl dns records` would find a record with one of the readings."""
+        """Return True if one of the page's commands would find a record."""
+        if self._owned.has(record):
+            return self._passes_filters(record)
         return any(all(test(record) for test in tests) for tests in self._alternatives)
 
     def finds_in_value(self, record: ClaimedRecord) -> bool:
         """Return True if the text is a part of a value."""
         if not self._part or not any(self._part in value.casefold() for value in record.values):
             return False
-        return all(test(record) for test in self._filters)
+        return self._passes_filters(record)
+
+    def finds_in_namespace(self, record: ClaimedRecord) -> bool:
+        """Return True if the text is a part of the RecordSet's namespace."""
+        return bool(self._part) and self._part in record.owner.namespace and self._passes_filters(record)
 
     def finds_anywhere(self, record: ClaimedRecord) -> bool:
-        """Return True if a record is found in either way."""
+        """Return True if a record is found by its name or its values."""
         return self.finds(record) or self.finds_in_value(record)
+
+    def _passes_filters(self, record: ClaimedRecord) -> bool:
+        return all(test(record) for test in self._filters)
 
 
 def _read_filter(visit: Visit) -> RecordFilter:

@@ -60,6 +60,8 @@ class Seen(HTMLParser):
         self.text = text_of(self.root) or self.body
 
     def handle_starttag(self, tag: str, attrs: list) -> None:
+        if tag == "wbr":  # it only lets a line wrap within a word
+            return
         self._tree.start(tag, {name: value or "" for name, value in attrs})
         if tag in {"meta", "link", "img", "input"}:
             self._tree.end(tag)

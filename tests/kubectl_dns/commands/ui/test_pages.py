@@ -93,6 +93,10 @@ def test_a_problem_leads_to_its_own_advice_for_the_same_actor(owner: Client, nam
         ({"state": "Leaving"}, {"www"}),
         ({"state": "Needs attention", "namespace": "team-a"}, {"blog", "old", "www"}),
         ({"q": "0/25"}, set()),
+        ({"q": "team-a", "type": "A"}, {"api", "blog", "old", "www"}),
+        ({"q": "ns/team-a", "type": "CNAME"}, {"shop"}),
+        ({"q": "rset/blog"}, {"blog"}),
+        ({"q": "team-a/old.sub"}, {"old"}),
     ],
 )
 def test_names_lists_what_records_finds(client: Client, fields: Document, first_labels: set[str]) -> None:
@@ -100,12 +104,13 @@ def test_names_lists_what_records_finds(client: Client, fields: Document, first_
 
     items = [one for number in range(len(seen.commands)) for one in seen.json(number)["items"]]
     rows = seen.table("Records")
-    assert [[*row[:4], row[6]] for row in rows] == [
+    assert [[*row[:4], row[4].split()[0], row[5]] for row in rows] == [
         [
             one["name"],
             one["type"],
             str(one["ttl"]),
             " ".join(one["values"]),
+            one["owner"]["namespace"],
             f"{shown_state(one)} {one['problem'] or ''}".strip(),
         ]
         for one in items
@@ -187,7 +192,7 @@ def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
     cluster.objects["zones", "dns", "public"]["metadata"]["annotations"] = {"dns.appthrust.io/list-unmanaged": "true"}
     client = start(cluster)
 
-    row = ["legacy.example.com", "A", "60", "203.0.113.9", ZONE]
+    row = ["legacy.example.com", "A", "60", "203.0.113.9"]
     assert client.get("names", q="203.0.113.0/24").table("Unmanaged records") == [row]
     assert "1 record set" in client.get("zone", zone=ZONE).text
     assert "is unmanaged in Zone" in client.get("name", name="legacy.example.com").text
@@ -217,7 +222,7 @@ def test_the_owner_sees_old_and_new_values_and_the_manifest_of_undo(owner: Clien
     (row,) = owner.get("history", zone=ZONE).table("Writes")
     undo = owner.get(owner.get("name", name="api.example.com").link("Undo the last change…"))
 
-    assert row[3:6] == ["Edited", "192.0.2.1 (ttl 300)", "192.0.2.2 (ttl 300)"]
+    assert row[3:] == ["Edited", "Old 192.0.2.1 (ttl 300) New 192.0.2.2 (ttl 300)", "team-a"]
     assert undo.manifest == undo.run().out
     assert yaml.safe_load(undo.manifest)["spec"]["a"] == a(1)["a"]
     assert "server-side apply" in undo.text
@@ -228,7 +233,7 @@ def test_a_waiting_deletion_has_its_deadline_and_a_manifest_that_brings_it_back(
     seen = client.get("deletions")
     undo = client.get(seen.link("Bring back"))
 
-    assert [(row[0], row[5]) for row in seen.table("Deletions")] == [("www.example.com", DUE)]
+    assert [(row[0], row[4]) for row in seen.table("Deletions")] == [("www.example.com", f"{DUE} Leaving")]
     assert undo.manifest == undo.run().out
     assert yaml.safe_load(undo.manifest)["spec"]["name"] == "www"
 
@@ -392,5 +397,5 @@ def test_copies_appear_only_with_their_follower_and_its_state(start: Start, monk
     assert "Zone dns/second follows dns/public: Behind" in client.get().text
     assert "No record needs attention" not in client.get().text
     assert all(words in overview for words in ("1 record set", "@ A: alias", "is paused", "for the registrar"))
-    assert followed.COPY_NAME not in client.get("names").text
-    assert followed.COPY_NAME in client.get("names", zone="dns/second").text
+    assert followed.COPY_NAME not in client.get("names").body
+    assert followed.COPY_NAME in client.get("names", zone="dns/second").body

@@ -88,7 +88,7 @@ def test_too_many_records_need_a_zone_or_a_namespace(
 
     seen = start(RecordedCluster(monkeypatch, PUBLIC, PRIVATE, claim("a", "inside"), *THEIRS), **options).get("names")
 
-    assert [row[0] for row in seen.table("Records")] == names
+    assert [row[0].split()[0] for row in seen.table("Records")] == names
     assert text in seen.text
 
 
