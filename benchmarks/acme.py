@@ -23,10 +23,10 @@ MODELS = ("all-at-once", "no-self-check", "default")
 _WITHIN_SECONDS = 7200
 
 
-def renew(site: Site) -> JsonObject:
+def renew(site: Site, renewals: int) -> JsonObject:
     """Request all certificates. Return the figures when all are issued and no token is left."""
     emulator, zone = site.stack.emulator, objects.address(*objects.example("Zone"))
-    names = [f"app{number}.team-a.{objects.DOMAIN}" for number in range(RENEWALS)]
+    names = [f"app{number}.team-a.{objects.DOMAIN}" for number in range(renewals)]
     wanted = [objects.certificate("team-a", site.issuer, name) for name in names]
     status_fields, looks = set[str](), count()
 
@@ -35,7 +35,7 @@ def renew(site: Site) -> JsonObject:
         while wanted and objects.issued_names(site.kube, wanted[0]):
             del wanted[0]
         if next(looks) % 10 == 0:
-            rig.progress(f"at least {RENEWALS - len(wanted)} issued, {len(emulator.log())} batches")
+            rig.progress(f"at least {renewals - len(wanted)} issued, {len(emulator.log())} batches")
         return not wanted and not any(map(site.tokens, names))
 
     emulator.reset_counters()
@@ -60,11 +60,12 @@ def renew(site: Site) -> JsonObject:
 def main() -> None:
     """Measure one model on a stack of its own."""
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--renewals", type=int, default=RENEWALS)
     parser.add_argument("--model", choices=MODELS, default=MODELS[0])
     parser.add_argument("--insync", type=float, default=PROFILES[AWS].insync_delay_seconds, help="seconds to INSYNC")
     parser.add_argument("--sleep", type=float, default=Pace.sleep, help="seconds of sleep after a self check")
     given = parser.parse_args()
-    pace = Pace(concurrent=RENEWALS if given.model == "all-at-once" else Pace.concurrent, sleep=given.sleep)
+    pace = Pace(concurrent=given.renewals if given.model == "all-at-once" else Pace.concurrent, sleep=given.sleep)
     endings.make_orderly()
     rig.emit(machine.facts())
     with rig.stack({}) as stack, prepared(rig.with_defaults(stack), stack.emulator.dns_port, pace) as site:
@@ -74,7 +75,7 @@ def main() -> None:
             site.kube.apply(issuer)
         stack.emulator.profile(AWS)
         stack.emulator.settings(insyncDelaySeconds=given.insync)
-        rig.emit({"renewals": RENEWALS, **vars(given), **renew(site)})
+        rig.emit({**vars(given), **renew(site, given.renewals)})
 
 
 if __name__ == "__main__":

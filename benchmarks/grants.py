@@ -3,13 +3,13 @@
 `python -m benchmarks.grants [--namespaces 1000] [--records 5000]` prints JSON lines.
 """
 
+import argparse
 import asyncio
 from collections.abc import Callable
 from contextlib import closing
 from functools import partial
 
 import orjson
-import typer
 
 from benchmarks import rig
 from e2e import bulk_objects
@@ -18,6 +18,7 @@ from e2e.kube import Document, Kube
 from e2e.request_counts import object_writes
 from e2e.stack.services import CORE
 from e2e.stack.stack import Stack
+from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 
@@ -87,11 +88,16 @@ async def _measure(found: Stack, kube: Kube, namespaces: int, records: int) -> N
     await client.close()
 
 
-def main(namespaces: int = 1000, records: int = 5000) -> None:
+def main() -> None:
     """Count the writes of grants, and measure one grant's size."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--namespaces", type=int, default=1000)
+    parser.add_argument("--records", type=int, default=5000)
+    options = parser.parse_args()
+    make_orderly()
     with rig.stack({}) as found, closing(found.kube()) as kube:
-        asyncio.run(_measure(found, kube, namespaces, records))
+        asyncio.run(_measure(found, kube, options.namespaces, options.records))
 
 
 if __name__ == "__main__":
-    typer.run(main)
+    main()

@@ -15,7 +15,6 @@ from libdnsapi.api.meta import JsonObject
 from tests.kubectl_dns.namespace_cluster import ManyNamespaces
 from tests.kubectl_dns.namespace_views import CASES
 
-FEW, MANY = 100, 1000
 MOST_GROWTH = 12
 """The goal: ten times the namespaces cost at most this many times the CPU."""
 
@@ -39,16 +38,18 @@ def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--runs", type=int, default=3)
-    runs = parser.parse_args().runs
+    parser.add_argument("--namespaces", type=int, default=100, help="of the smaller cluster")
+    options = parser.parse_args()
+    few, many = options.namespaces, 10 * options.namespaces
     emit(facts())
     for case in CASES:
         measure(case, 1)  # imports all that the case needs
         seconds = {}
-        for teams in (FEW, MANY):
-            row = summary([measure(case, teams) for _ in range(runs)])
+        for teams in (few, many):
+            row = summary([measure(case, teams) for _ in range(options.runs)])
             emit({"bench": "namespaces", "case": case, "n": teams, **row})
             seconds[teams] = float(str(row["cpu_seconds"]))
-        growth = round(seconds[MANY] / seconds[FEW], 1)
+        growth = round(seconds[many] / seconds[few], 1)
         emit({"bench": "namespaces", "case": case, "cpu_growth": growth, "goal": MOST_GROWTH})
 
 

@@ -9,6 +9,7 @@ import argparse
 import asyncio
 import statistics
 import time
+from collections.abc import Sequence
 
 from benchmarks.growth import PER_CHANGE_LIMIT
 from benchmarks.machine import facts
@@ -73,19 +74,21 @@ async def measured(world: World, size: int) -> JsonObject:
     }
 
 
-async def run(runs: int) -> None:
+async def run(sizes: Sequence[int], runs: int) -> None:
     """Measure all sizes."""
     emit(facts())
     rows: list[JsonObject] = []
-    for size in SIZES:
+    for size in sizes:
         world = await settled(size)
         rows.append(summary([await measured(world, size) for _ in range(runs)]))
         emit(rows[-1])
+    if len(sizes) < 2:
+        return
     fitted = growth(rows, "change_ms")
     row: JsonObject = {
         "bench": "plan",
         "case": "core-growth",
-        "n": SIZES[-1],
+        "n": sizes[-1],
         "limit": PER_CHANGE_LIMIT,
         "change_exponent": fitted,
     }
@@ -95,8 +98,10 @@ async def run(runs: int) -> None:
 def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--sizes", type=int, nargs="+", default=SIZES)
     parser.add_argument("--runs", type=int, default=3)
-    asyncio.run(run(parser.parse_args().runs))
+    options = parser.parse_args()
+    asyncio.run(run(options.sizes, options.runs))
 
 
 if __name__ == "__main__":

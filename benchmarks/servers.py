@@ -49,21 +49,21 @@ class ServerBench:
     server: NameServer
     health: str
 
-    def bulk(self) -> None:
+    def bulk(self, records: int) -> None:
         """Create record sets, and ask the server for the newest ones first."""
-        self._create([_on_server(record(index)) for index in range(RECORDS)])
+        self._create([_on_server(record(index)) for index in range(records)])
         created = time.monotonic()
-        for index in reversed(range(RECORDS)):
+        for index in reversed(range(records)):
             self._await(index, bool)
         seconds = round(time.monotonic() - created, 1)
         await_programmed(self.kube, "RecordSet")
-        self._row(f"{RECORDS:,} record sets answered, after the last object", 5, seconds=seconds)
+        self._row(f"{records:,} record sets answered, after the last object", 5, seconds=seconds)
         self._row("updates for them", 10, requests=dict(self._requests()))
 
-    def edits(self) -> None:
+    def edits(self, records: int) -> None:
         """Edit one record set after the other."""
         waits = []
-        for index in range(0, RECORDS, RECORDS // EDITS)[:EDITS]:
+        for index in range(0, records, records // EDITS)[:EDITS]:
             time.sleep(PAUSE_SECONDS)
             started, patch = time.monotonic(), {"spec": {"a": {"addresses": ["192.0.2.1"]}}}
             self.kube.merge_patch(DNS, "RecordSet", NAMESPACE, f"zone-r{index}", patch)
@@ -138,8 +138,11 @@ def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--server", choices=SERVERS, default="bind")
+    parser.add_argument("--records", type=int, default=RECORDS)
     parser.add_argument("--adopt", type=int, default=0, help="only import and adopt a zone of so many record sets")
     options = parser.parse_args()
+    if options.records < EDITS:
+        parser.error(f"--records: at least {EDITS}, one for each edit")
     make_orderly()
     emit(facts())
     text = zone_file(options.adopt)
@@ -147,8 +150,8 @@ def main() -> None:
         if options.adopt:
             bench.adopt(text)
         else:
-            bench.bulk()
-            bench.edits()
+            bench.bulk(options.records)
+            bench.edits(options.records)
             bench.rest()
 
 

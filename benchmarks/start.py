@@ -136,8 +136,9 @@ def main() -> None:
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--beside", nargs="*", default=[], metavar="COMMIT")
     parser.add_argument("--crash", action="store_true", help="kill the leaders, so that their Leases must expire")
+    options = parser.parse_args()
     make_orderly()
-    asyncio.run(run(parser.parse_args()))
+    asyncio.run(run(options))
 
 
 if __name__ == "__main__":

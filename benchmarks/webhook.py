@@ -13,6 +13,7 @@ import statistics
 import sys
 import tempfile
 import time
+from collections.abc import Sequence
 from pathlib import Path
 
 import aiohttp
@@ -162,23 +163,26 @@ async def serve(folder: Path, claims: int) -> None:
         await asyncio.to_thread(sys.stdin.read)
 
 
-async def measure(seconds: float, runs: int) -> None:
+async def measure(sizes: Sequence[int], seconds: float, runs: int) -> None:
     """Print all figures, medians of so many runs."""
     emit(facts())
     emit(summary([await decide(seconds, InterpretingEngine()) for _ in range(runs)]))
     for connections in (1, 16):
-        emit(summary([await https(connections, seconds, SIZES[0]) for _ in range(runs)]))
-    rows = [summary([await https(1, seconds, size) for _ in range(runs)]) for size in SIZES]
+        emit(summary([await https(connections, seconds, sizes[0]) for _ in range(runs)]))
+    rows = [summary([await https(1, seconds, size) for _ in range(runs)]) for size in sizes]
     for measured in rows:
         emit(measured)
+    if len(sizes) < 2:
+        return
     fitted: JsonObject = {f"{name}_exponent": growth(rows, name) for name in ("cpu_us", "p50_ms")}
-    row: JsonObject = {"bench": "webhook", "case": "growth", "n": SIZES[-1]}
+    row: JsonObject = {"bench": "webhook", "case": "growth", "n": sizes[-1]}
     emit(row | fitted)
 
 
 def main() -> None:
     """Measure, or serve for a measurement."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.webhook", description=__doc__)
+    parser.add_argument("--sizes", type=int, nargs="+", default=SIZES, help="record sets of the cluster")
     parser.add_argument("--seconds", type=float, default=3.0, help="length of each measurement")
     parser.add_argument("--runs", type=int, default=3, help="of each measurement")
     parser.add_argument("--serve", type=Path, help=argparse.SUPPRESS)
@@ -186,7 +190,7 @@ def main() -> None:
     options = parser.parse_args()
     configure("error")  # Otherwise each review prints a log line among the figures.
     served = serve(options.serve, options.claims) if options.serve else None
-    asyncio.run(served or measure(options.seconds, options.runs))
+    asyncio.run(served or measure(options.sizes, options.seconds, options.runs))
 
 
 if __name__ == "__main__":

@@ -9,6 +9,7 @@ import argparse
 import asyncio
 import re
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 import orjson
@@ -29,7 +30,7 @@ from tests.webhook.objects import condition, record_set
 from webhook.lookup.caches import caches
 from webhook.settings import WebhookSettings
 
-SIZES = (0, 10_000, 100_000)
+SIZES = (10_000, 100_000)
 A_NAMESPACE = 500
 LABELS: JsonObject = {"app.kubernetes.io/managed-by": "Helm", "team": "payments"}
 
@@ -118,11 +119,11 @@ async def measured(claims: int) -> JsonObject:
     return row
 
 
-async def measure() -> None:
+async def measure(sizes: Sequence[int]) -> None:
     """Print all figures."""
     emit(facts())
     empty = 0.0
-    for size in SIZES:
+    for size in (0, *sizes):
         row = await measured(size)
         resident = float(str(row["rss_mib"]))
         empty = empty or resident
@@ -134,9 +135,10 @@ async def measure() -> None:
 def main() -> None:
     """Measure, or be what is measured."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.webhook_memory", description=__doc__)
+    parser.add_argument("--sizes", type=int, nargs="+", default=SIZES, help="record sets of the cluster")
     parser.add_argument("--fill", type=int, help=argparse.SUPPRESS)
     options = parser.parse_args()
-    asyncio.run(measure() if options.fill is None else fill(options.fill))
+    asyncio.run(measure(options.sizes) if options.fill is None else fill(options.fill))
 
 
 if __name__ == "__main__":
