@@ -17,8 +17,8 @@ from benchmarks.machine import facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
 from benchmarks.runs import summary
 from benchmarks.teams import shared_zone
-from benchmarks.teams.neighbour import Neighbour
-from benchmarks.teams.shared_zone import APART, PEER, SHARED, TeamRecord
+from benchmarks.teams.neighbour import ROOM, SOME, Neighbour
+from benchmarks.teams.shared_zone import APART, EACH, PEER, SHARED, TeamRecord
 from e2e.claims import DNS
 from e2e.emulators.route53.profiles import AWS, QUICK
 from e2e.kube import Kube
@@ -123,8 +123,13 @@ def main() -> None:
     parser.add_argument("--runs", type=int, choices=range(1, 10), default=3)
     parser.add_argument("--minutes", type=float, default=90, help="after so many, all is ended")
     options = parser.parse_args()
-    if not 100 <= options.flood <= min(4 * options.teams, 4000):
-        parser.error("--flood: from 100 to 4,000, and at most four for each team. The Zone would stop a larger one")
+    # The neighbour deletes more than its flood. If two runs delete half of the Zone, the guard holds them for good.
+    within_guard = options.teams * EACH // 2 - SOME - ROOM
+    if not 100 <= options.flood <= min(4 * options.teams, within_guard, 4000):
+        parser.error(
+            "--flood: from 100 to 4,000, and at most four for each team, or fewer below 124 teams. "
+            "The Zone would stop a larger one. The smallest size is --teams 45 --flood 100"
+        )
     make_orderly()
     rig.emit(facts())
     with rig.deadline(60 * options.minutes), rig.stack({}) as found, closing(found.kube()) as kube:

@@ -46,7 +46,7 @@ WITH_SERVERS = {
     "bench-sources": "BENCH_ARGS='--routes 100 --sizes 60,70'",
     "bench-start": "RUNS=1 BESIDE=HEAD BENCH_ARGS='--records 30 --per-zone 10'",
     "bench-switch": "NAMES=4 RUNS=1",
-    "bench-teams": f"RUNS=1 {PEER} BENCH_ARGS='--teams 25 --flood 100'",
+    "bench-teams": f"RUNS=1 {PEER} BENCH_ARGS='--teams 45 --flood 100'",
     "bench-webhook": "RUNS=1 BENCH_ARGS='--sizes 10 20'",
     "bench-zone": "N=30 BENCH_ARGS='--rounds 1'",
 }
