@@ -23,6 +23,7 @@ from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import Kube
 from e2e.stack import charts, installation
 from e2e.suite import manifests
+from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._history.journal import Ledger, Note, Write
@@ -96,6 +97,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--changes", type=int, default=100_000)
     changes = parser.parse_args().changes
+    make_orderly()
     with tempfile.TemporaryDirectory() as folder:
         plane = ControlPlane.start(Path(folder) / "plane", find_binaries())
         kube = Kube(plane.kubeconfig)

@@ -16,6 +16,7 @@ from collections.abc import Callable
 import orjson
 
 from benchmarks import sources_server
+from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime import logging
@@ -89,6 +90,7 @@ def main() -> int:
     parser.add_argument("--server", action="store_true")
     parser.add_argument("--sizes", default=",".join(map(str, sources_server.SIZES)))
     options = parser.parse_args()
+    make_orderly()
     logging.configure("warning", stream=sys.stderr)
     if options.server:
         asyncio.run(sources_server.run(tuple(map(int, options.sizes.split(",")))))
