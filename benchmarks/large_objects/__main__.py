@@ -11,7 +11,6 @@ from itertools import chain
 from benchmarks.large_objects import in_memory, server
 from benchmarks.machine import facts
 from benchmarks.rig import emit
-from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 from tests.sources_controller.large_shapes import SHAPES
 
@@ -43,7 +42,6 @@ def main() -> int:
         parser.error(f"the shapes are {', '.join(SHAPES)}")
     shapes = [SHAPES[name] for name in names]
 
-    make_orderly()
     emit(facts())
     emit({"fact": "goals", **MOST})
     tables = [TABLES[options.only]] if options.only else list(TABLES.values())
