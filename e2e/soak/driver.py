@@ -15,7 +15,7 @@ from e2e.claims import DNS
 from e2e.kube import Document, Kube
 from e2e.leaks import leaks
 from e2e.lines import unfit
-from e2e.polling import DeadlineError, eventually
+from e2e.polling import WITHIN_SECONDS, DeadlineError, eventually
 from e2e.soak import vitals
 from e2e.soak.claims import NAMESPACES, Claims
 from e2e.soak.disturbances import Disturbance, Disturber
@@ -26,12 +26,21 @@ from e2e.soak.requests import EXPECTED, hasty
 from e2e.soak.verdict import Settled, ledgers, storms
 from e2e.stack import CORE, ROUTE53, SERVICES, Stack
 from e2e.toolchain.relay import Relay
+from libdnsapi.engine._zone.plan.zone.provider_zone import LOOKS_FOR_MISSING_ZONE
+from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.runtime.backoff import doubled
 
 Say = Callable[[str], None]
 T = TypeVar("T")
 
 TICK_SECONDS = 0.05
-SETTLE_SECONDS = 120.0
+_DEFAULTS = ZoneUnitSettings(controller_name="", provider_name="")
+MISSING_ZONE_SECONDS = sum(
+    doubled(_DEFAULTS.later_first, look, _DEFAULTS.drift_interval).total_seconds()
+    for look in range(1, LOOKS_FOR_MISSING_ZONE)
+)
+"""How long a Zone stays if a disturbance took the answer to its hosted zone's deletion (docs/how-to/retain.md)."""
+SETTLE_SECONDS = MISSING_ZONE_SECONDS + WITHIN_SECONDS
 KINDS = ("Zone", "RecordSet", "ZoneUnit", "ZoneUnitSlice")
 CALM_SHARE = 10
 """A tenth of the run's time, claims are edited while nothing else happens, and processes must not grow."""
