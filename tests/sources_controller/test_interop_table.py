@@ -16,20 +16,14 @@ from kubectl_dns.objects.pipelines import ClusterDNSProvider
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.reasons import WarningReason
 from tests.kubectl_dns.commands.migrate.external_dns.installations import deployment, translated
-from tests.sources_controller.world import Document, World
+from tests.sources_controller.world import World
 
 ROWS = [row for rows in FILES.values() for row in rows]
 ZONE_ID = "Z1"
-
-
-def resource_of(document: Document) -> ResourceType:
-    (group, _, version), kind = document["apiVersion"].rpartition("/"), document["kind"]
-    plural = kind.lower() + ("es" if kind.endswith("s") else "s")
-    return ResourceType(group, version, kind, plural, namespaced="namespace" in document["metadata"])
 
 
 def migrated(table: Table) -> World:
@@ -40,10 +34,7 @@ def migrated(table: Table) -> World:
     world.zone(records.DOMAIN, "zone", provider=ROUTE53_PROVIDER if table.provider == "aws" else CLOUDFLARE_PROVIDER)
     world.report_public("zone")
     world.put(CLUSTER_DNS_PROVIDERS, *result.pipelines)
-    documents = table.documents()
-    world.install(*(kind for kind in dict.fromkeys(map(resource_of, documents)) if kind.group))
-    for one in documents:
-        world.put(resource_of(one), one)
+    world.put_all(table.documents())
     return world
 
 

@@ -94,6 +94,12 @@ class World:
         changed["metadata"]["generation"] = body["metadata"].get("generation", 1)
         self.api.seed(resource, changed)
 
+    def put_all(self, documents: list[Document]) -> None:
+        """Create objects of any kind, and have the cluster serve their kinds."""
+        self.install(*(kind for kind in dict.fromkeys(map(_resource_of, documents)) if kind.group))
+        for document in documents:
+            self.put(_resource_of(document), document)
+
     async def delete(self, resource: ResourceType, namespace: str, name: str) -> None:
         await self.api.delete(resource, ObjectKey(namespace, name))
 
@@ -165,6 +171,12 @@ class World:
 
     def recordset_writes(self) -> int:
         return sum(count for (_, plural), count in self.api.writes().items() if plural == "recordsets")
+
+
+def _resource_of(document: Document) -> ResourceType:
+    (group, _, version), kind = document["apiVersion"].rpartition("/"), document["kind"]
+    plural = kind.lower() + ("es" if kind.endswith("s") else "s")
+    return ResourceType(group, version, kind, plural, namespaced="namespace" in document["metadata"])
 
 
 class EveryHold(Container[SourceHold]):

@@ -27,4 +27,4 @@ en-external-ips: {ExternalName: {spec: {externalIPs: [203.0.113.9]}}, both: $ A 
 en-internal: {ExternalName: {hostname: null, internal-hostname: $}, both: $ CNAME lb.example.net}
 en-cluster-name: {ExternalName: {at: web.apps.svc.cluster.local}, both: $ CNAME web.apps.svc.cluster.local}
 # The marker of the apex would be outside the zone, so ExternalDNS writes none.
-apex: {LoadBalancer: {}, both: $ A 192.0.2.1, preview: LeftToOwner}
+apex: {LoadBalancer: {}, both: $ A 192.0.2.1, preview: Unmarked}
