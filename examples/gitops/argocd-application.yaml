@@ -1,4 +1,5 @@
 # dnsapi itself, installed by Argo CD. Replace the registry and the role. Keep Zones and RecordSets in other Applications.
+# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init --pipeline` there.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:
@@ -20,6 +21,7 @@ spec:
             image: {registry: registry.example/dns}
           route53:
             aws: {roleARN: "arn:aws:iam::123456789012:role/dnsapi"}
+          sources: {enabled: true}
   syncPolicy:
     automated: {prune: true}
     syncOptions: [CreateNamespace=true, ServerSideApply=true]

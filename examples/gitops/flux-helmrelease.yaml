@@ -1,5 +1,6 @@
 # dnsapi itself, installed by Flux. Replace the registry and the role. Keep Zones and RecordSets in another
 # Kustomization, which depends on the one with this file.
+# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init --pipeline` there.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository
 metadata:
@@ -46,3 +47,4 @@ spec:
       image: {registry: registry.example/dns}
     route53:
       aws: {roleARN: "arn:aws:iam::123456789012:role/dnsapi"}
+    sources: {enabled: true}

@@ -27,3 +27,4 @@ def test_both_render_the_same_objects_with_either_helm(helm: Path, tmp_path: Pat
     by_flux = rendered(helm, tmp_path, RELEASES[1]["values"])
 
     assert sorted(by_argocd, key=title) == sorted(by_flux, key=title)
+    assert "Deployment dns-system/dnsapi-sources" in map(title, by_flux)
