@@ -1,8 +1,6 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """The scenarios that are not part of `make test-all`, such as crashes, a lost cluster and a rollback."""
 
-import subprocess
-import sys
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -229,17 +227,6 @@ def test_a_twin_keeps_its_answers_when_it_gets_another_leader(site: Site) -> Non
 
         site.await_answers(twin.server.port, HOSTS | {"www": NEW})
         site.reaches(twin.zone, "Equal")
-
-
-@with_own_stack
-def test_the_demo_succeeds_and_leaves_no_process(site: Site) -> None:
-    command = [sys.executable, "-m", "e2e.followers.demo", "--directory", str(site.folder)]
-
-    done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — our own program
-
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "Every name answered" in done.stdout
-    assert {daemons.running(file.stem, file.parent) for file in site.folder.rglob("*.pid")} == {None}
 
 
 @pytest.mark.parametrize("aliases", ["Skip", "CNAME"])

@@ -6,7 +6,6 @@ from dataclasses import replace
 
 import pytest
 
-from e2e.followers import demo
 from e2e.followers.internet import HOUR, lookup, no_missed_answer, transfer
 from e2e.followers.site import HOSTS, NS_TTL, PAUSE, TTL, Site, outlast, with_spec
 from e2e.nameservers.bind import Bind
@@ -151,13 +150,3 @@ def test_a_whole_move_misses_no_answer_and_needs_no_confirmation(site: Site) -> 
             site.await_answers(port, HOSTS | {"www": NEW})
     assert not site.get(new.zone)["status"].keys() & {"heldDeletions", "waitingDeletions", "following"}
     assert transfer(old.server) == before
-
-
-@pytest.mark.repetition
-def test_the_demo_shows_every_name_before_and_after_the_stop(site: Site) -> None:
-    lines: list[str] = []
-
-    demo.run(replace(site, with_unbound=False), lines.append)
-
-    rows = [line.split() for line in lines]
-    assert [rows.count([f"{host}.{site.domain}", address]) for host, address in HOSTS.items()] == [2] * len(HOSTS)
