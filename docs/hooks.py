@@ -36,3 +36,13 @@ def on_page_content(html: str, page: Page, **_: object) -> str:
 def on_post_build(config: MkDocsConfig) -> None:
     """Let the search prefer the pages that have a whole name."""
     exact_names.extend_worker(Path(config.site_dir), _names_by_section)
+
+
+def on_post_page(html: str, **_: object) -> str:
+    """Keep a page from asking GitHub about the repository."""
+    return repository.without_requests(html)
+
+
+def on_post_template(html: str, **_: object) -> str:
+    """Do the same for the theme's own pages, such as 404.html."""
+    return repository.without_requests(html)
