@@ -10,6 +10,10 @@ from libdnsapi.api.advice import NOTHING, Advice
 MORE_HOSTS = " and more hosts"
 """Ends the list of host names in a Warning that is about all names of a large object."""
 _KEPT = "Existing records stay."
+_KEPT_IF_PROTECTED = (
+    "Existing records stay for the grace time, or "
+    "[longer in a protected Zone](sources.md#a-load-balancer-without-an-address)."
+)
 _LINK = re.compile(r"\[([^]]+)\]\([^)]+\)")
 _WITH_OWN_STEP = frozenset(
     {
@@ -190,10 +194,10 @@ SOURCES: dict[str, Advice] = {
         "Correct the reference, with its namespace, or wait until the Gateway is created.",
     ),
     "GatewayWithoutAddress": Advice(
-        f"The Gateway has no address. {_KEPT}", "Wait if the Gateway is new. Otherwise ask its owner."
+        f"The Gateway has no address. {_KEPT_IF_PROTECTED}", "Wait if the Gateway is new. Otherwise ask its owner."
     ),
     "IngressWithoutAddress": Advice(
-        f"The Ingress has no address. {_KEPT}",
+        f"The Ingress has no address. {_KEPT_IF_PROTECTED}",
         "Wait if the Ingress is new. Otherwise check `spec.ingressClassName` and the ingress controller.",
     ),
     "RouterWithoutAddress": Advice(
@@ -209,15 +213,15 @@ SOURCES: dict[str, Advice] = {
         "To publish it, add it to the annotation `hostname`.",
     ),
     "LoadBalancerWithoutAddress": Advice(
-        f"The load balancer has no address. {_KEPT}",
+        f"The load balancer has no address. {_KEPT_IF_PROTECTED}",
         "Wait if the Service is new. Otherwise read the Events of its load balancer's controller.",
     ),
     "PodsWithoutAddress": Advice(
-        f"No pod of the headless Service is ready. {_KEPT}",
+        "No pod of the headless Service is ready. Existing records stay for the grace time.",
         "Wait if the pods are new. Otherwise check their readiness and the Service's selector.",
     ),
     "NodesWithoutAddress": Advice(
-        f"No node has an address for the Service. {_KEPT}",
+        "No node has an address for the Service. Existing records stay for the grace time.",
         "Check the addresses of the nodes. With `externalTrafficPolicy: Local`, a node also needs a ready pod.",
     ),
     "WaitsForHeldObject": Advice(
