@@ -1,6 +1,6 @@
 ##@ Releases
 
-.PHONY: dist images
+.PHONY: dist images rehearsal release-check release-image release-files release-scan release-push release-charts
 
 PUSH ?= 1
 # The plugin for Headlamp needs Node.js, so it is included only if it was built before. That build may be stale.
@@ -12,3 +12,26 @@ images: $(VENV) ## build all images and push them to REGISTRY=HOST/PATH; docs/ho
 	$(call say,images)
 	@$(PY) -m tools.release.images --registry="$(REGISTRY)" --images="$(IMAGES)" --engine="$(ENGINE)" \
 	  --platforms="$(PLATFORMS)" --build-args="$(BUILD_ARGS)" --push="$(PUSH)"
+
+rehearsal: $(VENV) ## the steps of the release with a registry on loopback; then a real node installs from there (root, as `make cluster`)
+	$(call say,rehearsal of a release)
+	@$(PY) -m e2e.cluster rehearse
+
+# The steps of the release workflow, in their order. They read its variables.
+PUBLISH = $(PY) -m tools.release.publish
+release-check: $(VENV)
+	@$(PUBLISH) check
+
+release-image: $(VENV)
+	@$(PUBLISH) image
+
+release-files: $(VENV) headlamp-build
+	@$(PUBLISH) files
+
+release-scan: $(VENV)
+	@$(PUBLISH) scan
+
+release-push: $(VENV)
+	@$(PUBLISH) push
+
+release-charts: release-push

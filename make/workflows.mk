@@ -1,6 +1,6 @@
 ##@ What the workflows run beside the tests
 
-.PHONY: demos e2e-kind audit licences release-image release-files release-charts
+.PHONY: demos e2e-kind audit licences
 
 PIP_AUDIT := pip-audit==2.10.1
 AGAIN = $(MAKE) --no-print-directory
@@ -26,13 +26,3 @@ audit: | $(UV) ## known vulnerabilities of the packages in the images; it asks t
 licences: $(VENV) ## the licences of the packages in the images
 	$(call say,licences)
 	@$(PY) -m tools.licences
-
-# The steps of the release workflow. They read its variables.
-release-image: $(VENV)
-	@$(PY) -m tools.release.publish image "$(COMPONENT)"
-
-release-files: $(VENV)
-	@$(PY) -m tools.release.publish files
-
-release-charts: $(VENV)
-	@$(PY) -m tools.release.publish charts

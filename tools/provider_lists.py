@@ -32,7 +32,6 @@ def files() -> dict[Path, str]:
         "charts/dnsapi/values.yaml": "".join(map(_switch, PACKAGES)) + "\n",
         "charts/dnsapi/values-small.yaml": "".join(f"{row.name}: *small\n" for row in BUILT_IN),
         "charts/dnsapi/files/alerts.yaml": as_yaml([alert_group(package) for package in PACKAGES]),
-        ".github/workflows/release.yaml": "".join(f"- {row.name}\n" for row in BUILT_IN),
         "pyproject.toml": "".join(f'{row.process} = "{row.package}.__main__:run"\n' for row in BUILT_IN),
     }
     found = {ROOT / name: _with_block(name, block) for name, block in blocks.items()}

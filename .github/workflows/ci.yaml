@@ -1,5 +1,5 @@
 # Every change gets `.ci/run`, which has the main scenarios of each kind of test.
-# Each night, by hand and before a release, `make test-all` runs instead, which has all of them.
+# So does a release. Each night and by hand, `make test-all` runs instead, which has all of them.
 name: ci
 on:
   push:
@@ -16,14 +16,16 @@ concurrency:
   cancel-in-progress: true
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 150 # `make test-all` takes well over an hour on two slow cores
     env:
-      EVERYTHING: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
+      # When the release calls this workflow, `github.workflow` is the release's name.
+      EVERYTHING: ${{ github.workflow == 'ci' && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') }}
       DNSAPI_PINNED: "1" # the Kubernetes, etcd and helm that the Go modules pin, where packages may be older
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
+          persist-credentials: false
           fetch-depth: 0 # an earlier version runs out of the history
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
@@ -55,20 +57,24 @@ jobs:
           if-no-files-found: ignore
   # What an image holds: known vulnerabilities, and licences. The lock file pins every package by hash.
   supply-chain:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.13"
       - run: make audit
       - run: make licences
   docs:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.13"
@@ -78,11 +84,12 @@ jobs:
           name: site
           path: site
   oldest-python:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
+          persist-credentials: false
           fetch-depth: 0
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:

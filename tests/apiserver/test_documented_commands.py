@@ -133,7 +133,7 @@ def test_the_plain_manifests_install_with_kubectl_alone(plane: ControlPlane, des
     kinds = "validatingwebhookconfiguration,deployment,service,serviceaccount,role,rolebinding,networkpolicy,pdb"
     typed(f"kubectl delete {kinds} -n dns-system --selector app.kubernetes.io/part-of=dnsapi", plane, desk)
 
-    assert [image.rpartition("/")[0] for image in images] == [REGISTRY] * 3
+    assert [image.rpartition("/")[0] for image in images] == [REGISTRY] * 4
 
 
 @contextmanager

@@ -20,6 +20,8 @@ from tools.release import dist, headlamp, images
 
 REGISTRY = "localhost:5000/dns"
 PACKAGED = f"dnsapi-{__version__}.tgz"
+CANDIDATE = f"{__version__}-rc.1"
+DIGEST = f"sha256:{'1' * 64}"
 
 
 def pulled(text: str) -> set[str]:
@@ -47,7 +49,7 @@ def test_a_release_has_a_checksum_for_each_file_and_no_file_of_an_earlier_build(
     assert sums == {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
     assert set(sums) == {
         *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml", "dnsapi-headlamp.tar.gz"),
-        *("dnsapi.yaml", "dnsapi-crds.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
+        *("dnsapi.yaml", "dnsapi-crds.yaml", "dnsapi-sources.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
     }
     assert REGISTRY not in (CHART / "Chart.yaml").read_text()
 
@@ -106,6 +108,55 @@ def test_the_plain_manifests_begin_with_the_namespace_and_have_no_hook_or_secret
     assert kinds[0] == "Namespace"
     assert not {"Job", "Pod", "Secret"} & set(kinds)
     assert re.findall(r"helm\.sh/hook|managed-by: Helm|caBundle:", text) == []
+
+
+def test_the_further_file_adds_the_sources_and_changes_no_other_object(release: Path, render: Render) -> None:
+    def read(name: str) -> set[tuple[str, str]]:
+        return {(one["kind"], one["metadata"]["name"]) for one in load_documents((release / name).read_text())}
+
+    with_sources = render({"sources": {"enabled": True}}, chart=release / PACKAGED)
+    of_sources = {
+        (one["kind"], one["metadata"]["name"]) for one in with_sources if "sources" in one["metadata"]["name"]
+    }
+
+    assert read("dnsapi-sources.yaml") == of_sources
+    assert ("Deployment", "dnsapi-sources") in of_sources
+    assert not of_sources & read("dnsapi.yaml"), "an upgrade must grant no new rights"
+
+
+@pytest.fixture(scope="module")
+def candidate(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The chart of a published release candidate."""
+    folder = tmp_path_factory.mktemp("dist")
+    pinned = [f"{REGISTRY}/dnsapi-{component}:{CANDIDATE}@{DIGEST}" for component in images.COMPONENTS]
+    dist.build(folder, REGISTRY, dist.Published(CANDIDATE, pinned, {"NOTES.md": "Notes"}))
+    assert "NOTES.md" in (folder / "SHA256SUMS").read_text()
+    return folder / f"dnsapi-{CANDIDATE}.tgz"
+
+
+def test_every_pod_and_hook_of_a_published_chart_pulls_by_digest(candidate: Path, render: Render) -> None:
+    values = {one: switched(one) for one in (*OPTIONAL, "acme")} | {"uninstall": {"release": True}}
+
+    used = pulled(yaml.safe_dump(render(values, chart=candidate)))
+
+    assert {image for image in used if not image.endswith(f":{CANDIDATE}@{DIGEST}")} == {"registry.example/webhook:v1"}
+
+
+@pytest.mark.parametrize(
+    ("values", "image"),
+    [
+        ({"global": {"image": {"tag": "own"}}}, f"{REGISTRY}/dnsapi-core:own"),
+        ({"global": {"image": {"registry": "localhost/own"}}}, f"localhost/own/dnsapi-core:{CANDIDATE}"),
+        ({"global": {"image": {"registry": REGISTRY}}}, f"{REGISTRY}/dnsapi-core:{CANDIDATE}@{DIGEST}"),
+        ({"core": {"image": {"digest": f"sha256:{'2' * 64}"}}}, f"{REGISTRY}/dnsapi-core@sha256:{'2' * 64}"),
+    ],
+)
+def test_a_published_digest_is_only_for_the_published_image(
+    values: dict[str, object], image: str, candidate: Path, render: Render
+) -> None:
+    used = pulled(yaml.safe_dump(render(values, chart=candidate)))
+
+    assert {name for name in used if "dnsapi-core" in name} == {image}
 
 
 def test_without_a_registry_the_build_names_none_and_says_so(

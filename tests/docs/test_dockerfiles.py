@@ -5,10 +5,10 @@ import tomllib
 from pathlib import Path
 
 import pytest
-import yaml
 
 from e2e.cluster.images import KUBECTL
 from libdnsapi.api._providers import BUILT_IN
+from tools.release import images, staging
 
 ROOT = Path(__file__).parents[2]
 OWN_FILE = [row for row in BUILT_IN if (ROOT / f"Dockerfile.{row.name}").is_file()]
@@ -64,14 +64,14 @@ def test_the_file_for_any_provider_is_the_same_recipe() -> None:
 
 
 def test_every_image_is_released() -> None:
-    """A Dockerfile without a row in the workflow would never be built."""
-    workflow = yaml.safe_load((ROOT / ".github/workflows/release.yaml").read_text())
-
-    assert set(workflow["jobs"]["images"]["strategy"]["matrix"]["component"]) == {
-        *STARTS,
-        *(row.name for row in BUILT_IN),
-    }
+    """A Dockerfile without a component would never be built."""
+    assert set(images.COMPONENTS) == {*STARTS, *(row.name for row in BUILT_IN)}
     assert {file.suffix.removeprefix(".") for file in ROOT.glob("Dockerfile.*")} == set(STARTS)
+
+
+@each_file
+def test_every_stage_names_the_base_that_a_release_replaces_by_its_digest(file: Path) -> None:
+    assert set(re.findall(r"^FROM (\S+)", file.read_text(), re.MULTILINE)) == {staging.BASE}
 
 
 def test_the_command_line_has_the_kubectl_of_the_kubernetes_that_is_tested() -> None:

@@ -95,21 +95,50 @@ def test_a_release_is_checked_signed_and_says_what_is_in_it() -> None:
     (file,) = [one for one in FILES if one.name == "release.yaml"]
     text = "\n".join(scripts(file))
 
-    assert jobs(file)["images"]["needs"] == "checks"
-    assert re.findall(r"make ([\w-]+)", text) == ["release-image", "release-files", "release-charts"]
-    assert "cosign sign" in text
-    assert "cosign attest" in text
+    assert re.findall(r"make ([\w-]+)", text) == ["release-check", "release-files", "release-scan", "release-push"]
+    assert scripts(file.with_name("images.yaml")) == ["make release-image"]
+    assert {jobs(file)[name]["uses"].rpartition("/")[2] for name in ("tests", "kind")} == {"ci.yaml", "e2e.yaml"}
+    assert list_earlier_jobs("push") == {"check", "tests", "kind", "images", "files"}
 
 
-def test_the_sbom_is_not_attached_to_the_release_by_a_job_that_may_only_read() -> None:
-    assert inputs("release.yaml", "images", "anchore/sbom-action")["upload-release-assets"] is False
+def list_earlier_jobs(name: str) -> set[str]:
+    """Return the jobs of the release that must succeed before this one starts."""
+    needs = jobs(ROOT / ".github/workflows/release.yaml")[name].get("needs", [])
+    direct = [needs] if isinstance(needs, str) else needs
+    return {*direct}.union(*map(list_earlier_jobs, direct))
+
+
+def test_the_tag_is_checked_first_and_a_manual_run_reaches_no_job_that_may_write() -> None:
+    release = jobs(ROOT / ".github/workflows/release.yaml")
+    writers = {name for name, job in release.items() if "write" in job.get("permissions", {}).values()}
+
+    assert [name for name in release if "check" not in list_earlier_jobs(name)] == ["check"]
+    assert release["push"]["if"] == "github.event_name == 'push'"
+    assert writers == {"push", *(name for name in release if "push" in list_earlier_jobs(name))}
+
+
+@pytest.mark.parametrize(
+    ("file", "job", "variable"), [("release.yaml", "pypi", "PUBLISH_PYPI"), ("site.yaml", "build", "PUBLISH_SITE")]
+)
+def test_pypi_and_the_site_wait_until_the_owner_turns_them_on(file: str, job: str, variable: str) -> None:
+    assert jobs(ROOT / ".github/workflows" / file)[job]["if"].split(" && ")[0] == f"vars.{variable} == 'true'"
+    assert f"`{variable}=true`" in (ROOT / "CONTRIBUTING.md").read_text()
+
+
+@pytest.mark.parametrize("file", FILES, ids=lambda file: file.name)
+def test_no_checkout_keeps_its_token_and_no_runner_changes_by_itself(file: Path) -> None:
+    steps = [step for job in jobs(file).values() for step in job.get("steps", [])]
+    checkouts = [step for step in steps if step.get("uses", "").startswith("actions/checkout@")]
+
+    assert {step["with"]["persist-credentials"] for step in checkouts} == {False}
+    assert "-latest" not in file.read_text()
 
 
 @pytest.mark.parametrize(
     ("exists", "call"),
     [
         (True, "release upload v1.2.3 dist/a.tgz --clobber"),
-        (False, "release create v1.2.3 dist/a.tgz --verify-tag --notes CHANGELOG.md lists the changes."),
+        (False, "release create v1.2.3 dist/a.tgz --verify-tag --notes-file dist/NOTES.md --prerelease=false"),
     ],
 )
 def test_the_files_go_to_a_release_that_exists_or_to_a_new_one(exists: bool, call: str, tmp_path: Path) -> None:
@@ -118,7 +147,7 @@ def test_the_files_go_to_a_release_that_exists_or_to_a_new_one(exists: bool, cal
     (tmp_path / "gh").write_text(f'#!/bin/sh\n[ "$2" != view ] || exit {int(not exists)}\necho "$@"\n')
     (tmp_path / "gh").chmod(0o755)
     script = jobs(ROOT / ".github/workflows/release.yaml")["upload"]["steps"][-1]["run"]
-    variables = {"PATH": str(tmp_path), "GITHUB_REF_NAME": "v1.2.3"}
+    variables = {"PATH": str(tmp_path), "GITHUB_REF_NAME": "v1.2.3", "IS_CANDIDATE": "false"}
 
     printed = subprocess.check_output(["/bin/sh", "-ec", script], cwd=tmp_path, env=variables, text=True)  # noqa: S603 — our own step
 

@@ -48,6 +48,14 @@ def test_buildx_pushes_several_platforms(calls: Path) -> None:
     )
 
 
+def test_podman_builds_for_the_one_platform_of_the_nodes(calls: Path) -> None:
+    assert main([REGISTRY, "--images=core", "--engine=podman", "--platforms=linux/arm64"]) == 0
+    assert calls.read_text().splitlines() == [
+        f"podman build --platform=linux/arm64 --file=Dockerfile.core --tag={CORE} .",
+        f"podman push {CORE}",
+    ]
+
+
 def test_a_failed_build_pushes_nothing(calls: Path) -> None:
     assert main([REGISTRY]) == 1
     assert [line.split()[1] for line in calls.read_text().splitlines()] == ["build", "build"]
@@ -62,8 +70,8 @@ def test_a_failed_build_pushes_nothing(calls: Path) -> None:
         (["--registry=localhost/dns:1"], "or tag"),
         ([REGISTRY, "--images=core sources"], "unknown IMAGES: sources."),
         ([REGISTRY, "--engine=other"], "other is not installed"),
-        ([REGISTRY, "--engine=podman", "--platforms=a/b"], "PLATFORMS needs docker"),
-        ([REGISTRY, "--push=0", "--platforms=a/b"], "and a push"),
+        ([REGISTRY, "--engine=podman", "--platforms=a/b,a/c"], "several PLATFORMS need docker"),
+        ([REGISTRY, "--push=0", "--platforms=a/b,a/c"], "and a push"),
     ],
 )
 def test_wrong_input_is_refused_before_any_build(

@@ -7,6 +7,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 
 import yaml
@@ -28,28 +30,39 @@ To pull them, run `make dist REGISTRY=HOST/PATH`, or install the chart with --se
 _HELM_LABELS = re.compile(r"^ +(?:app\.kubernetes\.io/managed-by: Helm|helm\.sh/chart: .*)\n", re.MULTILINE)
 
 
-def build(folder: Path, registry: str) -> None:
+@dataclass(frozen=True)
+class Published:
+    """What only the release workflow knows."""
+
+    version: str = __version__
+    images: Sequence[str] = ()
+    """Each as NAME:TAG@DIGEST."""
+    texts: Mapping[str, str] = field(default_factory=dict)
+    """Further files, by name."""
+
+
+def build(folder: Path, registry: str, published: Published | None = None) -> None:
     """Replace the folder with a release. A failed build leaves no folder. Raises ReleaseError, HelmMissingError."""
+    published = published or Published()
     if folder.exists():
         shutil.rmtree(folder)
     with tempfile.TemporaryDirectory() as scratch:
         charts, output = Path(scratch, "charts"), Path(scratch, "output")
         shutil.copytree(CHARTS, charts, ignore=shutil.ignore_patterns(".*", "*~", "__pycache__", "*.tgz"))
-        _check_versions(charts)
+        check_versions(charts)
         if registry:
-            _set_registry(charts / "dnsapi", registry)
+            _stamp_charts(charts, registry, published)
         _run(find_helm(), "package", charts / "dnsapi-crds", charts / "dnsapi", "--destination", output)
         shutil.copy(charts / "dnsapi" / "values-small.yaml", output)
-        namespace = yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-        (output / "dnsapi-crds.yaml").write_text(_manifests(charts / "dnsapi-crds"))
-        (output / "dnsapi.yaml").write_text(namespace + _manifests(charts / "dnsapi"))
+        for name, text in {**_render_plain_manifests(charts), **published.texts}.items():
+            (output / name).write_text(text)
         _run(Path(find_uv_bin()), "build", "--wheel", "--no-create-gitignore", "--out-dir", output, ROOT)
         headlamp.pack(output)
         (output / "SHA256SUMS").write_text("".join(map(_checksum, sorted(output.iterdir()))))
         shutil.move(output, folder)
 
 
-def _check_versions(charts: Path) -> None:
+def check_versions(charts: Path) -> None:
     """Refuse a chart that would pull the images of another version."""
     for file in sorted(charts.rglob("Chart.yaml")):
         chart = yaml.safe_load(file.read_text())
@@ -57,22 +70,52 @@ def _check_versions(charts: Path) -> None:
             raise ReleaseError(f"the chart {chart['name']} does not have the version {__version__}: run make generate")
 
 
-def _set_registry(chart: Path, registry: str) -> None:
-    """Annotate a chart and its components with the registry of their images.
+def _stamp_charts(charts: Path, registry: str, published: Published) -> None:
+    """Give the charts and their components the release's version, and annotate them with its images.
 
     A default for `global.image.registry` would also be put before a user's `image.repository` that has a registry.
+    A default for `image.digest` would win over a user's tag, and `--reuse-values` would keep it in an upgrade.
     """
-    for file in chart.rglob("Chart.yaml"):
+    for file in charts.rglob("Chart.yaml"):
         metadata = yaml.safe_load(file.read_text())
-        metadata.setdefault("annotations", {})["dns.appthrust.io/registry"] = registry
+        metadata["version"] = published.version
+        if "appVersion" in metadata:
+            metadata["appVersion"] = published.version
+        for dependency in metadata.get("dependencies", ()):
+            dependency["version"] = published.version
+
+        if file.is_relative_to(charts / "dnsapi"):
+            annotations = metadata.setdefault("annotations", {})
+            annotations["dns.appthrust.io/registry"] = registry
+            if published.images:
+                annotations["dns.appthrust.io/images"] = " ".join(published.images)
         file.write_text(yaml.safe_dump(metadata))
 
 
-def _manifests(chart: Path) -> str:
+def _render_plain_manifests(charts: Path) -> dict[str, str]:
+    """Return the files for kubectl. The sources have their own, so that an upgrade grants no new rights."""
+    namespace = yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
+    defaults = _manifests(charts / "dnsapi")
+    with_sources = _manifests(charts / "dnsapi", "--set=sources.enabled=true")
+
+    present = _split_documents(defaults)
+    added = [document for document in _split_documents(with_sources) if document not in present]
+    return {
+        "dnsapi-crds.yaml": _manifests(charts / "dnsapi-crds"),
+        "dnsapi.yaml": namespace + defaults,
+        "dnsapi-sources.yaml": "".join(f"---\n{document}\n" for document in added),
+    }
+
+
+def _split_documents(text: str) -> list[str]:
+    return [document.strip() for document in re.split(r"^---$", text, flags=re.MULTILINE)]
+
+
+def _manifests(chart: Path, *values: str) -> str:
     """Render a chart for kubectl, without Helm's labels. Hooks are left out, because kubectl would run them at once."""
     oldest = yaml.safe_load((chart / "Chart.yaml").read_text())["kubeVersion"].removeprefix(">=")
     options = ("--namespace", NAMESPACE, "--kube-version", oldest, "--no-hooks")
-    return _HELM_LABELS.sub("", _run(find_helm(), "template", chart.name, chart, *options))
+    return _HELM_LABELS.sub("", _run(find_helm(), "template", chart.name, chart, *options, *values))
 
 
 def _checksum(file: Path) -> str:

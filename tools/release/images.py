@@ -46,12 +46,15 @@ def _commands(options: argparse.Namespace) -> list[list[str]]:
     """Return the commands to run. Pushes come last, so a failed build pushes nothing; only buildx pushes at once."""
     names, engine = _names(options), _engine(options.engine)
     builds = [[*recipe(one), f"--tag={name}", *options.build_args, "."] for one, name in names.items()]
-    if options.platforms:
-        if Path(engine[0]).name == "podman" or options.push == "0":
-            raise ReleaseError("PLATFORMS needs docker and a push. For one platform, set BUILD_ARGS=--platform=OS/ARCH")
-        return [[*engine, "buildx", "build", f"--platform={options.platforms}", "--push", *one] for one in builds]
+    platform = [f"--platform={options.platforms}"] if options.platforms else []
+    can_use_buildx = Path(engine[0]).name != "podman" and options.push == "1"
+    if platform and can_use_buildx:
+        return [[*engine, "buildx", "build", *platform, "--push", *build] for build in builds]
+    if "," in options.platforms:
+        raise ReleaseError("several PLATFORMS need docker and a push. Name only the platform of your nodes")
+
     pushes = [[*engine, "push", name] for name in names.values()] if options.push == "1" else []
-    return [*([*engine, "build", *one] for one in builds), *pushes]
+    return [*([*engine, "build", *platform, *build] for build in builds), *pushes]
 
 
 def _run(command: list[str]) -> None:

@@ -1,98 +1,87 @@
-"""`python -m tools.release.publish image COMPONENT | files | charts`: the steps of the release workflow.
+"""`python -m tools.release.publish check | image | files | scan | push`: the steps of the release workflow.
 
-They read the variables of GitHub Actions, and refuse a tag that is not the package's version.
+They read the variables of GitHub Actions, which `make rehearsal` imitates. Only the last step writes to a registry.
 """
 
 import argparse
-import json
 import os
 import shlex
-import subprocess
 import sys
-import tempfile
 from collections.abc import Mapping
 from pathlib import Path
 
-from e2e.toolchain.helm import HelmMissingError, find_helm
-from libdnsapi import __version__
-from tools.release import dist, images
-from tools.release.inputs import ReleaseError, checked_registry
+from e2e.toolchain.helm import HelmMissingError
+from tools.generated import ROOT
+from tools.release import dist, images, pushing, staging
+from tools.release.identity import Release, read_release, read_variable
+from tools.release.inputs import ReleaseError
+from tools.release.notes import write_notes
 
-PLATFORMS = "linux/amd64,linux/arm64"
+CHANGELOG = ROOT / "CHANGELOG.md"
+ARCHITECTURES = "amd64 arm64"
 
 
-def push_image(component: str, environ: Mapping[str, str]) -> None:
-    """Build and push an image with its provenance and SBOM. The step's output `image` is its name with the digest."""
-    registry, output = _find_registry(environ), Path(_read(environ, "GITHUB_OUTPUT"))
-    labels = {
-        "source": f"{_read(environ, 'GITHUB_SERVER_URL')}/{_read(environ, 'GITHUB_REPOSITORY')}",
-        "revision": _read(environ, "GITHUB_SHA"),
-        "version": __version__,
+def check_release(release: Release, environ: Mapping[str, str]) -> None:
+    """Refuse what would fail a later step, and give those steps the outputs `base` and `final`."""
+    write_notes(CHANGELOG.read_text(), release)
+    dist.check_versions(dist.CHARTS)
+    base = staging.resolve_base(_name_base(environ))
+    with Path(read_variable(environ, "GITHUB_OUTPUT")).open("a") as outputs:
+        outputs.write(f"base={base}\nfinal={str(release.is_final).lower()}\n")
+    sys.stdout.write(f"Release {release.version} for {release.registry}, built on {base}\n")
+
+
+def build_images(release: Release, environ: Mapping[str, str]) -> None:
+    """Build and start the image COMPONENT, or all. Without the BASE of `check`, as in a pull request, find one."""
+    chosen = environ.get("COMPONENT")
+    if chosen and chosen not in images.COMPONENTS:
+        raise ReleaseError(f"unknown COMPONENT: {chosen}. Choose from: {' '.join(images.COMPONENTS)}")
+    base = environ.get("BASE") or staging.resolve_base(_name_base(environ))
+    for component in [chosen] if chosen else images.COMPONENTS:
+        staging.build_image(component, release, base, shlex.split(environ.get("BUILD_ARGS", "")))
+
+
+def build_files(release: Release, environ: Mapping[str, str]) -> None:
+    """Write the images' SBOMs, and dist/ with charts and manifests that pull these images by digest."""
+    base = read_variable(environ, "BASE")
+    architectures = environ.get("ARCHITECTURES", ARCHITECTURES).split()
+    digests = staging.combine_images(architectures)
+    for component in digests:
+        for architecture in architectures:
+            staging.list_packages(component, architecture)
+    staging.write_provenance(release, base)
+
+    pinned = [f"{release.name_image(component)}:{release.version}@{digest}" for component, digest in digests.items()]
+    texts = {
+        "images.txt": "".join(f"{image}\n" for image in pinned),
+        "base-image.txt": f"{base}\n",
+        "NOTES.md": write_notes(CHANGELOG.read_text(), release),
     }
-    with tempfile.TemporaryDirectory() as scratch:
-        metadata = Path(scratch, "metadata.json")
-        build = ["--provenance=mode=max", "--sbom=true", f"--metadata-file={metadata}"]
-        build += [f"--label=org.opencontainers.image.{name}={value}" for name, value in labels.items()]
-        chosen = [f"--registry={registry}", f"--images={component}", f"--platforms={PLATFORMS}", "--engine=docker"]
-        if images.main([*chosen, f"--build-args={shlex.join(build)}"]) != 0:
-            raise ReleaseError(f"the image {component} was not pushed")
-        digest = json.loads(metadata.read_text()).get("containerimage.digest")
-    if not digest:
-        raise ReleaseError(f"buildx reported no digest for the image {component}")
-    with output.open("a") as file:
-        file.write(f"image={registry}/dnsapi-{component}@{digest}\n")
+    dist.build(dist.DIST, release.registry, dist.Published(release.version, pinned, texts))
 
 
-def build_files(environ: Mapping[str, str]) -> None:
-    """Write dist/, with charts and manifests that pull the images of this release."""
-    dist.build(dist.DIST, _find_registry(environ))
-
-
-def push_charts(environ: Mapping[str, str]) -> None:
-    """Push the charts of dist/ beside the images, with the token in REGISTRY_TOKEN."""
-    registry, charts = _find_registry(environ), sorted(dist.DIST.glob("*.tgz"))
-    if not charts:
-        raise ReleaseError("dist/ has no charts: run make release-files first")
-    login = ("--username", _read(environ, "GITHUB_ACTOR"), "--password-stdin")
-    _helm("registry", "login", environ["REGISTRY_HOST"], *login, typed=_read(environ, "REGISTRY_TOKEN"))
-    for chart in charts:
-        _helm("push", str(chart), f"oci://{registry}/charts")
-
-
-def _find_registry(environ: Mapping[str, str]) -> str:
-    """Return where this release goes. Owners may have capitals in their names, but images may not."""
-    if (tag := _read(environ, "GITHUB_REF_NAME")) != f"v{__version__}":
-        raise ReleaseError(f"the tag is {tag}, but libdnsapi/__init__.py has the version {__version__}")
-    return checked_registry(f"{_read(environ, 'REGISTRY_HOST')}/{_read(environ, 'GITHUB_REPOSITORY_OWNER').lower()}")
-
-
-def _read(environ: Mapping[str, str], name: str) -> str:
-    if not environ.get(name):
-        raise ReleaseError(f"{name} is not set. Outside of the release workflow, use make images and make dist")
-    return environ[name]
-
-
-def _helm(*arguments: str, typed: str = "") -> None:
-    if subprocess.run([find_helm(), *arguments], input=typed, text=True, check=False).returncode != 0:  # noqa: S603 — composed here
-        raise ReleaseError(f"this command failed: helm {shlex.join(arguments)}")
+def _name_base(environ: Mapping[str, str]) -> str:
+    return f"{environ.get('BASE_REGISTRY', 'docker.io/library')}/{staging.BASE}"
 
 
 def main(arguments: list[str]) -> int:
     """Run a step and return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
-    steps = parser.add_subparsers(dest="step", required=True)
-    steps.add_parser("image").add_argument("component", choices=images.COMPONENTS)
-    steps.add_parser("files")
-    steps.add_parser("charts")
-    options = parser.parse_args(arguments)
+    parser.add_argument("step", choices=("check", "image", "files", "scan", "push"))
+    step = parser.parse_args(arguments).step
     try:
-        match options.step:
+        release = read_release(os.environ)
+        match step:
+            case "check":
+                check_release(release, os.environ)
             case "image":
-                push_image(options.component, os.environ)
+                build_images(release, os.environ)
             case "files":
-                build_files(os.environ)
+                build_files(release, os.environ)
+            case "scan":
+                staging.scan_images()
             case _:
-                push_charts(os.environ)
+                pushing.push_release(release, dist.DIST, os.environ, shlex.split(os.environ.get("SIGN_ARGS", "")))
     except (ReleaseError, HelmMissingError, OSError) as error:
         sys.stderr.write(f"error: {error}\n")
         return 1

@@ -389,8 +389,14 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- $released := ternary "" (index .Chart.Annotations "dns.appthrust.io/registry") (contains "/" .Values.image.repository) -}}
 {{- $registry := .Values.image.registry | default .Values.global.image.registry | default $released | trimSuffix "/" -}}
 {{- $tag := .Values.image.tag | default .Values.global.image.tag | default .Chart.AppVersion -}}
-{{- if $registry }}{{ $registry }}/{{ end }}{{ .Values.image.repository }}
-{{- if .Values.image.digest }}@{{ .Values.image.digest }}{{ else }}:{{ $tag }}{{ end }}
+{{- $name := .Values.image.repository -}}
+{{- if $registry }}{{ $name = print $registry "/" $name }}{{ end -}}
+{{- $image := printf "%s:%v" $name $tag -}}
+{{- /* A published chart lists its images as NAME:TAG@DIGEST. Another name or tag may be another build. */ -}}
+{{- range splitList " " (index .Chart.Annotations "dns.appthrust.io/images") -}}
+{{- if hasPrefix (print $image "@") . }}{{ $image = . }}{{ end -}}
+{{- end -}}
+{{- if .Values.image.digest }}{{ $name }}@{{ .Values.image.digest }}{{ else }}{{ $image }}{{ end }}
 {{- end }}
 
 {{/* A scalar as text. Numbers of a values file are floats, which print as 1.048576e+06; `printf "%.0f"` writes whole ones out. */}}

@@ -1,0 +1,48 @@
+# Builds all images on a machine of each architecture, and starts each one. It pushes nothing.
+name: images
+on:
+  pull_request:
+  workflow_call: # a release takes its images from here
+    inputs:
+      base:
+        description: The base image, with its digest.
+        type: string
+        required: true
+permissions:
+  contents: read
+concurrency:
+  group: images-${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+env:
+  REGISTRY_HOST: ghcr.io
+jobs:
+  build:
+    name: images (${{ matrix.architecture }})
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 40
+    strategy:
+      matrix:
+        include:
+          - architecture: amd64
+            runner: ubuntu-24.04
+          - architecture: arm64
+            runner: ubuntu-24.04-arm
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.13"
+      - run: make release-image
+        env:
+          BASE: ${{ inputs.base }}
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: inputs.base
+        with:
+          name: images-${{ matrix.architecture }}
+          path: .local/release
+          include-hidden-files: true
+          if-no-files-found: error
+          compression-level: 0
+          retention-days: 7
