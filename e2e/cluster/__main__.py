@@ -1,4 +1,4 @@
-"""`python -m e2e.cluster up | images | install | suite | starts | down | clean | status`: the cluster as commands."""
+"""`python -m e2e.cluster up | images | install | suite | rehearse | starts | down | clean | status`."""
 
 import os
 import subprocess
@@ -9,7 +9,7 @@ from typing import Annotated
 import typer
 
 from e2e import foreign
-from e2e.cluster import backends, images, isolation, node, release
+from e2e.cluster import backends, images, isolation, node, rehearsal, release
 from e2e.cluster.layout import ROUTE53_PORT, Layout
 from e2e.cluster.programs import ClusterError, find
 from e2e.controlplane import BinariesMissingError
@@ -59,6 +59,18 @@ def suite(context: typer.Context, directory: DirectoryOption = DEFAULT) -> None:
     """Run the end-to-end suite and the tests of pods in the network namespace; further arguments are pytest's."""
     foreign.fetch_definitions()
     _pytest(Layout(directory.absolute()), *(context.args or ["e2e/suite", "e2e/cluster"]))
+
+
+@app.command()
+def rehearse(directory: DirectoryOption = DEFAULT) -> None:
+    """Build and push a release, install it in an empty cluster, and end that cluster."""
+    layout = Layout(directory.absolute())
+    try:
+        rehearsal.publish(layout, typer.echo)
+        rehearsal.install_plugin(layout)
+        _pytest(layout, "--exitfirst", "e2e/cluster/installation.py")
+    finally:
+        node.down(layout)
 
 
 def _pytest(layout: Layout, *arguments: str) -> None:

@@ -28,6 +28,8 @@ def containerd(layout: Layout) -> str:
             '  runtime_type = "io.containerd.runc.v2"',
             f"[{cri}.containerd.runtimes.runc.options]",
             "  SystemdCgroup = false",
+            f"[{cri}.registry]",
+            f'  config_path = "{layout.config("registries")}"',
             f"[{cri}.cni]",
             f'  bin_dir = "{PLUGINS}"',
             f'  conf_dir = "{layout.config("cni")}"',

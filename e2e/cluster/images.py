@@ -39,8 +39,8 @@ def name(component: str) -> str:
     return f"docker.io/library/dnsapi-{component}:{TAG}"
 
 
-def build(layout: Layout, say: Say) -> None:
-    """Build base, components and the sandbox image. Raises ClusterError, ProgramError."""
+def prepare(layout: Layout, say: Say) -> None:
+    """Make the images that the Dockerfiles name, and the sandbox image. Raises ClusterError, ProgramError."""
     layout.storage.mkdir(parents=True, exist_ok=True)
     if not _exists(layout, BASE):
         say("no base image: making one of a Debian tree and this machine's Python (about a minute)")
@@ -49,17 +49,27 @@ def build(layout: Layout, say: Say) -> None:
     if not _exists(layout, KUBECTL):
         say("no image of kubectl: making one of this machine's")
         _kubectl(layout)
+
+
+def list_build_options() -> list[str]:
+    """Return the options with which podman builds here."""
+    return ["--isolation=chroot", "--network=host", *_mounts()]
+
+
+def build(layout: Layout, say: Say) -> None:
+    """Build all images. Raises ClusterError, ProgramError."""
+    prepare(layout, say)
     for component in (*COMPONENTS, CLI):
         say(f"building {name(component)}")
-        options = ["--isolation=chroot", "--network=host", "--format=docker", *_mounts()]
+        options = [*list_build_options(), "--format=docker"]
         _podman(layout, "build", *options, *recipe(component), "--tag", name(component), ".")
     _sidecar(layout)
 
 
-def load(layout: Layout, say: Say) -> None:
-    """Import all images into the cluster's containerd. Raises ClusterError."""
+def load(layout: Layout, say: Say, only: Sequence[str] = ()) -> None:
+    """Import all images, or only some, into the cluster's containerd. Raises ClusterError."""
     archive = layout.storage / "images.tar"
-    images = [PAUSE, SIDECAR, *(name(component) for component in (*COMPONENTS, CLI))]
+    images = only or [PAUSE, SIDECAR, *(name(component) for component in (*COMPONENTS, CLI))]
     archive.unlink(missing_ok=True)
     _podman(layout, "save", "--multi-image-archive", "--output", str(archive), *images)
     ctr(layout, "images", "import", str(archive))

@@ -22,6 +22,8 @@ ROUTE53_PORT, CLOUDFLARE_PORT, BIND_PORT = 8053, 8054, 8055
 HTTPS_PORT = 443
 """Where pods reach Cloudflare's emulator: the controller sends its token only over TLS."""
 SYSTEM = "dns-system"
+REGISTRY = "127.0.0.1:5000"
+"""Where `make rehearsal` pushes, in the node's own network."""
 
 
 @dataclass(frozen=True)
@@ -62,6 +64,11 @@ class Layout:
     def storage(self) -> Path:
         """What podman keeps; it stays when the cluster ends."""
         return self.directory.parent / "cluster-images"
+
+    @property
+    def registry_authority(self) -> Path:
+        """A copy of the cluster's authority, where containerd looks for that of `REGISTRY`."""
+        return self.config("registries") / REGISTRY / "ca.crt"
 
     def kubeconfig(self, name: str) -> Path:
         """Return the kubeconfig of a component, or of `admin`."""

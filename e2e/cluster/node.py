@@ -78,6 +78,8 @@ def _prepare(layout: Layout) -> None:
     isolation.create(layout)
     (layout.config("cni")).mkdir(parents=True)
     credentials.write(layout)
+    layout.registry_authority.parent.mkdir(parents=True)
+    shutil.copy(layout.pki / "ca.crt", layout.registry_authority)
     texts = {
         "containerd.toml": files.containerd(layout),
         "cni/10-pods.conflist": files.cni(layout),
