@@ -135,7 +135,7 @@ def is_undelegated(zone: Zone, others: Iterable[Zone]) -> bool:
 
 def is_paused(zone: Zone) -> bool:
     """Return True if a Zone is paused, or is about to be."""
-    return zone.status.paused is not None or zone.metadata.annotations.get(PAUSED_ANNOTATION) == "true"
+    return zone.status.paused is not None or is_true(zone.metadata.annotations.get(PAUSED_ANNOTATION))
 
 
 def sum_up_hold(zone: Zone) -> str:

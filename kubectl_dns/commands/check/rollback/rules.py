@@ -60,7 +60,7 @@ def of_zone(zone: Zone) -> Hazards:
     return {
         Hazard.MARKER_ADOPTION: ALLOW_MARKER_ADOPTION_ANNOTATION in annotations,
         Hazard.ACTIVATION: spec.active_passive is not None and spec.active_passive.is_automatic,
-        Hazard.PASSIVE: _may_be_passive(zone) and annotations.get(names.PAUSED_ANNOTATION) != "true",
+        Hazard.PASSIVE: _may_be_passive(zone) and not is_true(annotations.get(names.PAUSED_ANNOTATION)),
         Hazard.ROLES: spec.active_passive is not None,
         Hazard.MANY_RULES: len(spec.allowed_record_sets or ()) > _MOST_RULES,
         Hazard.QUOTAS: spec.quotas,
