@@ -41,7 +41,7 @@ def list_names(page: str, content: str) -> dict[str, list[str]]:
 
 
 def _spell_out(names: list[str]) -> list[str]:
-    """Complete the shortened names in a list such as `aws-geolocation-continent-code` and `-country-code`."""
+    """Complete the shortened names in a list such as `geolocation-continent-code` and `-country-code`."""
     full_names: list[str] = []
     for name in names:
         is_ending = name.startswith("-") and not name.startswith("--")
