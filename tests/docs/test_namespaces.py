@@ -12,7 +12,8 @@ HOW_TO = ROOT / "docs" / "how-to"
 PAGES = [ROOT / "README.md", ROOT / "docs" / "providers" / "route53.md", *sorted(HOW_TO.glob("*.md"))]
 _JOINS = {"|", "&&"}
 SAID = ("-n", "--namespace", "-A", "--all-namespaces")
-CLUSTER_WIDE = {("kubectl", "auth"), ("kubectl", "delete", "crd"), ("kubectl", "delete", "apiservice")}
+CLUSTER_WIDE = {("kubectl", "get", "nodes")}
+CLUSTER_WIDE |= {("kubectl", "auth"), ("kubectl", "delete", "crd"), ("kubectl", "delete", "apiservice")}
 CLUSTER_WIDE |= {("kubectl", "dns", "import"), ("kubectl", "dns", "export")}  # with NAMESPACE/ZONE
 CLUSTER_WIDE |= {("kubectl", "dns", "migrate"), ("kubectl", "dns", "restore")}
 CLUSTER_WIDE |= {("kubectl", "dns", "check", "--rollback-to")}
@@ -24,7 +25,7 @@ CLUSTER_WIDE |= {("kubectl", verb, "clusterdnsprovider") for verb in ("patch", "
 CLUSTER_WIDE |= {("kubectl", "dns", "init")}  # its default is dns-platform in every context
 NAME_THEIR_OWN = {"charts/dnsapi-crds/templates/", "recordsets.yaml", "finished.yaml", "manifests/", "-"}
 NAME_THEIR_OWN |= {"pipeline.yaml", "leaving.yaml", "leaving.json", "undo.yaml", "kept.yaml", "old.json"}
-NAME_THEIR_OWN |= {"dnsapi-crds.yaml", "dnsapi.yaml"}
+NAME_THEIR_OWN |= {"dnsapi-crds.yaml", "dnsapi.yaml", "dnsapi-sources.yaml"}
 """Files whose objects lie in several namespaces, or in none."""
 
 
