@@ -9,6 +9,7 @@ SOURCES = "reference/sources.md"
 VALUES = "reference/values.md"
 EXTERNAL_DNS = "reference/external-dns.md"
 _ANNOTATION_PREFIX = "external-dns.kubernetes.io/"
+_INSTANCE = "an-instance-of-"
 
 _HEADING = re.compile(r'<h[2-6] id="([^"]+)">')
 _FIRST_CELL = re.compile(r"<tr>\s*<td>(.*?)</td>", re.DOTALL)
@@ -41,7 +42,7 @@ def list_names(page: str, content: str) -> dict[str, list[str]]:
 
 
 def _spell_out(names: list[str]) -> list[str]:
-    """Complete the shortened names in a list such as `geolocation-continent-code` and `-country-code`."""
+    """Complete the shortened names in a list such as `aws-geolocation-continent-code` and `-country-code`."""
     full_names: list[str] = []
     for name in names:
         is_ending = name.startswith("-") and not name.startswith("--")
@@ -59,8 +60,8 @@ def _with_components(values: list[str], anchor: str, components: list[str]) -> l
         owners = components
     elif anchor in components:
         owners = [anchor]
-    elif anchor == "an-instance-of-bridge":
-        owners = ["bridge"]
+    elif anchor.startswith(_INSTANCE):
+        owners = [anchor.removeprefix(_INSTANCE)]
     else:
         return []
 
