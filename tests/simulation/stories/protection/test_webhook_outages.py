@@ -151,9 +151,11 @@ def test_the_sources_say_why_they_cannot_write_and_go_on_when_the_webhook_is_bac
         s.time.wait(5)
         s.teams.delete(WEB)
         s.teams.apply(RENAMED, hosts="api")
-        s.time.wait(2990)
+        s.time.wait(2000)
+        assert told(s) == ["Ingress"]
+        s.time.wait(990)  # A Warning is renewed after 35 to 45 minutes.
         assert (s.answer("www"), s.answer("api")) == (ANSWERS["one"], [])
-        assert (ready(s), told(s)) == ("WebhookUnreachable", ["Ingress"])
+        assert (ready(s), told(s)) == ("WebhookUnreachable", ["Ingress", "Ingress"])
         s.time.wait(45)
         assert (s.answer("www"), s.answer("api"), ready(s)) == ([], ANSWERS["one"], "ProviderInitialized")
 
