@@ -43,9 +43,10 @@ jobs:
       - run: sudo sysctl net.ipv4.ip_unprivileged_port_start=53
       - if: env.EVERYTHING != 'true'
         run: .ci/run
+      - if: env.EVERYTHING != 'true'
+        run: make demos
       - if: env.EVERYTHING == 'true'
-        run: make test-all
-      - run: make demos
+        run: make test-all # it has the demos
       - if: failure()
         uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:

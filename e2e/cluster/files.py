@@ -2,7 +2,7 @@
 
 import json
 
-from e2e.cluster.layout import ADDRESS, BRIDGE, DOMAIN, NODE, PAUSE, PODS, Layout
+from e2e.cluster.layout import ADDRESS, BRIDGE, DOMAIN, NODE, PAUSE, PODS, REGISTRY, Layout
 from e2e.cluster.programs import PLUGINS
 
 
@@ -36,6 +36,11 @@ def containerd(layout: Layout) -> str:
             "",
         ]
     )
+
+
+def registry_hosts(layout: Layout) -> str:
+    """TLS with the cluster's authority. By itself, containerd speaks plain HTTP to a loopback address."""
+    return f'[host."https://{REGISTRY}"]\n  ca = "{layout.pki / "ca.crt"}"\n'
 
 
 def cni(layout: Layout) -> str:

@@ -65,11 +65,6 @@ class Layout:
         """What podman keeps; it stays when the cluster ends."""
         return self.directory.parent / "cluster-images"
 
-    @property
-    def registry_authority(self) -> Path:
-        """A copy of the cluster's authority, where containerd looks for that of `REGISTRY`."""
-        return self.config("registries") / REGISTRY / "ca.crt"
-
     def kubeconfig(self, name: str) -> Path:
         """Return the kubeconfig of a component, or of `admin`."""
         return self.directory / "kubeconfigs" / f"{name}.kubeconfig"

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 
 from e2e.cluster import backends, commands, credentials, files, isolation
-from e2e.cluster.layout import NODE, Layout
+from e2e.cluster.layout import NODE, REGISTRY, Layout
 from e2e.cluster.programs import ClusterError, Programs, version_of
 from e2e.polling import eventually
 from e2e.stack.layout import ROOT
@@ -76,13 +76,13 @@ def _prepare(layout: Layout) -> None:
     down(layout)
     shutil.rmtree(layout.directory, ignore_errors=True)
     isolation.create(layout)
-    (layout.config("cni")).mkdir(parents=True)
+    for folder in ("cni", f"registries/{REGISTRY}"):
+        layout.config(folder).mkdir(parents=True)
     credentials.write(layout)
-    layout.registry_authority.parent.mkdir(parents=True)
-    shutil.copy(layout.pki / "ca.crt", layout.registry_authority)
     texts = {
         "containerd.toml": files.containerd(layout),
         "cni/10-pods.conflist": files.cni(layout),
+        f"registries/{REGISTRY}/hosts.toml": files.registry_hosts(layout),
         "kubelet.json": files.kubelet(layout),
         "kube-proxy.json": files.kube_proxy(layout),
         "Corefile": files.corefile(layout),
