@@ -74,7 +74,7 @@ def load(layout: Layout, say: Say, only: Sequence[str] = ()) -> None:
     _podman(layout, "save", "--multi-image-archive", "--output", str(archive), *images)
     ctr(layout, "images", "import", str(archive))
     archive.unlink()
-    say(f"{len(images)} images in the cluster")
+    say(f"images in the cluster: {len(images)}")
 
 
 def sizes(layout: Layout) -> dict[str, int]:
