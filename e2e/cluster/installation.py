@@ -33,7 +33,7 @@ README = pages.commands(ROOT / "README.md", "Install it")
 @pytest.fixture(scope="module", autouse=True)
 def _published(layout: Layout) -> Iterator[None]:
     """Make the packages public: the registry now asks for no token."""
-    with registry.serve(layout, REGISTRY), pytest.MonkeyPatch.context() as patch:
+    with registry.serve(layout, REGISTRY, on_node=True), pytest.MonkeyPatch.context() as patch:
         patch.setenv("SSL_CERT_DIR", str(layout.pki))
         yield
 

@@ -1,9 +1,10 @@
 """Debian's container registry on a loopback address, with the certificate of the cluster."""
 
 import json
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
 
+from e2e.cluster import isolation
 from e2e.cluster.layout import Layout
 from e2e.cluster.programs import ClusterError
 from e2e.polling import eventually
@@ -15,13 +16,8 @@ _TOKEN_HASH = "$2y$05$abcdefghijklmnopqrstuuJJJe5RxCDT7k6nKby9oXQblnVsj3UvG"  # 
 
 
 @contextmanager
-def serve(
-    layout: Layout, address: str, *, is_private: bool = False, enter: Callable[[Sequence[str]], list[str]] = list
-) -> Iterator[None]:
-    """Run a registry, which keeps its content for the next one at this address. Raises ClusterError, DeadlineError.
-
-    `enter` wraps its command, for example to run it on the node.
-    """
+def serve(layout: Layout, address: str, *, on_node: bool, is_private: bool = False) -> Iterator[None]:
+    """Run a registry, whose content stays for the next one at this address. Raises ClusterError, DeadlineError."""
     tls = {"certificate": str(layout.pki / "server.crt"), "key": str(layout.pki / "server.key")}
     config = {
         "version": "0.1",
@@ -37,7 +33,10 @@ def serve(
 
     log = layout.log("registry")
     log.unlink(missing_ok=True)
-    daemon = daemons.start("registry", enter(["docker-registry", "serve", str(file)]), layout.pids, log=log)
+    command = ["docker-registry", "serve", str(file)]
+    daemon = daemons.start(
+        "registry", isolation.inside(layout, command) if on_node else isolation.confined(command), layout.pids, log=log
+    )
     try:
         eventually(lambda: "listening on" in log.read_text() or not daemon.alive, what="the registry")
         if not daemon.alive:

@@ -10,7 +10,6 @@ import shutil
 import subprocess
 import time
 from collections.abc import Mapping, Sequence
-from functools import partial
 from pathlib import Path
 
 from e2e.cluster import images, isolation, node, registry
@@ -57,9 +56,8 @@ def publish(layout: Layout, say: Say) -> None:
     variables = _imitate_workflow(layout)
     _build(layout, variables, say)
 
-    on_node = partial(isolation.inside, layout)
-    with registry.serve(layout, REGISTRY, is_private=True, enter=on_node):
-        _run(on_node(["make", "release-push"]), variables, say)
+    with registry.serve(layout, REGISTRY, on_node=True, is_private=True):
+        _run(["make", "release-push"], variables, say, on_node=layout)
 
 
 def install_plugin(layout: Layout) -> None:
@@ -85,18 +83,18 @@ def _build(layout: Layout, variables: dict[str, str], say: Say) -> None:
     """Run the steps before the push. They need the machine's network, so the base image has a registry there."""
     address = f"127.0.0.1:{free_ports(1)[0]}"
     variables["BASE_REGISTRY"] = f"{address}/library"
-    with registry.serve(layout, address):
+    with registry.serve(layout, address, on_node=False):
         base = f"{variables['BASE_REGISTRY']}/{staging.BASE}"
-        _run(isolation.confined(["podman", "push", "--quiet", images.BASE, base]), variables, lambda _: None)
+        _run(["podman", "push", "--quiet", images.BASE, base], variables, lambda _: None)
 
         _run(["make", "release-check"], variables, say)
         outputs = dict(line.split("=", 1) for line in Path(variables["GITHUB_OUTPUT"]).read_text().splitlines())
         variables["BASE"] = outputs["base"]
-        _run(isolation.confined([*_WITHOUT_HYBRID_GROUPS, "make", "release-image"]), variables, say)
+        _run([*_WITHOUT_HYBRID_GROUPS, "make", "release-image"], variables, say)
 
     (built,) = staging.STAGED.iterdir()
     variables["ARCHITECTURES"] = built.name
-    _run(isolation.confined(["make", "release-files"]), variables, say)
+    _run(["make", "release-files"], variables, say)
 
 
 def _imitate_workflow(layout: Layout) -> dict[str, str]:
@@ -104,7 +102,7 @@ def _imitate_workflow(layout: Layout) -> dict[str, str]:
     layout.config("containers.conf").write_text(_CONTAINERS_CONF)
     storage = f'graphroot = "{layout.storage / "podman"}"\nrunroot = "{layout.runtime / "podman"}"\n'
     layout.config("storage.conf").write_text(f'[storage]\ndriver = "overlay"\n{storage}')
-    revision = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=ROOT, text=True).strip()  # noqa: S607 — the user's git
+    revision = subprocess.check_output(isolation.confined(["git", "rev-parse", "HEAD"]), cwd=ROOT, text=True).strip()  # noqa: S603 — composed here
 
     key = find_public_key(layout).with_suffix("")
     cosign = str(COSIGN.get())
@@ -133,10 +131,16 @@ def _imitate_workflow(layout: Layout) -> dict[str, str]:
     }
 
 
-def _run(command: Sequence[str], variables: Mapping[str, str], say: Say) -> None:
-    """Run a command with its output on the terminal, and say how long it took. Raises ClusterError."""
+def _run(command: Sequence[str], variables: Mapping[str, str], say: Say, on_node: Layout | None = None) -> None:
+    """Run a command on the machine or on a node, and say how long it took. Raises ClusterError."""
     began = time.monotonic()
     name = shlex.join(command[-2:])
-    if subprocess.run(command, env=os.environ | variables, cwd=ROOT, check=False).returncode != 0:  # noqa: S603 — composed here
+    done = subprocess.run(  # noqa: S603 — composed here
+        isolation.inside(on_node, command) if on_node else isolation.confined(command),
+        env=os.environ | variables,
+        cwd=ROOT,
+        check=False,
+    )
+    if done.returncode != 0:
         raise ClusterError(f"this step of the rehearsal failed: {name}")
     say(f"{time.monotonic() - began:5.1f} s  {name}")
