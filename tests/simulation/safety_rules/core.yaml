@@ -82,6 +82,12 @@
   old: len(edits) > 1
   new: 'False'
   provider: rfc2136
+- rule: A hand-over waits until all successors are stored
+  story: test_a_hand_over_waits_for_a_second_successor_that_enters_another_ledger_object
+  function: core.plan.ownership.readiness:_is_on_its_way
+  old: if decision.place is not None and
+  new: if False and
+  provider: route53
 - rule: A record stays for the RecordSet of another namespace
   seed: 3
   function: core.plan.deletion.deleted_claims:_another_namespace_waits

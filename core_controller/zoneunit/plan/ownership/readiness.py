@@ -71,7 +71,7 @@ def ready_successor(name: NameState, place: PlacedItem, successors: Sequence[Cla
             ready[key] = stored  # it is in the ledger, and this pass does not suspend it
         elif is_served(name.placement.planned(place.ref, key)):
             ready[key] = place  # it enters with the same write as the request
-        elif _is_needed_member(name.decisions[key]) or _is_on_its_way(name.decisions[key], place):
+        elif _is_needed_member(name.decisions[key]) or _is_on_its_way(name, name.decisions[key], place):
             return None
 
     # The request can name only one successor. So the provider must have seen the others, or get them with it.
@@ -103,10 +103,15 @@ def _is_needed_member(decision: ClaimDecision) -> bool:
     return bool(decision.facts.claim.spec.set_identifier) and decision.owner is None
 
 
-def _is_on_its_way(decision: ClaimDecision, old: PlacedItem) -> bool:
-    """Return True if a successor lacks only its key or its finalizer, and the old record can still wait for that."""
+def _is_on_its_way(name: NameState, decision: ClaimDecision, old: PlacedItem) -> bool:
+    """Return True if a successor lacks only its key, its finalizer or a write, and the old record can still wait."""
     if old.item is not None and old.item.is_leaving:
         return False
+
+    # The request could be stored first. An AAAA would then replace a CNAME, and IPv4 clients would get no answer.
+    if decision.place is not None and is_served(name.placement.planned(decision.place.ref, decision.facts.claim.key)):
+        return True
+
     lacks_key = bool(decision.facts.placed) and not decision.facts.own_places
     return lacks_key or decision.awaits_finalizer
 

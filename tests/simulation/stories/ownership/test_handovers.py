@@ -203,3 +203,26 @@ def test_a_record_that_is_kept_during_a_blocked_hand_over_stays_when_the_success
         s.tenants.delete("team-b/www-a")
         s.time.wait(400)
         assert answers(s) == OLD
+
+
+def test_a_hand_over_waits_for_a_second_successor_that_enters_another_ledger_object() -> None:
+    """The other names keep core busy, so that the AAAA enters the ledger one pass before the A."""
+    with Simulation("route53", protected=True, most_deletions=100) as s:
+        s.tenants.create("team-a", "mail", "CNAME")
+        s.tenants.create("team-a", "shop", "A")
+        s.tenants.create("team-a", "blog", "A")
+        s.tenants.create("team-a", "docs", "TXT")
+        s.tenants.create("team-a", "chat", "A")
+        s.time.wait(30)
+        s.tenants.create("team-b", "mail", "A", series=2)
+        s.tenants.create("team-b", "mail", "AAAA", series=3)
+        s.tenants.create("team-b", "blog", "A", series=3)
+        s.tenants.create("team-b", "docs", "TXT", series=3)
+        s.tenants.create("dns", "chat", "CNAME", series=3)
+        s.tenants.delete_at_once("team-a/mail-cname")
+        s.tenants.delete("team-a/shop-a", "team-a/blog-a", "team-a/docs-txt")
+        s.tenants.delete_at_once("team-a/chat-a")
+        s.time.wait(15)
+        s.owner.confirm()
+        s.time.wait(5)
+        assert (answers(s, "mail"), answers(s, "mail", "AAAA")) == (NEW, ["2001:db8::3:1"])
