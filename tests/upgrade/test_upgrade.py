@@ -115,6 +115,34 @@ def writes(kube: Kube) -> int:
     return sum(count for name, count in found if name.split()[1].partition("/")[0] in {"zones", "recordsets"})
 
 
+def read_previous_version(kube: Kube, zone: Document) -> Document:
+    """Return a Zone as it was before its last write. The API server keeps that for five minutes."""
+    moment = int(zone["metadata"]["resourceVersion"]) - 1
+    listed = kube.request("GET", f"{kube.path(DNS, 'Zone')}?resourceVersion={moment}&resourceVersionMatch=Exact")
+    return next(one for one in listed["items"] if one["metadata"]["uid"] == zone["metadata"]["uid"])
+
+
+def count_late_warnings(kube: Kube, before: list[Document], after: list[Document]) -> int:
+    """Return how many Zones were written a second time, only to add the warning `NotDelegated`.
+
+    It follows from a report in the parent's status, which 0.3.0 did not write. Core may come to the child first.
+    """
+    old_versions = versions(before)
+    count = 0
+    for zone in after:
+        if zone["kind"] != "Zone" or zone["metadata"]["resourceVersion"] == old_versions[title(zone)]:
+            continue
+        previous = read_previous_version(kube, zone)
+        if previous["metadata"]["resourceVersion"] == old_versions[title(zone)]:
+            continue
+        warnings = zone["status"].get("warnings", [])
+        added = [one["reason"] for one in warnings if one not in previous["status"].get("warnings", [])]
+        is_rest_equal = previous["status"] | {"warnings": warnings} == zone["status"]
+        if added == ["NotDelegated"] and is_rest_equal:
+            count += 1
+    return count
+
+
 def work_during_the_upgrade(released: Released) -> None:
     """The old pods still run when today's definitions and Providers arrive: they send nothing, and still take edits."""
     kube, changes = released.kube, released.changes()
@@ -197,7 +225,8 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     assert released.changes() == changes
     assert verdicts(after) == verdicts(before)
     renewed = parts(after).items() - parts(before).items()
-    assert writes(kube) - written == len(renewed), "a claim's status and its annotations are each written once at most"
+    expected = len(renewed) + count_late_warnings(kube, before, after)
+    assert writes(kube) - written == expected, "a claim's status and its annotations are each written once at most"
     old = without_advice(before)
     new = without_advice(after)
     if released.version == "0.4.0":
