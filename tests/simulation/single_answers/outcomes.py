@@ -9,6 +9,7 @@ from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.engine._inventory.writer import DIGEST_ANNOTATION
 from tests.simulation.sources.world import SourcesWorld
 
 Outcome = dict[str, object]
@@ -27,6 +28,7 @@ def read_outcome(world: SourcesWorld) -> Outcome:
     for resource, documents in objects.items():
         for key, document in documents.items():
             document["metadata"].get("finalizers", []).sort()
+            _hide_digest(document)
             _mark_current(document.get("status", {}), document)
             for item in _list_items(document):
                 owner = ObjectKey(item["recordSetNamespace"], item["recordSetName"])
@@ -68,6 +70,13 @@ def _summarize_history(pages: Iterable[JsonObject]) -> JsonObject:
 def _list_items(document: JsonObject) -> list[JsonObject]:
     """Return the items and entries of a ledger object."""
     return [*document.get("spec", {}).get("recordSets", ()), *document.get("status", {}).get("recordSets", ())]
+
+
+def _hide_digest(document: JsonObject) -> None:
+    """An inventory's digest is made of its spec, which is compared, and a UID, which depends on the order of writes."""
+    annotations = document["metadata"].get("annotations", {})
+    if DIGEST_ANNOTATION in annotations:
+        annotations[DIGEST_ANNOTATION] = "<digest>"
 
 
 def _mark_current(report: JsonObject, subject: JsonObject | None) -> None:
