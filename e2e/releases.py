@@ -38,6 +38,8 @@ SIXTH = "191826bc0f6d03aeda1f268ef081612c946cb1d2"
 """0.6.0, the first version with quotas, active and passive clusters, and inventories."""
 SEVENTH = "35d221d0dd72f7f3b5ee9b898e6999a3857b8fda"
 """0.7.0, the first version with pipelines of level 3 and small ledger objects."""
+EIGHTH = "a0e57ab494a7019e0d94b4fbc0ba0e5d98db7ed3"
+"""0.8.0, the first version with receipts, and the last one in which pipelines have levels."""
 BY_VERSION = {
     "0.1.0": FIRST,
     "0.2.0": SECOND,
@@ -46,6 +48,7 @@ BY_VERSION = {
     "0.5.0": FIFTH,
     "0.6.0": SIXTH,
     "0.7.0": SEVENTH,
+    "0.8.0": EIGHTH,
 }
 """Tests have the version in their id, so that `pytest -k 0.5.0` chooses those of one release."""
 OPTIONAL = {one.name: Service(one.name, one.package) for one in BUILT_IN if one.name != ROUTE53.component}

@@ -11,10 +11,10 @@ spec:
   sources:
     - repoURL: registry.example/dns/charts
       chart: dnsapi-crds
-      targetRevision: 0.8.0
+      targetRevision: 0.9.0
     - repoURL: registry.example/dns/charts
       chart: dnsapi
-      targetRevision: 0.8.0
+      targetRevision: 0.9.0
       helm:
         valuesObject:
           global:

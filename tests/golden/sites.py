@@ -25,7 +25,7 @@ BACKENDS = {
     releases.FIRST: (Route53,),
     releases.SECOND: (Route53, Cloudflare, DnsServer),
     **dict.fromkeys(
-        (releases.THIRD, releases.FOURTH, releases.FIFTH, releases.SIXTH, releases.SEVENTH),
+        (releases.THIRD, releases.FOURTH, releases.FIFTH, releases.SIXTH, releases.SEVENTH, releases.EIGHTH),
         (Route53, Cloudflare, DnsServer, Google, Azure, Bridge, SharedRoute53, PrivateRoute53),
     ),
 }

@@ -151,7 +151,7 @@ def test_helm_goes_forward_and_back_while_the_webhook_is_down(cluster: Cluster) 
 
 
 @pytest.mark.parametrize("cluster", repeated(HELMS, first=["Helm 3.17"]), indirect=True)
-@pytest.mark.parametrize("charts", ["0.7.0"], indirect=True)
+@pytest.mark.parametrize("charts", ["0.8.0"], indirect=True)
 def test_helm_leaves_the_last_release_and_returns_to_it_without_further_steps(cluster: Cluster) -> None:
     cluster.run("helm upgrade dnsapi later -n dns-system --reset-then-reuse-values")
     assert cluster.has_provider_of("later")

@@ -15,7 +15,7 @@ class Release:
     """A version, the commit that it is built from, and where it goes."""
 
     version: str
-    """Of the images and charts, such as 0.8.0 or 0.8.0-rc.1. The programs of a candidate report the final version."""
+    """Of the images and charts, such as 0.9.0 or 0.9.0-rc.1. The programs of a candidate report the final version."""
     is_tagged: bool
     registry: str
     source: str
