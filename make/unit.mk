@@ -20,7 +20,7 @@ PLUGIN_TESTS := tests/kubectl_dns
 QUICK_TESTS := -m 'not asyncio and not hypothesis'
 NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/_zone/plan/sending/test_pace.py
 # These also run on the oldest Python: they import every module, start the programs, and use TLS and proxies.
-OLDEST_TESTS := tests/package/test_modules.py tests/libdnsapi/test_names.py tests/libdnsapi/runtime/test_transport.py \
+OLDEST_TESTS := tests/package/test_modules.py tests/libdnsapi/test_public_names.py tests/libdnsapi/runtime/test_transport.py \
   tests/libdnsapi/runtime/test_starts.py tests/dialects tests/golden/test_route53.py tests/golden/test_sources.py \
   tests/kubectl_dns/start/test_start.py tests/libdnsapi/engine/_zone/plan/sending/test_batches.py
 

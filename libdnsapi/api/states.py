@@ -11,12 +11,9 @@ from typing import Any
 
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._released_waits import released_cause
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api._waits import WAITS
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
-
-UNREAD_PREFIX = WAITS[WaitCause.COMPARISON].message.format("").rstrip()
-"""Begins the message of a Zone that stays Programmed while reads fail, because that changes no record."""
 
 
 class State(StrEnum):

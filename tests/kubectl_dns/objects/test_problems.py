@@ -14,11 +14,11 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
 from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
 )
-from libdnsapi.api.states import UNREAD_PREFIX
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
@@ -155,6 +155,9 @@ def test_reconcile_says_what_it_cannot_know(monkeypatch: pytest.MonkeyPatch) -> 
 
     assert "You may not read all Events" in called("reconcile", "dns/public").err
     assert "nothing is corrected" in called("reconcile", "dns/public", "--no-wait").err
+
+
+UNREAD_PREFIX = WAITS[WaitCause.COMPARISON].message.format("").rstrip()
 
 
 @pytest.mark.parametrize(

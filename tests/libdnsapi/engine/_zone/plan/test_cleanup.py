@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_IN_USE_FINALIZER
+from libdnsapi.api.names import ROUTE53_CONTROLLER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ROUTE53_IDENTITY_KIND
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
@@ -238,7 +238,7 @@ async def test_a_class_that_was_replaced_unseen_by_another_controllers_is_not_he
 
 async def finalizers(world: World) -> list[bool]:
     documents = [world.kubernetes.read(ZONE_CLASSES, CLASS), world.kubernetes.read(ROUTE53_IDENTITIES, IDENTITY)]
-    return [ROUTE53_IN_USE_FINALIZER in str(document) for document in documents]
+    return ["route53.dns.appthrust.io/in-use" in str(document) for document in documents]
 
 
 @pytest.mark.spec("R53-HD-009")

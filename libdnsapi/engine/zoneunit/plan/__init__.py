@@ -1,1 +1,0 @@
-"""The released names of the planner."""
