@@ -112,7 +112,7 @@ class ItemFacts:
     adoptable: Adoptable | None = field(default=None, kw_only=True)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Item:
     """One accepted record set. `name` is the full canonical name.
 
@@ -129,58 +129,58 @@ class Item:
     """The wanted record set, or None if the provider cannot store it. `problem` then says why."""
     digest: str
     places: tuple[ObjectKey, ...]
-    set_identifier: str = field(default="", kw_only=True)
-    targets: tuple[Target, ...] = field(default=(), kw_only=True)
+    set_identifier: str
+    targets: tuple[Target, ...]
     """The names that an alias, CNAME, MX or SRV points to."""
-    problem: str = ""
-    invalid_adoption: str = ""
-    adopts: bool = False
-    creates_missing: bool = False
-    adopted_handles: tuple[str, ...] = ()
+    problem: str
+    invalid_adoption: str
+    adopts: bool
+    creates_missing: bool
+    adopted_handles: tuple[str, ...]
     """If set, only the record set with these handles may be taken over."""
-    overwrites: bool = field(default=False, kw_only=True)
+    overwrites: bool
     """True if the adoption also takes over a record set that differs."""
-    keeps_ttl: bool = field(default=False, kw_only=True)
+    keeps_ttl: bool
     """True if the item does not overwrite a record set that differs only in its TTL."""
-    marker: MarkerSettings | None = field(default=None, kw_only=True)
+    marker: MarkerSettings | None
     """If set, only a record set with this owner's marker may be taken over."""
-    adoption_permitted: bool = field(default=False, kw_only=True)
+    adoption_permitted: bool
     """True if the record set's former owner has moved it to this item."""
-    preview: bool = field(default=False, kw_only=True)
+    preview: bool
     """True if the item is only compared with the provider."""
-    passive: bool = field(default=False, kw_only=True)
+    passive: bool = False
     """True if the item is a preview only because of the ledger's role."""
-    over_quota: bool = field(default=False, kw_only=True)
+    over_quota: bool
     """True if the item is a preview only because a quota is full."""
-    allowed: bool = True
-    leaving: bool = False
-    revoked: bool = field(default=False, kw_only=True)
+    allowed: bool
+    leaving: bool
+    revoked: bool
     """True if core has taken back its request to delete."""
-    successor: ObjectKey | None = field(default=None, kw_only=True)
+    successor: ObjectKey | None
     """For an item that is being deleted: the item in another ledger object that replaces it."""
-    yields_to: str = field(default="", kw_only=True)
+    yields_to: str
     """For an item that is deleted only to make room: the namespace of its successors."""
-    restored: Restored | None = field(default=None, kw_only=True)
+    restored: Restored | None
     """The item's state from a backup. Set while its proofs of ownership come from that backup."""
-    due_at: datetime | None = field(default=None, kw_only=True)
+    due_at: datetime | None
     """When the delayed deletion in a protected Zone is due. Only core requests that deletion."""
-    waiting_since: datetime | None = field(default=None, kw_only=True)
+    waiting_since: datetime | None
     """When the item's deletion delay began. Set only together with `due_at`."""
-    skips_delay: str = field(default="", kw_only=True)
+    skips_delay: str
     """Why the item's deletion has no delay in a protected Zone: `Immediate` or `Withdrawal`."""
-    moved_from: ObjectKey | None = field(default=None, kw_only=True)
+    moved_from: ObjectKey | None
     """The key under which a waiting item had its mark."""
-    returned: bool = field(default=False, kw_only=True)
+    returned: bool
     """True if the item's deleted RecordSet was created again, and core has not seen it programmed since."""
-    acme_tokens: bool = field(default=False, kw_only=True)
+    acme_tokens: bool
     """True if the item's RecordSet is made from cert-manager's Challenges."""
-    copies_wildcard: bool = field(default=False, kw_only=True)
+    copies_wildcard: bool
     """True if the item is made from Challenges but has no tokens: it repeats a wildcard that a token would end."""
-    disposable: bool = field(default=False, kw_only=True)
+    disposable: bool
     """True if the item's namespace has been disposable since the record was created."""
-    zones_own: bool = False
+    zones_own: bool
     """True for the zone's own NS records. They are never ours to delete, whatever the ledger says."""
-    facts: ItemFacts = ItemFacts()
+    facts: ItemFacts
     hash: bytes = field(init=False, repr=False)
     """Identifies the item in stored changes."""
 

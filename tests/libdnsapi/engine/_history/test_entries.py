@@ -8,12 +8,12 @@ from structlog.testing import capture_logs
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
-from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.plan.sending.written import event_sentences, set_changes
 from libdnsapi.engine.adapter import Guard, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.items import a, cname, leaving, ns, txt, unit_document
 from tests.libdnsapi.engine._history.world import HistoryWorld
+from tests.libdnsapi.engine._zone.plan.blanks import blank_item
 
 WWW = RecordKey("www.example.com", "A")
 ONE, TWO, THEIRS = (RecordSet(WWW, 300, (f"192.0.2.{number}",)) for number in (1, 2, 9))
@@ -121,10 +121,7 @@ def test_an_event_shows_only_what_its_namespace_may_know(
     namespace: str, leaver_sees: str, writer_sees: str, *, allowed: bool
 ) -> None:
     affected = (Affected("app", "old", "", "A"), Affected(namespace, "new", "digest", "A"))
-    items = {
-        each.key: Item(each.key, 1, WWW.name, "A", None, "", (), allowed=allowed or bool(each.digest))
-        for each in affected
-    }
+    items = {each.key: blank_item(each.key, WWW.name, allowed=allowed or bool(each.digest)) for each in affected}
     sentences = event_sentences(ChangeGroup(WWW.name, (ONE,), (TWO,), affected), items, HistoryWorld().dialect)
 
     seen = ["".join(n for n in "12" if f"192.0.2.{n}" in sentences[each.key]) for each in affected]
@@ -134,7 +131,7 @@ def test_an_event_shows_only_what_its_namespace_may_know(
 def test_an_event_does_not_show_the_record_that_a_returned_record_set_replaces() -> None:
     """The namespace may have been deleted and created again meanwhile."""
     writer = Affected("app", "www", "digest", "A")
-    items = {writer.key: Item(writer.key, 1, WWW.name, "A", None, "", (), returned=True)}
+    items = {writer.key: blank_item(writer.key, WWW.name, returned=True)}
 
     sentences = event_sentences(ChangeGroup(WWW.name, (ONE,), (TWO,), (writer,)), items, HistoryWorld().dialect)
 

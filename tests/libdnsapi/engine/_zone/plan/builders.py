@@ -19,6 +19,7 @@ from route53_controller.aws import wire
 from route53_controller.aws.api import AliasRecord
 from route53_controller.dialect import ROUTE53
 from route53_controller.refusals import read_refusals
+from tests.libdnsapi.engine._zone.plan.blanks import blank_item
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 DOMAIN = "example.com"
@@ -42,11 +43,10 @@ def item(name: str, type_: str = "A", *values: str, claim: str = "", ours: bool 
     document = {"recordSetNamespace": "app", "recordSetName": claim or name, "name": name, "type": type_, "ttl": 300}
     desired = wire.desired_record_set(RecordSetItem.model_validate({**document, **body}), DOMAIN)
     mark = Mark(ZONE_ID, desired.key.name, type_) if ours else None
-    built = Item(
-        key=ObjectKey("app", claim or name),
-        generation=1,
-        name=desired.key.name,
-        type=type_,
+    built = blank_item(
+        ObjectKey("app", claim or name),
+        desired.key.name,
+        type_,
         desired=desired,
         digest=wire.digest(desired),
         places=(PLACE,),

@@ -17,6 +17,7 @@ from libdnsapi.engine._zone.plan.sending.choice import intent
 from libdnsapi.engine._zone.plan.zone_records import work_on_records, zone_context
 from libdnsapi.engine.adapter import Dialect, Guard, RecordSet, Traits
 from route53_controller.dialect import Route53Dialect
+from tests.libdnsapi.engine._zone.plan.blanks import blank_observation
 from tests.libdnsapi.engine._zone.plan.builders import NOW, ZONE_ID, item, record_set
 from tests.libdnsapi.engine._zone.plan.rush import snapshot_of
 
@@ -79,7 +80,7 @@ class Case:
     @property
     def observation(self) -> Observation:
         changes, later = self.snapshot.state.pending_record_set_changes, NOW + timedelta(minutes=1)
-        return Observation(
+        return blank_observation(
             records={self.item.name: (self.seen,)} if self.seen else {},
             settled=frozenset(change.ref for change, sent in zip(changes, self.sent, strict=True) if sent.over),
             repeats={self.item.key: Repeat(self.item.digest, 1, later, later)} if self.is_repeat else {},

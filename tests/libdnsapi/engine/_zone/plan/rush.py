@@ -13,9 +13,9 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
+from libdnsapi.engine._zone.model.active_passive import GroupZones
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
-from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Stage, UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork
@@ -29,6 +29,7 @@ from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.metrics import AwsMetrics
 from route53_controller.dialect import ROUTE53
 from route53_controller.settings import Route53Settings
+from tests.libdnsapi.engine._zone.plan.blanks import blank_observation
 from tests.libdnsapi.engine._zone.plan.builders import NOW, ZONE_ID, group, item, record_set
 from tests.libdnsapi.engine._zone.world import unit_document
 
@@ -127,7 +128,7 @@ class Rush:
         groups = [self._waiting[key] for key in sorted(self._waiting)]
         snapshot = replace(snapshot_of(self._items, now, self._arrived_at), state=self._state)
         sent_at = NOW + timedelta(seconds=self.batches[-1][0]) if self.batches else None
-        send(snapshot, Observation(sent_at=sent_at), RecordPlan(groups=groups), work, exempt=False)
+        send(snapshot, blank_observation(sent_at=sent_at), RecordPlan(groups=groups), work, exempt=False)
         wake_at = work.wake_at
         if work.waiting is not None:
             wake_at = self._submit(work.waiting, now)
@@ -186,7 +187,26 @@ def snapshot_of(items: Mapping[ObjectKey, Item], now: datetime, arrived_at: date
         unsettled_items=items,
         zone_class=None,
         parameters=ZonePolicy(creates=True),
+        parameters_retry=False,
         namespace_labels={},
         identity=None,
+        identity_kind="Identity",
+        unserved="",
+        child_domains=(),
+        children={},
+        parents=(),
+        passive_parents={},
+        cluster_role=None,
+        group_zones=GroupZones(),
+        holder=None,
+        rival=None,
+        namesakes=frozenset(),
+        namesake_zones={},
+        holder_marks=frozenset(),
+        zone_deleting=False,
+        live_claims=frozenset(),
         arrived_at=arrived_at,
+        open_names=None,
+        terminating=frozenset(),
+        doomed=frozenset(),
     )

@@ -13,7 +13,7 @@ from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall
 from libdnsapi.engine._zone.model.items import ConditionValue
-from libdnsapi.engine._zone.model.observation import ApexRead, Observation, ObservedZone
+from libdnsapi.engine._zone.model.observation import ApexRead, ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign, with_signing
@@ -24,6 +24,7 @@ from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.apiserver.manifests import changed
 from tests.libdnsapi.dns.keys import DS, KEY, OTHER
+from tests.libdnsapi.engine._zone.plan.blanks import blank_observation
 from tests.libdnsapi.engine._zone.plan.rush import snapshot_of
 
 NOW, HOUR = datetime(2026, 3, 1, tzinfo=UTC), timedelta(hours=1)
@@ -103,7 +104,7 @@ def test_only_the_token_of_the_status_starts_the_wait_for_a_registry() -> None:
 def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     private: bool, tags: dict, seen: Signing, obstacle: str
 ) -> None:
-    snapshot, observed = to_be_signed(private=private), Observation(ObservedZone(tags=tags), {})
+    snapshot, observed = to_be_signed(private=private), blank_observation(zone=ObservedZone(tags=tags), records={})
     plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
 
     read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
@@ -119,7 +120,7 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     ("accepted", "ends", "wanted"), [("True", False, True), ("False", False, None), ("False", True, False)]
 )
 def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends: bool, wanted: bool | None) -> None:
-    snapshot, observed = to_be_signed(), Observation(ObservedZone(tags={}), {})
+    snapshot, observed = to_be_signed(), blank_observation(zone=ObservedZone(tags={}), records={})
     plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(ConditionValue(accepted, "", "", 1)), {}, None))
 
     assert with_signing(snapshot, observed, plan, is_served=True, ends=ends).signing.wanted is wanted
@@ -140,7 +141,7 @@ def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends:
 def test_a_zone_without_stored_keys_is_not_deleted_after_a_failed_read(
     seen: Signing | None, failure: Failure | None, waits: bool
 ) -> None:
-    snapshot, observed = to_be_signed(), Observation(ObservedZone(tags={}), {})
+    snapshot, observed = to_be_signed(), blank_observation(zone=ObservedZone(tags={}), records={})
     plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
     read = with_signing(snapshot, observed, plan, is_served=True, ends=True).signing
     sight = ObservedSigning(read, seen, failure and ServiceError(failure, "Failed."))
@@ -168,7 +169,10 @@ def test_signing_stops_only_when_the_follower_of_the_parent_is_clear_too(followe
 
 def test_signing_does_not_begin_while_the_apex_lists_another_provider() -> None:
     snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
-    observed, plan = Observation(ObservedZone(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    observed, plan = (
+        blank_observation(zone=ObservedZone(tags={}), records={}),
+        Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None)),
+    )
 
     sight = ObservedSigning(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, OFF)
     plan = with_signing(snapshot, replace(observed, signing=sight), plan, is_served=True, ends=False)
@@ -182,7 +186,10 @@ def test_a_zone_that_signs_beside_another_provider_offers_no_ds(spec: dict | Non
     snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
     unit = changed(snapshot.unit.to_json(), spec__zone__dnssec=spec)
     snapshot = replace(snapshot, unit=ZoneUnit.model_validate(unit))
-    observed, plan = Observation(ObservedZone(tags={}), {}), Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    observed, plan = (
+        blank_observation(zone=ObservedZone(tags={}), records={}),
+        Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None)),
+    )
     read = ApexRead(RecordSet(RecordKey("example.net", "NS"), 60, ()), is_signed=True, wanted=frozenset(), at=NOW)
     observed = replace(observed, apex=replace(observed.apex, read=read))
 

@@ -16,6 +16,7 @@ from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine.adapter import RecordSet
 from route53_controller.dialect import ROUTE53
 from tests.growth import MOST_GROWTH, Work, measure_growth
+from tests.libdnsapi.engine._zone.plan.blanks import blank_item
 from tests.libdnsapi.engine._zone.plan.builders import DOMAIN, ZONE_ID, context, record_set
 from tests.libdnsapi.engine._zone.plan.names.groups import member
 
@@ -30,7 +31,7 @@ def content(number: int, ttl: int = 300) -> RecordSet:
 
 def asking(wanted: RecordSet, *, is_published: bool = False) -> Item:
     identifier = wanted.key.set_identifier
-    item = Item(ObjectKey("team", identifier), 1, NAME, "A", wanted, ROUTE53.digest(wanted), ())
+    item = blank_item(ObjectKey("team", identifier), NAME, desired=wanted, digest=ROUTE53.digest(wanted))
     item = replace(item, set_identifier=identifier)
     return replace(item, facts=ItemFacts(mark=item.mark_in(ZONE_ID))) if is_published else item
 

@@ -5,10 +5,11 @@ import pytest
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.changes import ChangeGroup
-from libdnsapi.engine._zone.model.items import Item, Mark
+from libdnsapi.engine._zone.model.items import Mark
 from libdnsapi.engine._zone.model.ledger import item_facts, mark_state
 from libdnsapi.engine._zone.model.record_sets import in_place_of, same_set
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from tests.libdnsapi.engine._zone.plan.blanks import blank_item
 
 NAME = "www.example.com"
 PLAIN, BLUE, GREEN = (RecordSet(RecordKey(NAME, "A", each), 60, ("192.0.2.1",)) for each in ("", "blue", "green"))
@@ -28,7 +29,7 @@ TEXT = RecordSet(RecordKey(NAME, "TXT"), 60, ('"x"',))
 def test_an_item_finds_its_record_set_and_those_in_its_way(
     identifier: str, seen: tuple[RecordSet, ...], same: RecordSet | None, in_place: tuple[RecordSet, ...]
 ) -> None:
-    item = Item(ObjectKey("app", "www"), 1, NAME, "A", None, "", (), set_identifier=identifier)
+    item = blank_item(ObjectKey("app", "www"), NAME, set_identifier=identifier)
 
     assert (same_set(item, seen), in_place_of(item, seen)) == (same, in_place)
 

@@ -11,11 +11,11 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.tenancy import Tenancy
 from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine._zone.plan.names.records import decide_records
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from tests.libdnsapi.engine._zone.plan.blanks import blank_item
 from tests.simulation.world.providers import PROVIDERS
 
 DOMAIN, NAME = "example.com", "www.example.com"
@@ -73,8 +73,9 @@ def publish(
     items = []
     for record_set in wanted:
         key = record_set.key
-        identity = ObjectKey("team", key.type.lower()), 1, NAME, key.type
-        items.append(Item(*identity, record_set, dialect.digest(record_set), (), set_identifier=key.set_identifier))
+        identity = ObjectKey("team", key.type.lower()), NAME, key.type
+        digest = dialect.digest(record_set)
+        items.append(blank_item(*identity, desired=record_set, digest=digest, set_identifier=key.set_identifier))
     rules = AdoptionRules(tenancy=Tenancy("dns", allows_adoption=True), zone_namespace="dns")
     now = datetime(2026, 1, 1, tzinfo=UTC)
     context = ZoneContext(now, dialect, "zone", {NAME: (*present,)}, adoption=rules, items={NAME: items}, domain=DOMAIN)

@@ -10,11 +10,12 @@ from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
 from libdnsapi.engine._zone.model.state import DeletionGuard
 from libdnsapi.engine._zone.plan.sending import deletions
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from tests.libdnsapi.engine._zone.plan.blanks import blank_guard_case
 from tests.libdnsapi.engine._zone.plan.builders import NOW, group
 
 SETTINGS = replace(ZoneUnitSettings(ROUTE53_CONTROLLER, ROUTE53_PROVIDER), max_delete_count=2, max_delete_percent=50)
 REMOVALS = [group(f"n{number}", removal=True) for number in range(4)]
-CASE = deletions.GuardCase(NOW, "uid", 4, "", exempt=False)
+CASE = blank_guard_case(NOW, managed=4)
 
 
 @pytest.mark.spec("R53-GU-001")
