@@ -91,7 +91,6 @@ nav:
       - Troubleshooting: troubleshooting.md
       - Uninstall: how-to/uninstall.md
       - Details:
-          - Older releases: reference/older-releases.md
           - Rules of a restore: reference/restore.md
           - Missing zones and CRDs: reference/missing.md
           - A busy API server: reference/busy-api-server.md

@@ -77,7 +77,7 @@ shared-stack: $(VENV)
 
 FOLLOWERS = mkdir -p .local && $(GUARDED) $(PY) -m e2e.followers.port53 \
   $(PY) -m e2e.stack run --directory .local/$@ -- $(PYTEST) $(E2E_ARGS)
-followers: $(VENV) ## Unbound and BIND resolve while a Zone follows another, through outages, crashes, a rollback and a move
+followers: $(VENV) ## Unbound and BIND resolve while a Zone follows another, through outages, crashes and a move
 	$(call say,followers with real resolvers)
 	@$(FOLLOWERS) e2e/followers
 
@@ -122,7 +122,7 @@ faults-and-upgrade: $(VENV)
 	@$(MAKE) --no-print-directory --keep-going faults upgrade
 
 upgrade: $(VENV) ## each release settles zones, today's services take over; needs the history of the checkout
-	$(call say,upgrades and rollbacks)
+	$(call say,upgrades and a rollback)
 	@$(PYTEST) tests/upgrade
 
 upgrade-first: upgrade.more

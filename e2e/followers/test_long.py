@@ -1,14 +1,13 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
-"""The scenarios that are not part of `make test-all`, such as crashes, a lost cluster and a rollback."""
+"""The scenarios that are not part of `make test-all`, such as crashes and a lost cluster."""
 
 from contextlib import suppress
-from dataclasses import replace
 from functools import partial
 from random import Random
 
 import pytest
 
-from e2e import protection, releases
+from e2e import protection
 from e2e.claims import DNS, verdict
 from e2e.dnssec.controllers import Controllers
 from e2e.followers import company
@@ -19,7 +18,7 @@ from e2e.followers.site import HOSTS, NS_TTL, TTL, Site, outlast, with_spec
 from e2e.kube import Document, KubeError
 from e2e.nameservers.knot import Knot
 from e2e.polling import eventually
-from e2e.stack.providers import cloudflare, processes, rfc2136
+from e2e.stack.providers import cloudflare, processes
 from e2e.stack.sources import sources
 from e2e.suite import manifests
 from e2e.switch.reader import Reader
@@ -27,8 +26,6 @@ from e2e.toolchain import daemons
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
 NEW = "198.51.100.1"
-with_own_stack = pytest.mark.usefixtures("controllers")
-"""Such a test runs alone, because a second control plane would starve the others."""
 AT_ONCE = {"deletionDelay": "0s"}
 
 
@@ -184,35 +181,6 @@ def _lose_objects(site: Site) -> None:
 
 def _is_held(zone: Document) -> bool:
     return "heldDeletions" in zone["status"]
-
-
-@with_own_stack
-def test_a_rollback_to_the_last_release_freezes_the_copies_and_costs_no_answer(site: Site) -> None:
-    earlier = site.started.enter_context(releases.stack_of(releases.FOURTH, site.folder))
-    site = replace(site, stack=earlier)
-    site.apply(manifests.namespace(rfc2136.NAMESPACE))
-    values = {"enabled": True, "settings": {"secretNamespaces": [rfc2136.NAMESPACE]}}
-    earlier = releases.with_services(earlier, {releases.RFC2136: values})
-    releases.hand_over(earlier)
-    leader = site.leader(protection=AT_ONCE)
-    ended = site.host(leader.zone, "ended", NEW)
-    site.program(ended)
-    follower = site.follower(leader.zone, "Together")
-    site.reaches(follower.zone, "Serving")
-    frozen = transfer(follower.server)
-
-    with site.judged(leader, follower):
-        releases.take_back(earlier)
-        site.delete(ended)
-        site.program(site.host(leader.zone, "www", NEW), site.host(leader.zone, "newer", NEW))
-        today = HOSTS | {"www": NEW, "newer": NEW, "ended": ""}
-        site.await_answers(leader.server.port, today)
-        assert transfer(follower.server) == frozen
-        assert [len(lookup(one.server.port, site.domain, "NS")) for one in (leader, follower)] == [2, 2]
-
-        releases.hand_over(earlier)
-        site.await_answers(follower.server.port, today)
-        site.reaches(follower.zone, "Serving")
 
 
 def test_a_twin_keeps_its_answers_when_it_gets_another_leader(site: Site) -> None:

@@ -4,7 +4,6 @@ _PAGE = "docs/how-to/retain.md"
 ZONE_RECIPE = f"{_PAGE}#delete-a-zone-and-keep-all-its-records"
 
 KEEP_ZONE_RECORDS = f"Deleting a RecordSet deletes its record. To keep the records, follow {ZONE_RECIPE}."
-KEEP_RECORD = f"To keep the record, retain it first: {_PAGE}#keep-a-record."
 
 REPLACE_ZONE = f"create another Zone. To delete this one and keep its records, follow {ZONE_RECIPE}"
 """The advice when an immutable field of a Zone changes."""

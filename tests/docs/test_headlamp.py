@@ -26,5 +26,5 @@ def test_the_warning_says_what_is_lost_and_how_to_get_it_back() -> None:
 
 
 def test_each_page_with_the_warning_links_to_our_own_plugin() -> None:
-    for page in (MONITOR, ROOT / "docs" / "reference" / "older-releases.md", ROOT / "docs" / "comparison.md"):
+    for page in (MONITOR, ROOT / "docs" / "comparison.md"):
         assert "console.md#in-headlamp" in page.read_text(), page

@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from libdnsapi.api._retain_advice import KEEP_RECORD, KEEP_ZONE_RECORDS, REPLACE_ZONE
+from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS, REPLACE_ZONE
 from tests.docs.pages import ROOT
 
 
-@pytest.mark.parametrize("advice", [KEEP_RECORD, KEEP_ZONE_RECORDS, REPLACE_ZONE])
+@pytest.mark.parametrize("advice", [KEEP_ZONE_RECORDS, REPLACE_ZONE])
 def test_the_way_to_keep_records_is_a_heading_of_its_page(advice: str) -> None:
     ((path, anchor),) = re.findall(r"(docs/\S+\.md)#([\w-]+)", advice)
     headings = re.findall(r"^#+ (.*)$", (ROOT / path).read_text(), re.MULTILINE)

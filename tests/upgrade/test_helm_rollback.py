@@ -26,7 +26,6 @@ from tests.apiserver.manifests import NAMESPACE, RECORD_SET, ZONE, ZONE_UNIT
 
 PAGE = ROOT / "docs/how-to/rollback.md"
 (ROLLBACK,) = (line for line in commands(PAGE) if line.startswith("helm rollback"))
-(PROVIDERS_FIRST,) = commands(PAGE, "If the webhook is down")
 ROUTE53, ROUTE53_FILE = "route53.dns.appthrust.io", "charts/route53/files/provider.yaml"
 SERVICE = re.compile(r'service:\n.*\n.*\n +path: "(.*)"\n +port: 443')
 HELMS = {"Helm 3.17": find_oldest_helm, "Helm 4": find_helm}
@@ -129,7 +128,7 @@ def assert_admission_is_closed(cluster: Cluster) -> None:
 @pytest.mark.repetition
 @pytest.mark.parametrize("cluster", HELMS, indirect=True)
 @pytest.mark.parametrize("charts", ["0.3.0"], indirect=True)
-def test_helm_goes_forward_and_back_while_the_webhook_is_down(cluster: Cluster) -> None:
+def test_helm_upgrades_and_takes_back_bad_values_while_the_webhook_is_down(cluster: Cluster) -> None:
     # The rules of 0.3.0 can refuse today's Provider. Helm replaces them all the same, so the second attempt works.
     cluster.run("helm upgrade dnsapi today -n dns-system || true")
     eventually(lambda: not cluster.edit_needs_webhook(display={"name": "Edited"}), what="today's admission rules")
@@ -141,12 +140,6 @@ def test_helm_goes_forward_and_back_while_the_webhook_is_down(cluster: Cluster) 
 
     cluster.run(ROLLBACK, 3)
     assert cluster.has_provider_of("today")
-
-    for _ in range(2):
-        if cluster.run("helm version --short").startswith("v4."):
-            cluster.run(PROVIDERS_FIRST, 1)
-        cluster.run(ROLLBACK, 1)
-        assert cluster.has_provider_of("released")
     assert_admission_is_closed(cluster)
 
 

@@ -1,4 +1,4 @@
-"""A migration from ExternalDNS that 0.7.0 began goes on after the upgrade, and after a rollback."""
+"""A migration from ExternalDNS that 0.7.0 began goes on after the upgrade."""
 
 import json
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from e2e import releases
 from e2e.claims import DNS, verdict
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
-from e2e.stack.layout import ACCOUNT_ID, ROOT
+from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.sources import sources
 from e2e.stack.stack import Stack
 from e2e.suite import manifests
@@ -25,7 +25,7 @@ from tests.golden.cluster import at_rest, await_word, made
 HOME = manifests.PLATFORM
 MANAGED, NAMED = "managed.example", "named.example"
 """One pipeline creates its Zone, and the other was translated with --zone."""
-HOSTS = ("first", "second", "third", "fourth")
+HOSTS = ("first", "second", "third")
 OLD, NEW = "192.0.2.1", "192.0.2.2"
 LIVE = "True/Programmed"
 WIDE, NARROW = "dns.appthrust.io/allow-adoption", "dns.appthrust.io/allow-marker-adoption"
@@ -60,10 +60,9 @@ class Migration:
 
         eventually(read_permissions, list(expected).__eq__, what=f"the permissions {expected}")
 
-    def check(self, options: str = "") -> list[Document]:
-        return json.loads(self.reader.type(f"kubectl dns check --no-dns -ojson {options} 2>/dev/null").stdout)[
-            "findings"
-        ]
+    def check(self) -> list[Document]:
+        checked = self.reader.type("kubectl dns check --no-dns -ojson 2>/dev/null")
+        return json.loads(checked.stdout)["findings"]
 
 
 def make_objects(named: Route53Zone) -> list[Document]:
@@ -93,7 +92,7 @@ def make_objects(named: Route53Zone) -> list[Document]:
 
 @pytest.fixture
 def migration(tmp_path: Path) -> Iterator[Migration]:
-    """ExternalDNS has marked four hosts in each zone, and nas is hand-made."""
+    """ExternalDNS has marked three hosts in each zone, and nas is hand-made."""
     with releases.stack_of(releases.SEVENTH, tmp_path) as stack, closing(stack.kube()) as kube:
         emulator = stack.emulator
         zones = [Route53Zone(domain, emulator, hosted_zone(emulator.http, domain)) for domain in (MANAGED, NAMED)]
@@ -102,8 +101,7 @@ def migration(tmp_path: Path) -> Iterator[Migration]:
             zone.put(marked | {("nas", "A"): Record(OLD, 300)})
         kube.apply_all(make_objects(zones[1]))
         (tmp_path / "desk").mkdir()
-        own_words = {"example.com --namespace dns-platform": f"named --namespace {HOME}"}
-        reader = Reader(kube.kubeconfig, tmp_path / "desk", own_words, ROOT / "docs" / "how-to" / "rollback.md")
+        reader = Reader(kube.kubeconfig, tmp_path / "desk", {})
         yield Migration(stack, kube, zones, reader)
 
 
@@ -119,7 +117,7 @@ def assert_no_team_overwrites(migration: Migration) -> None:
 
 
 @pytest.mark.repetition
-def test_a_migration_goes_on_after_the_upgrade_with_less_permission_and_after_a_rollback(migration: Migration) -> None:
+def test_a_migration_goes_on_after_the_upgrade_with_less_permission(migration: Migration) -> None:
     with migration.run_sources(migration.released):
         migration.take_over("first")
         migration.await_permissions({WIDE}, {WIDE})
@@ -136,16 +134,8 @@ def test_a_migration_goes_on_after_the_upgrade_with_less_permission_and_after_a_
         migration.await_permissions({NARROW}, {NARROW})
         migration.take_over("third")
         assert_no_team_overwrites(migration)
-
-        warning, _ = migration.check("--rollback-to 0.7.0")
-        assert (warning["result"], "allow-marker-adoption" in warning["message"]) == ("warn", True)
-        migration.reader.follow("Owners of Zones in a migration")
-
-    releases.take_back(migration.released)
-    with migration.run_sources(migration.released):
-        migration.take_over("fourth")
         at_rest(migration.kube)
 
     verdicts = [verdict(claim, "Programmed") for claim in migration.kube.list(DNS, "RecordSet", "shop")]
-    assert verdicts == [LIVE] * 8
+    assert verdicts == [LIVE] * 6
     assert migration.read_addresses("nas") == [OLD, OLD]

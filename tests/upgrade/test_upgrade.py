@@ -1,7 +1,4 @@
-"""What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written.
-
-Since 0.3.0, the release then takes the cluster back.
-"""
+"""What an earlier version settled goes on under today's services: nothing is sent, nothing turns, little is written."""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -22,7 +19,6 @@ from e2e.stack.stack import Stack
 from tests.golden import pipelines
 from tests.golden.cluster import at_rest, await_word, claim
 from tests.golden.sites import Site, settle, side_by_side
-from tests.kubectl_dns.calls import called
 
 CLAIMS = ("Zone", "RecordSet")
 OLDEST, *_, LAST = releases.BY_VERSION
@@ -136,9 +132,11 @@ def count_late_warnings(kube: Kube, before: list[Document], after: list[Document
         if previous["metadata"]["resourceVersion"] == old_versions[title(zone)]:
             continue
         warnings = zone["status"].get("warnings", [])
-        added = [one["reason"] for one in warnings if one not in previous["status"].get("warnings", [])]
+        earlier = previous["status"].get("warnings", [])
+        added = [warning["reason"] for warning in warnings if warning not in earlier]
+        have_earlier_stayed = all(warning in warnings for warning in earlier)
         is_rest_equal = previous["status"] | {"warnings": warnings} == zone["status"]
-        if added == ["NotDelegated"] and is_rest_equal:
+        if added == ["NotDelegated"] and have_earlier_stayed and is_rest_equal:
             count += 1
     return count
 
@@ -186,31 +184,6 @@ def use_todays_features(released: Released) -> None:
         kube.replace(provider)
 
 
-def roll_back(released: Released) -> None:
-    """The check passes without any service. The release then sends nothing, and owns what today's services wrote."""
-    before = at_rest(released.kube)
-    releases.stop_services(released.stack)
-    changes, reads = released.changes(), released.reads()
-    checked = called(
-        "check",
-        f"--rollback-to={released.version}",
-        "--no-dns",
-        "--kubeconfig",
-        released.stack.control_plane.kubeconfig,
-    )
-    assert checked.status == 0, checked
-    assert ("ignores spec.protection" in checked.out) is (released.version == "0.3.0")
-
-    releases.take_back(released.stack)
-    after = released.looked_at(reads)
-
-    assert released.changes() == changes
-    assert verdicts(after) == verdicts(before)
-    edit_and_delete(released, 90, "newer")
-    protected = [one for one in released.kube.list(DNS, "Zone") if "protection" in one["spec"]]
-    assert len(protected) == len(released.sites), "the next upgrade finds the protection again"
-
-
 def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Released) -> None:
     kube = released.kube
     work_during_the_upgrade(released)
@@ -225,7 +198,9 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     assert released.changes() == changes
     assert verdicts(after) == verdicts(before)
     renewed = parts(after).items() - parts(before).items()
-    expected = len(renewed) + count_late_warnings(kube, before, after)
+    expected = len(renewed)
+    if released.version == "0.3.0":
+        expected += count_late_warnings(kube, before, after)
     assert writes(kube) - written == expected, "a claim's status and its annotations are each written once at most"
     old = without_advice(before)
     new = without_advice(after)
@@ -247,7 +222,6 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     edit_and_delete(released, 60, "host-6")
     if released.sites[0].since_third:  # in the same test, because a stack with all providers is slow to start
         use_todays_features(released)
-        roll_back(released)
 
 
 def test_a_checkout_without_its_history_says_how_to_get_it(tmp_path: Path) -> None:

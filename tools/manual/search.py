@@ -16,7 +16,6 @@ BOOSTS = {
     "reference/api.md": 0.2,
     "reference/fields/internal/*": 0.2,
     "reference/measurements.md": 0.2,
-    "reference/older-releases.md": 0.2,
     "reference/simulation.md": 0.2,
     "reference/*": 1.0,
     "teams/*": 3.0,

@@ -1,15 +1,10 @@
 """One rule with a placeholder gives each namespace its own subdomain."""
 
 import cProfile
-import json
-import subprocess
-import sys
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 
-from e2e import releases
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.core_controller.grants import world as grants_world
@@ -18,18 +13,6 @@ from tests.core_controller.zoneunit.reading import PROGRAMMED, items, words
 from tests.core_controller.zoneunit.world import World
 
 RULES = [allow(r"(.+\.)?{namespace}\.apps"), allow(r"(.+\.)?{label:team}\.teams")]
-RELEASED_CORE = """
-import asyncio, json, sys
-from datetime import timedelta
-from tests.core_controller.zoneunit.reading import items
-from tests.core_controller.zoneunit.world import World
-
-world, stored = World(), json.load(sys.stdin)
-world.put(*((kind, one) for kind, _ in world.stores() for one in stored[kind.kind]))
-asyncio.run(world.settle())
-asyncio.run(world.wait(timedelta(days=1)))
-print(json.dumps([items(world), world.provider.deleted]))
-"""
 
 
 @pytest.fixture
@@ -53,19 +36,6 @@ async def test_a_changed_label_keeps_the_records_and_stops_their_edits(shared: W
     assert {item.ttl for item in shared.unit(ZONE).spec.record_sets} == {300}
     assert words(shared, ObjectKey("b", "b.shop.teams")) == PROGRAMMED
     assert shared.provider.deleted == []
-
-
-@pytest.mark.repetition
-@pytest.mark.needs("git")
-def test_the_core_of_0_5_0_deletes_nothing_and_grants_nothing(shared: World, tmp_path: Path) -> None:
-    releases.unpack(releases.FIFTH, source := tmp_path / "source")
-    stored = {kind.kind: [shared.api.read(kind, key) for key in shared.api.keys(kind)] for kind, _ in shared.stores()}
-
-    said = subprocess.check_output(  # noqa: S603 — our own release
-        [sys.executable, "-c", RELEASED_CORE], input=json.dumps(stored), cwd=source, text=True
-    )
-
-    assert json.loads(said.splitlines()[-1]) == [{"a.apps": "not allowed", "shop.teams": "not allowed"}, []]
 
 
 async def test_a_grant_shows_the_values_and_a_label_touches_only_its_own_grant() -> None:
