@@ -17,7 +17,7 @@ from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
-from libdnsapi.engine._scope import Unserved, scope_of, serves_all
+from libdnsapi.engine._scope import Unserved, scope_of
 from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
 from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
@@ -159,7 +159,7 @@ def add_zone_classes(
     caches: SharedCaches,
     parameters: ClassParameters,
     *,
-    unserved: Unserved = serves_all,
+    unserved: Unserved,
 ) -> None:
     """Add the controller for ZoneClasses."""
     queue = manager.queue(ZONE_CLASS_CONTROLLER)

@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.runtime.clock import Clock
@@ -75,7 +75,7 @@ def service_with(
 ) -> AzureService:
     metrics = RestMetrics(CollectorRegistry(), "azure", "Azure")
     gauges = metrics.budgets.of("platform/main")
-    budget = TokenBudget("Azure", LIMITS, clock, gauges)
+    budget = TokenBudget("Azure", LIMITS, clock, gauges, rest=WINDOW, scope="of this user")
     made = client("Azure", "platform/main", budget=budget, metrics=metrics.calls, permit=lambda: None, **fields)
     scope = scope_of(private=private)
     return AzureService(made, scope.account, scope, Budgets(budget, Rates(LIMITS), clock, gauges))

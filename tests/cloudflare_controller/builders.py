@@ -18,7 +18,7 @@ from e2e.emulators.cloudflare.world import PLANS, World, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.testing.clock import FakeClock
@@ -49,7 +49,14 @@ def metrics() -> RestMetrics:
 
 
 def token_budget(clock: FakeClock, rate: float = 3, burst: float = 10) -> TokenBudget:
-    return TokenBudget("Cloudflare", Limits(rate, burst), clock, metrics().budgets.of("platform/main"))
+    return TokenBudget(
+        "Cloudflare",
+        Limits(rate, burst),
+        clock,
+        metrics().budgets.of("platform/main"),
+        rest=WINDOW,
+        scope="of this user",
+    )
 
 
 @dataclass

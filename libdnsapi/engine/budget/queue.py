@@ -20,7 +20,7 @@ class Waiter:
     zone: str
     since: float
     granted: asyncio.Future[None]
-    rank: int = field(default=0, kw_only=True)
+    rank: int = field(kw_only=True)
 
 
 class FairQueue:

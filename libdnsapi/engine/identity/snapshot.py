@@ -35,9 +35,9 @@ class LiveCheck:
     basis: Basis
     finished_at: datetime
     ready: Verdict
-    status: IdentityStatus | None = None
-    expires_at: datetime | None = None
-    listed: Verdict | None = None
+    status: IdentityStatus | None
+    expires_at: datetime | None
+    listed: Verdict | None
     """The condition ZonesListed, if the discovery of zones failed."""
 
 

@@ -36,8 +36,8 @@ class TokenBudget(RequestBudget):
         clock: Clock,
         gauges: BudgetGauges,
         *,
-        rest: float = WINDOW,
-        scope: str = "of this user",
+        rest: float,
+        scope: str,
     ) -> None:
         """Start with a full budget. `rest` is the pause in seconds after a 429 that does not say how long to wait.
 

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
-from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._scope import Unserved
 from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import ClassParameters
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
@@ -36,8 +36,8 @@ class ClassGatherer:
     parameters: ClassParameters
     clock: Clock
     controller_name: str
-    rule: ClassRule = no_rule
-    unserved: Unserved = serves_all
+    rule: ClassRule
+    unserved: Unserved
 
     async def snapshot(self, key: ObjectKey) -> ClassSnapshot | None:
         """Return everything that a decision about this class needs.

@@ -23,7 +23,7 @@ class ClassSnapshot:
     parameters: Parameters
     identity: Identity | None
     identity_kind: str
-    rule_problems: tuple[Problem, ...] = ()
-    refusal: Verdict | None = None
-    unserved: str = ""
+    rule_problems: tuple[Problem, ...]
+    refusal: Verdict | None
+    unserved: str
     """Why this process does not serve the identity. Empty if it does."""

@@ -202,9 +202,14 @@ def test_of_a_claim_only_what_events_need_is_kept() -> None:
     world = World()
     kept = world.caches.record_sets.store
     world.put(RECORD_SETS, changed(CLAIM, metadata__labels={"a": "b"}, metadata__annotations={"a": "b"}))
-    assert (kept.digest(ObjectKey("team", "www")), kept.size_bytes()) == (Claim("claim", leaving=False), 0)
+    assert (kept.digest(ObjectKey("team", "www")), kept.size_bytes()) == (
+        Claim(uid="claim", leaving=False, retains=False, source="", life=None),
+        0,
+    )
     world.put(RECORD_SETS, changed(CLAIM, metadata__deletionTimestamp=LEAVING, metadata__finalizers=["f"]))
-    assert kept.digest(ObjectKey("team", "www")) == Claim("claim", leaving=True)
+    assert kept.digest(ObjectKey("team", "www")) == Claim(
+        uid="claim", leaving=True, retains=False, source="", life=None
+    )
 
 
 def test_a_new_role_asks_for_the_other_units_of_its_group() -> None:

@@ -45,7 +45,7 @@ from libdnsapi.runtime.errors import KubernetesError, TooLargeError
 class Applier:
     """Carries out the plans of one controller."""
 
-    def __init__(  # noqa: PLR0913 — the history is optional, by keyword
+    def __init__(  # noqa: PLR0913 — each is a part that it needs
         self,
         writer: LedgerWriter,
         live_checks: LiveChecks,
@@ -54,7 +54,7 @@ class Applier:
         clock: Clock,
         random: Random,
         *,
-        history: HistoryRecorder | None = None,
+        history: HistoryRecorder | None,
     ) -> None:
         """Create an applier for zone plans. Without `history`, its writes are not recorded in the zone's history."""
         self._writer = writer

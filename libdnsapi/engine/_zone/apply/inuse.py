@@ -12,7 +12,7 @@ from typing import Any
 from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey, ResourceType, reference_to
-from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._scope import Unserved
 from libdnsapi.engine._zone.gather.stores import BY_CLASS, BY_IDENTITY, Stores
 from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
@@ -116,7 +116,7 @@ class InUseReconciler:
     """
 
     def __init__(
-        self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str, *, unserved: Unserved = serves_all
+        self, keeper: UseKeeper, stores: Stores, recorder: Recorder, event: str, *, unserved: Unserved
     ) -> None:
         """Create the reconciler for the in-use finalizer. `event` is the prefix for the reasons of our Events."""
         self._unserved = unserved

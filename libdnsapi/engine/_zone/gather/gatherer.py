@@ -15,7 +15,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._scope import Unserved
 from libdnsapi.engine._zone.gather.active_passive import find_cluster_role, find_group_zones
 from libdnsapi.engine._zone.gather.relatives import Relatives
 from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
@@ -49,7 +49,7 @@ class Gatherer:
         identity_kind: str,
         settings: ZoneUnitSettings,
         *,
-        unserved: Unserved = serves_all,
+        unserved: Unserved,
     ) -> None:
         """Create a gatherer that reads ZoneUnits, and the objects that they refer to, from `stores`."""
         self._unserved = unserved

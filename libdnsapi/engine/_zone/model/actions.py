@@ -29,7 +29,7 @@ class CreateProviderZone:
 
     domain: str
     reference: str
-    network: Network | None = None
+    network: Network | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,7 +170,7 @@ class ZoneOutcome:
     """None removes it."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class StatusPlan:
     """The new status of the whole unit."""
 
@@ -178,15 +178,15 @@ class StatusPlan:
     zone: ZoneOutcome
     items: Mapping[ObjectKey, RecordOutcome]
     aggregate: ConditionValue
-    held: HeldDeletions | None = None
+    held: HeldDeletions | None
     """Deletions that wait for a confirmation, if this plan checked them."""
-    request: str | None = None
+    request: str | None
     """The reconcile request that was answered. None: not known yet."""
-    in_bulk: frozenset[ObjectKey] = frozenset()
+    in_bulk: frozenset[ObjectKey]
     """Pending items that get no status yet (see `sending.pacing`)."""
-    markers: MarkerSurvey | None = None
+    markers: MarkerSurvey | None
     """The answer to a request about markers, if this plan has one."""
-    unowned: Unowned | None = field(default=None, kw_only=True)
+    unowned: Unowned | None
     """What the next plan continues from, if the zone is followed."""
 
 
@@ -203,28 +203,28 @@ class ReadAgain:
     """Names at which an ACME token waits for somebody else's to go, each with its own pause."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
     """The statuses, actions and Events of one round of a zone's reconcile."""
 
     status: StatusPlan
-    actions: tuple[Action, ...] = ()
+    actions: tuple[Action, ...]
     """The actions, in order."""
-    notices: tuple[Notice, ...] = ()
-    wake_at: datetime | None = None
+    notices: tuple[Notice, ...]
+    wake_at: datetime | None
     """When to plan again if no event comes first."""
-    again: bool = False
+    again: bool
     """True if the state changed, so that another round must follow at once."""
-    waiting: Waiting | None = None
+    waiting: Waiting | None
     """The batch that may be sent now."""
-    open_names: frozenset[str] | None = None
+    open_names: frozenset[str] | None
     """The owner names that are not settled. None: there was no decision about records."""
-    read_again: ReadAgain = ReadAgain()
-    signing: SigningCall | None = field(default=None, kw_only=True)
+    read_again: ReadAgain
+    signing: SigningCall | None = None
     """A call to make once the status is stored. No record waits for it."""
-    settles_role: bool = field(default=False, kw_only=True)
+    settles_role: bool = False
     """True if the stored role may be wrong, so that nothing else is decided."""
-    receipts: ReceiptSurvey | None = field(default=None, kw_only=True)
+    receipts: ReceiptSurvey | None
     """The survey of receipts that the next plan continues from."""
 
     @property

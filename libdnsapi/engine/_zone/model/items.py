@@ -81,7 +81,7 @@ class Mark:
     zone_id: str
     record_name: str
     record_type: str
-    set_identifier: str = ""
+    set_identifier: str
     digest: str = field(default="", compare=False)
     ttl: AdjustedTtl | None = field(default=None, compare=False, kw_only=True)
     records: str = field(default="", compare=False, kw_only=True)

@@ -39,11 +39,11 @@ class RecordOutcome:
     """The record set's public data."""
     warnings: tuple[StatusWarning, ...] | None = None
     """The record set's warnings. None leaves them unchanged."""
-    adoptable: Adoptable | None = field(default=None, kw_only=True)
+    adoptable: Adoptable | None = field(kw_only=True)
     """What the Zone's owner can confirm. It comes and goes with the Programmed condition, whose message names it."""
 
 
-def held_message(held: HeldDeletions, *, protected: bool = False, other_active: OtherActive | None = None) -> str:
+def held_message(held: HeldDeletions, *, protected: bool, other_active: OtherActive | None) -> str:
     """Return the message that tells the Zone's owner about held deletions and how to confirm them."""
     gone = advise_choice(held.namespace_count) + deleted_before(held.already_deleted)
     subject = "1 deletion is" if held.count == 1 else f"{held.count} deletions are"

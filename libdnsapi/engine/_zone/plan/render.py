@@ -48,7 +48,7 @@ def unit_status(unit: ZoneUnit, plan: StatusPlan, generation: int, now: datetime
 
 
 def slice_status(
-    held: ZoneUnitSlice, items: Outcomes, generation: int, now: datetime, changes: Sequence[PendingChange] = ()
+    held: ZoneUnitSlice, items: Outcomes, generation: int, now: datetime, changes: Sequence[PendingChange]
 ) -> JsonObject:
     """Return the status of a slice."""
     return {
@@ -62,7 +62,7 @@ def item_statuses(
     old: tuple[RecordSetItemStatus, ...],
     items: Outcomes,
     now: datetime,
-    changes: Sequence[PendingChange] = (),
+    changes: Sequence[PendingChange],
 ) -> list[JsonValue]:
     """Return the status entries of an object's items, in the same order.
 

@@ -19,7 +19,7 @@ from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.budget.metrics import AccountMetrics
-from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.service import RestService
 from libdnsapi.runtime.controller import Controller
@@ -86,7 +86,9 @@ class Account(World):
         """Put Route 53's default budgets before each call, or a REST token's with the same rate."""
         metrics = AccountMetrics(CollectorRegistry(), "test")
         budgets = Budgets(Route53Settings().account_limits, self.clock, metrics, "account")
-        token = TokenBudget("Test", Limits(5, 10), self.clock, metrics.requests.of("token"))
+        token = TokenBudget(
+            "Test", Limits(5, 10), self.clock, metrics.requests.of("token"), rest=WINDOW, scope="of this user"
+        )
         client = RestClient("Test", "", Mock(), "", "", token, Mock(), Mock())
 
         def limited(action: str, send: Callable[..., Awaitable[object]]) -> object:

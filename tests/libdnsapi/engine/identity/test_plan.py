@@ -14,7 +14,7 @@ from tests.libdnsapi.engine.example import ExampleAdapter, ExampleIdentity, Exam
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 BASIS = Basis("uid-1", 1, {"key": "old"})
-GOOD = LiveCheck(BASIS, NOW, ready("They work"), ExampleStatus(quota=7))
+GOOD = LiveCheck(BASIS, NOW, ready("They work"), ExampleStatus(quota=7), expires_at=None, listed=None)
 RETRIED, RECHECKED = timedelta(minutes=1), timedelta(minutes=10)
 SECRET = {"secret": "token"}
 

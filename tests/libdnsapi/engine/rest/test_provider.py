@@ -29,7 +29,7 @@ from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.dialect import ZoneFileDialect
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import RecordChange, RecordOperation, record_changes, send_in_order
-from libdnsapi.engine.rest.budget import TokenBudget
+from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.service import RestService
@@ -109,7 +109,14 @@ def shop() -> web.Application:
 @pytest.fixture
 async def provider() -> AsyncIterator[ProviderSetup]:
     metrics = RestMetrics(CollectorRegistry(), "shop", "Shop")
-    budget = TokenBudget("Shop", Limits(10_000, 10_000), FakeClock(), metrics.budgets.of("platform/main"))
+    budget = TokenBudget(
+        "Shop",
+        Limits(10_000, 10_000),
+        FakeClock(),
+        metrics.budgets.of("platform/main"),
+        rest=WINDOW,
+        scope="of this user",
+    )
     async with test_utils.TestServer(shop()) as server, aiohttp.ClientSession() as session:
         url = str(server.make_url(""))
         client = RestClient("Shop", "platform/main", session, url, "token", budget, metrics.calls, lambda: None)

@@ -23,7 +23,16 @@ GOOD = ZonePolicy()
 def snapshot(
     found: ZoneClass | None = None, *, parameters: Parameters = GOOD, of_identity: Route53Identity | None = None
 ) -> ClassSnapshot:
-    return ClassSnapshot(found or zone_class(), NOW, parameters, of_identity or accepted_identity(), "Route53Identity")
+    return ClassSnapshot(
+        found or zone_class(),
+        NOW,
+        parameters,
+        of_identity or accepted_identity(),
+        "Route53Identity",
+        rule_problems=(),
+        refusal=None,
+        unserved="",
+    )
 
 
 UNAVAILABLE = ParametersProblem(ConditionStatus.UNKNOWN, Reason.RECONCILE_ERROR, "no answer", retry=True)

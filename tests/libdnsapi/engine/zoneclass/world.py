@@ -10,6 +10,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
 from libdnsapi.contract.cel import default_engine
+from libdnsapi.engine._scope import serves_all
 from libdnsapi.engine.parameters import ClassParameters
 from libdnsapi.engine.status import StatusWriter
 from libdnsapi.engine.watches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, SharedCaches, watch_zone_classes
@@ -76,6 +77,7 @@ class World:
             self.clock,
             controller,
             tags_refusal,
+            serves_all,
         )
         writer = StatusWriter(self.kubernetes, ZONE_CLASSES, classes, self, "Accept")
         self.reconciler = ZoneClassReconciler(gatherer, writer)

@@ -10,9 +10,7 @@ from libdnsapi.engine._zone.model.state import NOTHING, Answer, PendingChange, i
 from libdnsapi.engine._zone.model.work import ZoneWork
 
 
-def drop_settled(
-    snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, needed: Iterable[ObjectKey] = ()
-) -> None:
+def drop_settled(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, needed: Iterable[ObjectKey]) -> None:
     """Remove complete changes from the state, and emit an Event for each of their record sets.
 
     A change stays for an item if it is the only proof of who owns a record set. That is so for the `needed` items, for

@@ -58,18 +58,18 @@ def collected_until(
     groups: Sequence[ChangeGroup],
     sent_at: datetime | None,
     arrived_at: datetime | None,
-    sizes: Counter[str] | None = None,
+    sizes: Counter[str],
 ) -> datetime | None:
     """Return until when the waiting changes are collected. None: send them now.
 
     If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
     most five seconds. Both times are shorter if one is an edit. The namespace with the fewest changes decides, so a
-    small change does not wait for a large one. `sizes` is from `count_changes`; without it, only `groups` count.
+    small change does not wait for a large one. `sizes` is from `count_changes`.
     """
     if sent_at is None or not groups:
         return None
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    fewest = min((sizes or waiting)[namespace] for namespace in waiting)
+    fewest = min(sizes[namespace] for namespace in waiting)
     longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if _has_edit(groups) else (COLLECTING, COLLECTING_END)
     until = sent_at + min(fewest * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + end)

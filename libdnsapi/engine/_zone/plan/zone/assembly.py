@@ -65,8 +65,8 @@ def with_held(
     said: ConditionValue,
     held: HeldDeletions | None,
     *,
-    protected: bool = False,
-    other_active: OtherActive | None = None,
+    protected: bool,
+    other_active: OtherActive | None,
 ) -> ConditionValue:
     """Return the zone's Programmed condition with a message about held deletions, if there are any."""
     if held is None:
@@ -100,14 +100,14 @@ def assemble(
         total = ConditionValue(total.status, total.reason, message, total.generation)
     return Plan(
         status=StatusPlan(
-            work.state,
-            zone,
-            news,
-            total,
-            work.held,
-            observation.request,
-            work.in_bulk,
-            work.markers,
+            state=work.state,
+            zone=zone,
+            items=news,
+            aggregate=total,
+            held=work.held,
+            request=observation.request,
+            in_bulk=work.in_bulk,
+            markers=work.markers,
             unowned=work.unowned,
         ),
         actions=tuple(work.actions),

@@ -66,7 +66,7 @@ class CreateZone:
 
     domain: str
     reference: str
-    network: Network | None = None
+    network: Network | None
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.memory.dirty_names import Attention
-from libdnsapi.engine._zone.model.items import Item, ItemFacts, LedgerObject, Mark
+from libdnsapi.engine._zone.model.items import Item, ItemFacts, LedgerObject
 from libdnsapi.engine._zone.model.ledger import at_names, merge
 from libdnsapi.engine._zone.model.outcomes import outcome, programmed
 from libdnsapi.engine._zone.model.state import PendingChange
@@ -28,7 +28,7 @@ Step = tuple[str, int, int]
 
 def told(each: Item) -> Item:
     """Return the item as it stands once it is programmed."""
-    said = replace(outcome(each, programmed(each)), mark=Mark(ZONE_ID, each.name, each.type))
+    said = replace(outcome(each, programmed(each)), mark=each.mark_in(ZONE_ID))
     return replace(each, facts=ItemFacts(each.generation, said.accepted, said.programmed, said.mark))
 
 

@@ -5,6 +5,8 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.engine._zone.memory.content import ZoneContent
+from libdnsapi.engine._zone.memory.lookup import ZoneLookup
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
@@ -187,7 +189,7 @@ async def test_a_list_that_fails_in_the_middle_begins_anew() -> None:
 
 
 def test_a_change_is_over_when_its_own_names_were_read() -> None:
-    memory = ZoneMemory("uid")
+    memory = ZoneMemory("uid", lookup=ZoneLookup(), content=ZoneContent())
     memory.polling.settled = {"C1": frozenset({"a.example.com"}), "C2": frozenset({"b.example.com"})}
     memory.content.stale_names = {"b.example.com"}
     world = World()

@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.actions import Plan, ReadAgain, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.hosts import HostIndex, Parents
 from libdnsapi.engine._zone.model.items import Item, ItemFacts
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
@@ -15,6 +16,7 @@ from libdnsapi.engine._zone.model.observation import (
     ObservedReceipts,
     ObservedZone,
 )
+from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.plan.sending.deletions import GuardCase
 
 
@@ -115,4 +117,30 @@ def blank_guard_case(now: datetime, managed: int) -> GuardCase:
         doomed=frozenset(),
         restored=frozenset(),
         has_other_active=False,
+    )
+
+
+def blank_plan(state: UnitState, zone: ZoneOutcome) -> Plan:
+    """Return a plan that only stores this state, and this outcome for the zone."""
+    status = StatusPlan(
+        state=state,
+        zone=zone,
+        items={},
+        aggregate=zone.accepted,
+        held=None,
+        request=None,
+        in_bulk=frozenset(),
+        markers=None,
+        unowned=None,
+    )
+    return Plan(
+        status=status,
+        actions=(),
+        notices=(),
+        wake_at=None,
+        again=False,
+        waiting=None,
+        open_names=None,
+        read_again=ReadAgain(),
+        receipts=None,
     )

@@ -42,7 +42,7 @@ def item(name: str, type_: str = "A", *values: str, claim: str = "", ours: bool 
         body = {"cname": {"target": values[0] if values else "lb.example.net"}}
     document = {"recordSetNamespace": "app", "recordSetName": claim or name, "name": name, "type": type_, "ttl": 300}
     desired = wire.desired_record_set(RecordSetItem.model_validate({**document, **body}), DOMAIN)
-    mark = Mark(ZONE_ID, desired.key.name, type_) if ours else None
+    mark = Mark(ZONE_ID, desired.key.name, type_, "") if ours else None
     built = blank_item(
         ObjectKey("app", claim or name),
         desired.key.name,

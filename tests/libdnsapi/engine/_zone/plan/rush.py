@@ -12,7 +12,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
 from libdnsapi.engine._zone.model import outcomes
-from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, SubmitChanges, Waiting, ZoneOutcome
+from libdnsapi.engine._zone.model.actions import SubmitChanges, Waiting, ZoneOutcome
 from libdnsapi.engine._zone.model.active_passive import GroupZones
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, ItemFacts
@@ -29,7 +29,7 @@ from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.metrics import AwsMetrics
 from route53_controller.dialect import ROUTE53
 from route53_controller.settings import Route53Settings
-from tests.libdnsapi.engine._zone.plan.blanks import blank_observation
+from tests.libdnsapi.engine._zone.plan.blanks import blank_observation, blank_plan
 from tests.libdnsapi.engine._zone.plan.builders import NOW, ZONE_ID, group, item, record_set
 from tests.libdnsapi.engine._zone.world import unit_document
 
@@ -136,7 +136,7 @@ class Rush:
 
     def _submit(self, waiting: Waiting, now: datetime) -> datetime | None:
         """Send what the budgets allow."""
-        plan = Plan(StatusPlan(self._state, ZoneOutcome(FACT), {}, FACT))
+        plan = blank_plan(self._state, ZoneOutcome(FACT))
         plan = submit(plan, waiting, allowance(self._budgets.allowance, waiting), now)
         for action in plan.actions:
             assert isinstance(action, SubmitChanges)

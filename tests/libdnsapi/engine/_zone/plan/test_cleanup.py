@@ -9,6 +9,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import ROUTE53_CONTROLLER
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, ROUTE53_IDENTITY_KIND
+from libdnsapi.engine._scope import serves_all
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
@@ -161,7 +162,7 @@ async def test_a_reference_without_a_zone_leaves_nothing_behind() -> None:
 
 def in_use_reconciler(world: World) -> InUseReconciler:
     keeper = UseKeeper(world.kubernetes, world.stores, NAMES, ROUTE53_IDENTITY_KIND, ROUTE53_CONTROLLER)
-    return InUseReconciler(keeper, world.stores, world, "Route53")
+    return InUseReconciler(keeper, world.stores, world, "Route53", unserved=serves_all)
 
 
 @pytest.mark.spec("R53-HD-005", "R53-HD-009")

@@ -38,13 +38,13 @@ def completed(generation: int) -> RecordOutcome:
 def test_a_completed_deletion_is_said_of_the_very_item_alone_that_it_was_decided_for(
     live: RecordSetItem, expected: list[bool]
 ) -> None:
-    entries = item_statuses((live,), (), {KEY: completed(6)}, NOW)
+    entries = item_statuses((live,), (), {KEY: completed(6)}, NOW, changes=())
     assert [RecordSetItemStatus.model_validate(entry).deletion_completed for entry in entries] == expected
 
 
 def test_what_was_said_of_an_item_before_stays_where_the_completion_is_of_another() -> None:
     before = RecordSetItemStatus(record_set_namespace="app", record_set_name="www", observed_generation=1)
-    entries = item_statuses((spec(1, leaving=False),), (before,), {KEY: completed(6)}, NOW)
+    entries = item_statuses((spec(1, leaving=False),), (before,), {KEY: completed(6)}, NOW, changes=())
     assert entries == [before.to_json()]
 
 
@@ -53,7 +53,7 @@ def test_what_was_said_of_an_item_before_stays_where_the_completion_is_of_anothe
 def test_a_refusal_for_good_is_written_beside_the_mark_and_without_one(ours: bool) -> None:
     refused = item("www", ours=ours)
     said = outcomes.outcome(refused, outcomes.wait_condition(refused, WaitCause.PROPAGATION), rejected="d1")
-    (entry,) = item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW)
+    (entry,) = item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW, changes=())
     provider = RecordSetItemStatus.model_validate(entry).provider
     assert provider is not None
     assert provider.state is not None
@@ -67,6 +67,6 @@ def test_a_slice_says_which_generation_was_observed_beside_what_became_of_its_it
     held = ZoneUnitSlice.model_validate(document)
     held = held.model_copy(update={"spec": held.spec.model_copy(update={"record_sets": (spec(1, leaving=False),)})})
     said = outcomes.waiting(item("www"), WaitCause.PROPAGATION)
-    status = slice_status(held, {KEY: said}, 7, NOW)
+    status = slice_status(held, {KEY: said}, 7, NOW, changes=())
     assert status["observedGeneration"] == 7
-    assert status["recordSets"] == item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW)
+    assert status["recordSets"] == item_statuses((spec(1, leaving=False),), (), {KEY: said}, NOW, changes=())

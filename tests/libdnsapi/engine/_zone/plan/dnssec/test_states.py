@@ -10,7 +10,7 @@ from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.names import SHARED_TAG
-from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
+from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import ApexRead, ObservedZone
@@ -24,7 +24,7 @@ from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.apiserver.manifests import changed
 from tests.libdnsapi.dns.keys import DS, KEY, OTHER
-from tests.libdnsapi.engine._zone.plan.blanks import blank_observation
+from tests.libdnsapi.engine._zone.plan.blanks import blank_observation, blank_plan
 from tests.libdnsapi.engine._zone.plan.rush import snapshot_of
 
 NOW, HOUR = datetime(2026, 3, 1, tzinfo=UTC), timedelta(hours=1)
@@ -105,7 +105,7 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
     private: bool, tags: dict, seen: Signing, obstacle: str
 ) -> None:
     snapshot, observed = to_be_signed(private=private), blank_observation(zone=ObservedZone(tags=tags), records={})
-    plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    plan = blank_plan(snapshot.state, ACCEPTED)
 
     read = with_signing(snapshot, observed, plan, is_served=True, ends=False).signing
     observed = replace(observed, signing=read and ObservedSigning(read, seen))
@@ -121,7 +121,7 @@ def test_only_a_public_zone_of_one_cluster_at_a_cloud_is_switched(
 )
 def test_a_refused_zone_is_only_watched_until_it_is_deleted(accepted: str, ends: bool, wanted: bool | None) -> None:
     snapshot, observed = to_be_signed(), blank_observation(zone=ObservedZone(tags={}), records={})
-    plan = Plan(StatusPlan(snapshot.state, ZoneOutcome(ConditionValue(accepted, "", "", 1)), {}, None))
+    plan = blank_plan(snapshot.state, ZoneOutcome(ConditionValue(accepted, "", "", 1)))
 
     assert with_signing(snapshot, observed, plan, is_served=True, ends=ends).signing.wanted is wanted
 
@@ -142,7 +142,7 @@ def test_a_zone_without_stored_keys_is_not_deleted_after_a_failed_read(
     seen: Signing | None, failure: Failure | None, waits: bool
 ) -> None:
     snapshot, observed = to_be_signed(), blank_observation(zone=ObservedZone(tags={}), records={})
-    plan = Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None))
+    plan = blank_plan(snapshot.state, ACCEPTED)
     read = with_signing(snapshot, observed, plan, is_served=True, ends=True).signing
     sight = ObservedSigning(read, seen, failure and ServiceError(failure, "Failed."))
 
@@ -171,7 +171,7 @@ def test_signing_does_not_begin_while_the_apex_lists_another_provider() -> None:
     snapshot = replace(to_be_signed(), state=UnitState(zone_id="id", added_servers=("ns.example.org",)))
     observed, plan = (
         blank_observation(zone=ObservedZone(tags={}), records={}),
-        Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None)),
+        blank_plan(snapshot.state, ACCEPTED),
     )
 
     sight = ObservedSigning(with_signing(snapshot, observed, plan, is_served=True, ends=False).signing, OFF)
@@ -188,7 +188,7 @@ def test_a_zone_that_signs_beside_another_provider_offers_no_ds(spec: dict | Non
     snapshot = replace(snapshot, unit=ZoneUnit.model_validate(unit))
     observed, plan = (
         blank_observation(zone=ObservedZone(tags={}), records={}),
-        Plan(StatusPlan(snapshot.state, ACCEPTED, {}, None)),
+        blank_plan(snapshot.state, ACCEPTED),
     )
     read = ApexRead(RecordSet(RecordKey("example.net", "NS"), 60, ()), is_signed=True, wanted=frozenset(), at=NOW)
     observed = replace(observed, apex=replace(observed.apex, read=read))

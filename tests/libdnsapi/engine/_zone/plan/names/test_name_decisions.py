@@ -99,7 +99,7 @@ def test_twins_are_never_at_rest_whatever_their_status_says() -> None:
 
 def test_a_mark_of_another_type_owns_nothing() -> None:
     marked = item("www")
-    other = at_rest(replace(marked, facts=ItemFacts(mark=Mark(ZONE_ID, marked.name, "AAAA"))))
+    other = at_rest(replace(marked, facts=ItemFacts(mark=Mark(ZONE_ID, marked.name, "AAAA", ""))))
     plan = decided(other, given=context(A))
     assert actions(plan) == []
     assert reason(plan, other) == "ProviderConflict"

@@ -249,7 +249,7 @@ def _told(each: Item, plan: RecordPlan, confirmed: bool) -> Item:
 
 
 def test_what_was_adopted_in_a_hosted_zone_that_is_gone_is_made_in_the_next_one() -> None:
-    moved = item("www", adopts=True, facts=ItemFacts(mark=Mark("ZGONE", f"www.{DOMAIN}", "A")))
+    moved = item("www", adopts=True, facts=ItemFacts(mark=Mark("ZGONE", f"www.{DOMAIN}", "A", "")))
     plan = decided(moved, given=context())
     assert actions(plan) == ["CREATE A"]
 

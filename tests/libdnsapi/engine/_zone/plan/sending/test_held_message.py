@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.model.outcomes import held_message
 )
 def test_the_words_agree_with_the_numbers(count: int, held: str, gone: str, protected: bool) -> None:
     hold = HeldDeletions(count=count, since=datetime(2026, 1, 1, tzinfo=UTC), token=str(count), already_deleted=count)
-    said = held_message(hold, protected=protected)
+    said = held_message(hold, protected=protected, other_active=None)
 
     assert (held in said, gone in said, "unusually many" in said) == (True, True, not protected)
     assert "protected" not in said  # the hold outlasts the protection
