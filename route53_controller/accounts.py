@@ -12,6 +12,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.route53.identity import Route53Identity
 from libdnsapi.engine.budget.account import AccountLimits, Budgets
 from libdnsapi.engine.context import AdapterContext
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 from libdnsapi.runtime.backoff import Random
 from route53_controller.aws.client import AccountAccess, AwsClient
@@ -64,8 +65,8 @@ class AwsAccounts(IdentityAdapter[Route53Identity]):
     def route53(self, identity: Route53Identity, *, cleanup: bool = False) -> AwsClient:
         """Return an `aws.api.Route53` (and `Sts`) for this identity. No call is made yet.
 
-        Raises ServiceError CREDENTIALS_UNAVAILABLE if its Secret has no usable keys. With `cleanup`, the last usable
-        keys are used if the Secret is gone.
+        Raises ServiceError CREDENTIALS_UNAVAILABLE if its Secret has no usable keys, or if it may not use the
+        controller's own credentials. With `cleanup`, the last usable keys are used if the Secret is gone.
         """
         source = self.source(identity, cleanup=cleanup)
         alias = str(identity.key)
@@ -81,6 +82,9 @@ class AwsAccounts(IdentityAdapter[Route53Identity]):
     def source(self, identity: Route53Identity, *, cleanup: bool = False) -> CredentialSource:
         """Return an identity's current credential source. Raises the same errors as `route53`."""
         if not identity.secret_name:
+            # After a restart with a stricter policy, the identity's status says Accepted until it is checked again.
+            if refused := self.refusal(identity):
+                raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, refused.message, advice="")
             return credential_source(identity, None)
         found = self._context.secrets.read(
             identity, (ACCESS_KEY_ID, SECRET_ACCESS_KEY), (SESSION_TOKEN,), cleanup=cleanup

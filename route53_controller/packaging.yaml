@@ -12,7 +12,9 @@ hints:
   settings.requestBurst: AWS allows 50 for all tools together.
   settings.changesPerSecond: AWS allows 100 for all tools together.
   settings.changeBurst: AWS allows 1500 for all tools together.
-  settings.runtimeIdentityNamespaces: "Empty: all. Set this if teams may create ZoneClasses or Route53Identities."
+  settings.runtimeIdentityNamespaces: >-
+    Empty: the release's namespace, dns-platform and sources.settings.pipelineNamespace. A list replaces these three,
+    and ['*'] allows all.
   settings.allowedRoleArns: "They may be patterns. Empty: all."
 values:
   aws:

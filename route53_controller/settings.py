@@ -57,7 +57,7 @@ class Route53Settings(EngineSettings):
     aws_read_timeout: Duration = Field(timedelta(seconds=15), gt=timedelta())
     """Timeout for each read of a response from AWS."""
 
-    runtime_identity_namespaces: Patterns = ("*",)
+    runtime_identity_namespaces: Names = ("*",)
     """Namespaces whose identities may use the controller's own credentials (credentials.runtime)."""
     allowed_role_arns: Patterns = ("*",)
     """Role ARNs that identities may assume."""

@@ -30,12 +30,15 @@ FOR_TESTS: Document = {
 }
 """Tests start the sources themselves. Credentials that work are not checked again, because tests count the calls."""
 
+LOCAL_ROUTE53: Document = {"changePollInitial": "500ms", "runtimeIdentityNamespaces": ["*"]}
+"""The emulator is fast, and examples and tests have identities without a Secret in namespaces of their own."""
+
 
 def local(ca_bundle: str) -> Document:
-    """Return what every stack changes: the webhook has no Service to be certified for, and the emulator is fast."""
+    """Return what every stack changes: the webhook has no Service to be certified for, and Route 53 is emulated."""
     return {
         "webhook": {"tls": {"mode": "secret", "secretName": "local", "caBundle": ca_bundle}},
-        "route53": {"settings": {"changePollInitial": "500ms"}},
+        "route53": {"settings": LOCAL_ROUTE53},
     }
 
 

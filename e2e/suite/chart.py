@@ -3,7 +3,7 @@
 from e2e.kube import Document
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.stack.stack import endpoints
-from e2e.stack.values import FOR_TESTS, SECRET_NAMESPACES, merged
+from e2e.stack.values import FOR_TESTS, LOCAL_ROUTE53, SECRET_NAMESPACES, merged
 from e2e.suite import manifests
 from e2e.suite.sources import GRACE_SECONDS
 
@@ -18,7 +18,7 @@ def values(emulator: str) -> Document:
     variables = DUMMY_CREDENTIALS | dict(endpoints(emulator))
     route53 = {
         "env": [{"name": name, "value": value} for name, value in variables.items()],
-        "settings": {"changePollInitial": "500ms"},
+        "settings": LOCAL_ROUTE53,
     }
     sources = {"settings": {"gatewayAddressGrace": f"{GRACE_SECONDS}s", "pipelineNamespace": manifests.PLATFORM}}
     return merged(FOR_TESTS, {"route53": route53, "sources": sources})

@@ -11,6 +11,8 @@ spec:
   accountID: "123456789012"
   region: us-east-1
   credentials:
+    # The controller's own role. On a real cluster, add dns-split to the chart value
+    # route53.settings.runtimeIdentityNamespaces.
     runtime: {}
 ---
 # Both classes say Delete, so that the example leaves nothing behind.

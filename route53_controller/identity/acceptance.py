@@ -73,8 +73,9 @@ def _runtime_policy(claimed: Claimed) -> Verdict | None:
     if runtime and not _matches(claimed.namespace, claimed.policy.runtime_namespaces):
         return refused(
             Reason.DENIED_BY_POLICY,
-            "spec.credentials.runtime: identities of this namespace may not use the controller's own credentials; "
-            "use secretRef, or ask the platform team to add it to --runtime-identity-namespaces",
+            "spec.credentials.runtime: identities of this namespace may not use the controller's own credentials. "
+            "Use secretRef, or ask the operator to add the namespace to the chart value "
+            "route53.settings.runtimeIdentityNamespaces (--runtime-identity-namespaces).",
         )
     return None
 

@@ -21,7 +21,12 @@ IMAGE = "--set=bridge.instances.home.webhook.image.repository=webhook,bridge.ins
         ),
         (
             (f"{AWS} --pipeline", GOOGLE, AZURE, BRIDGE),
-            {"--runtime-identity-namespaces=zones": 2, "--identity-namespaces=zones": 1, 'identity/use: "true"': 1},
+            {
+                "--runtime-identity-namespaces=dns-system,dns-platform,zones": 1,
+                "--runtime-identity-namespaces=zones": 2,
+                "--identity-namespaces=zones": 1,
+                'identity/use: "true"': 1,
+            },
         ),
     ],
 )

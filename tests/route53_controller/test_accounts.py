@@ -3,7 +3,7 @@ import base64
 import pytest
 from prometheus_client import CollectorRegistry
 
-from libdnsapi.api.meta import SECRETS, ObjectKey
+from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
@@ -25,7 +25,7 @@ GOOD = {"aws_access_key_id": "AKIAIOSFODNN7EXAMPLE", "aws_secret_access_key": "s
 class World:
     """A registry of accounts over a cache of Secrets; nothing is ever called."""
 
-    def __init__(self) -> None:
+    def __init__(self, runtime_namespaces: tuple[str, ...] = ("platform",)) -> None:
         self.clock = FakeClock()
         self.kubernetes = FakeKubernetes(clock=self.clock)
         self.secrets = Informer(self.kubernetes, SECRETS, CredentialSecret)
@@ -33,7 +33,8 @@ class World:
         secrets = IdentitySecrets({"platform": self.secrets}, "Route 53")
         self.registry = CollectorRegistry()
         context = AdapterContext(secrets, self.clock, self.registry, lambda: None, self.doubted.append)
-        self.accounts = AwsAccounts(context, Timeouts(), Route53Settings().account_limits, IdentityPolicy())
+        policy = IdentityPolicy(runtime_namespaces)
+        self.accounts = AwsAccounts(context, Timeouts(), Route53Settings().account_limits, policy)
 
     def put(self, values: dict[str, str], *, encoded: bool = False) -> None:
         data = {name: value if encoded else base64.b64encode(value.encode()).decode() for name, value in values.items()}
@@ -55,6 +56,17 @@ async def test_runtime_credentials_have_no_keys_of_their_own() -> None:
     source = World().accounts.source(identity(spec={"assumeRoleChain": [{"roleARN": ROLE, "externalID": "ext"}]}))
     assert source.keys is None
     assert [(step.session_name, step.external_id) for step in source.steps] == [("dns-api-platform-main-0", "ext")]
+
+
+@pytest.mark.parametrize("spec", [{}, {"assumeRoleChain": [{"roleARN": ROLE}]}], ids=["directly", "through a role"])
+@pytest.mark.parametrize("cleanup", [False, True])
+async def test_a_refused_identity_gets_no_service_whatever_its_status_says(spec: JsonObject, cleanup: bool) -> None:
+    accounts = World(runtime_namespaces=("other",)).accounts
+
+    error = failure(accounts.service, identity(spec=spec), cleanup=cleanup)
+
+    assert error.failure is Failure.CREDENTIALS_UNAVAILABLE
+    assert "route53.settings.runtimeIdentityNamespaces" in error.message
 
 
 @pytest.mark.spec("R53-CR-001")

@@ -36,9 +36,12 @@ def test_how_often_a_zone_is_looked_at_asked_about_and_tried_again_is_configurat
     assert (found.retry_first, found.retry_limit) == (timedelta(seconds=5), timedelta(minutes=5))
 
 
-@pytest.mark.parametrize("argument", ["--allowed-role-arns=", "--runtime-identity-namespaces="])
-def test_an_empty_list_of_patterns_allows_all(argument: str) -> None:
-    assert settings(argument).identity_policy == settings().identity_policy
+def test_an_empty_list_of_roles_allows_all() -> None:
+    assert settings("--allowed-role-arns=").identity_policy.role_arns == ("*",)
+
+
+def test_an_empty_list_of_namespaces_gives_nobody_the_controllers_own_credentials() -> None:
+    assert settings("--runtime-identity-namespaces=").identity_policy.runtime_namespaces == ()
 
 
 def test_lists_are_separated_by_commas_or_repeated() -> None:

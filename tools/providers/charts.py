@@ -68,6 +68,7 @@ def _fillings(package: ProviderPackage) -> dict[str, str]:
             "controller": package.controller_title,
             "group": identities.resource.group,
             "identities": identities.resource.plural,
+            "argsTemplate": _choose_args_template(package),
             "extraRights": "".join(_extra_rights(package)),
             "metadataServers": _metadata_servers(package),
             "nextStep": packaging.next_step or f"an identity ({row.identity_kind}), a ZoneClass and a Zone",
@@ -75,6 +76,13 @@ def _fillings(package: ProviderPackage) -> dict[str, str]:
             "settings": "\n".join(setting_lines(package)),
         }
     )
+
+
+def _choose_args_template(package: ProviderPackage) -> str:
+    """Return the named template with the controller's options. No chart leaves its own role open to all."""
+    option = package.settings.model_fields.get("runtime_identity_namespaces")
+    is_open = option is not None and "*" in option.default
+    return "dnsapi.providerArgsWithOwnRole" if is_open else "dnsapi.providerArgs"
 
 
 def _metadata_servers(package: ProviderPackage) -> str:

@@ -35,3 +35,15 @@ route53.aws.secretName and a role of the service account (route53.aws.roleARN) a
 {{ toYaml . }}
 {{- end }}
 {{- end }}
+
+{{/*
+The options of a provider's controller that would otherwise lend its own cloud role to identities of any namespace. An
+empty settings.runtimeIdentityNamespaces means the platform's namespaces.
+*/}}
+{{- define "dnsapi.providerArgsWithOwnRole" -}}
+{{ include "dnsapi.providerArgs" . }}
+{{- if not .Values.settings.runtimeIdentityNamespaces }}
+{{- $namespaces := list .Release.Namespace "dns-platform" .Release.PipelineNamespace | compact | uniq }}
+- {{ printf "--runtime-identity-namespaces=%s" (join "," $namespaces) | quote }}
+{{- end }}
+{{- end }}

@@ -13,6 +13,8 @@ spec:
   accountID: "123456789012"
   region: us-east-1
   credentials:
+    # The controller's own role. On a real cluster, add shop to the chart value
+    # route53.settings.runtimeIdentityNamespaces.
     runtime: {}
 ---
 # Delete shows that a shared hosted zone stays all the same. In production, use Retain.

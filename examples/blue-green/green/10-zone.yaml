@@ -13,6 +13,8 @@ spec:
   accountID: "123456789012"
   region: us-east-1
   credentials:
+    # The controller's own role. On a real cluster, add shop to the chart value
+    # route53.settings.runtimeIdentityNamespaces.
     runtime: {}
 ---
 # This class only adopts. It needs no tag, because green reads the tag from the hosted zone.

@@ -28,8 +28,9 @@ class CloudSettings(RestSettings):
         if not _matches(namespace, self.runtime_identity_namespaces):
             return refused(
                 Reason.DENIED_BY_POLICY,
-                "spec.credentials.runtime: identities of this namespace may not use the controller's own credentials; "
-                "use secretRef, or ask the platform team to add it to --runtime-identity-namespaces",
+                "spec.credentials.runtime: identities of this namespace may not use the controller's own credentials. "
+                "Use secretRef, or ask the operator to add the namespace to the provider's chart value "
+                "settings.runtimeIdentityNamespaces (--runtime-identity-namespaces).",
             )
         if self.allowed_principals and not _matches(principal or _OWN_PRINCIPAL, self.allowed_principals):
             who, entry = ("this principal", "it") if principal else ("the controller itself", _OWN_PRINCIPAL)

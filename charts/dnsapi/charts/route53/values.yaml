@@ -143,8 +143,8 @@ settings:
   awsConnectTimeout: null
   # Timeout for each read of a response from AWS. Default: 15s.
   awsReadTimeout: null
-  # Namespaces whose identities may use the controller's own credentials (credentials.runtime). Empty: all. Set this if
-  # teams may create ZoneClasses or Route53Identities.
+  # Namespaces whose identities may use the controller's own credentials (credentials.runtime). Empty: the release's
+  # namespace, dns-platform and sources.settings.pipelineNamespace. A list replaces these three, and ['*'] allows all.
   runtimeIdentityNamespaces: []
   # Role ARNs that identities may assume. They may be patterns. Empty: all.
   allowedRoleArns: []

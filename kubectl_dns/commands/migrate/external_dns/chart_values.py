@@ -9,6 +9,7 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, merged, nested, texts
 from kubectl_dns.commands.migrate.external_dns.target import Target
+from kubectl_dns.shared.accounts.providers.route53 import PLATFORM_NAMESPACE, RUNTIME_NAMESPACES
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.bridge.names import lease_name
 
@@ -32,7 +33,8 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
         for draft in drafts:
             wanted += texts(draft.values, path)
         if wanted:
-            entries = dict.fromkeys((*target.setting(component, flag), *wanted))
+            present = target.setting(component, flag) or _list_defaults(path, drafts[0].release_namespace)
+            entries = dict.fromkeys((*present, *wanted))
             values = merged(values, nested(path, list(entries)))
 
     replaced = {draft.key for draft in drafts}
@@ -48,6 +50,11 @@ def joined(drafts: Sequence[Draft], target: Target) -> Document:
         )
         drafts[0].note(SettingOutcome.REMARK, "existing pipelines", words)
     return values
+
+
+def _list_defaults(path: str, release_namespace: str) -> list[str]:
+    """Return the entries that the chart assumes for an empty list, and that a printed list would take away."""
+    return [release_namespace, PLATFORM_NAMESPACE] if path == RUNTIME_NAMESPACES else []
 
 
 def _check_role(drafts: Sequence[Draft], values: Document, target: Target) -> None:

@@ -18,6 +18,10 @@ ROLE = "aws-assume-role"
 REGION = "aws-region"
 ASSUMING_ACTIONS = "sts:AssumeRole and sts:TagSession"
 """What the controller's role needs for a further role. EKS Pod Identity passes its session's tags on."""
+RUNTIME_NAMESPACES = "route53.settings.runtimeIdentityNamespaces"
+"""The chart value with the namespaces whose identities may use the controller's own role."""
+PLATFORM_NAMESPACE = "dns-platform"
+"""While that value is empty, the chart admits this namespace, dnsapi's own, and that of managed pipelines."""
 _ACTIONS = {
     "*": ("ListHostedZones", "ListHostedZonesByName", "CreateHostedZone"),
     "hostedzone/*": (
@@ -80,6 +84,7 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
             f"Give the service account {request.provider.process} an IAM role: set the chart value "
             "route53.aws.roleARN, or use EKS Pod Identity and restart its pods. For a key, add --secret NAME."
         )
+        yield _namespace_step(request)
     if request.dnssec:
         yield Step(
             "The KMS key must be an ECC_NIST_P256 signing key in us-east-1. Add these statements to its key policy:",
@@ -89,6 +94,24 @@ def _preparations(request: ZoneRequest) -> Iterator[Step]:
     if role:
         actions = "sts:AssumeRole" if request.secret else ASSUMING_ACTIONS
         yield Step(f"Allow {own} {actions} on {role}, in its own policy and in that role's trust policy.")
+
+
+def _namespace_step(request: ZoneRequest) -> Step:
+    """Return the instruction to let the Zone's namespace use the controller's role."""
+    if request.namespace == PLATFORM_NAMESPACE:
+        return Step(f"If you have set {RUNTIME_NAMESPACES}, add {PLATFORM_NAMESPACE}.")
+    return Step(
+        f"Whoever may write identities in {request.namespace} gets that role. The list below replaces the chart's "
+        f"default, so add dnsapi's namespace if it is not {manual.NAMESPACE}, and any pipelineNamespace."
+    )
+
+
+def _runtime_values(request: ZoneRequest) -> dict[str, object]:
+    """Return the values that admit the Zone's namespace. A list replaces the chart's default, so it repeats that."""
+    if request.namespace == PLATFORM_NAMESPACE:
+        return {}
+    namespaces = dict.fromkeys((manual.NAMESPACE, PLATFORM_NAMESPACE, request.namespace))
+    return {"settings": {"runtimeIdentityNamespaces": list(namespaces)}}
 
 
 def _policy_step(request: ZoneRequest, holder: str) -> Step:
@@ -136,7 +159,7 @@ SETUP = ProviderSetup(
     identity=identity_spec,
     preparations=_preparations,
     secret_step=lambda request: store_step("the access key", request.secret, request.namespace, _KEYS),
-    runtime_values=lambda _: {},
+    runtime_values=_runtime_values,
     dnssec={"state": SIGNED},
     key_parameters=_key_parameters,
     zone_ids=ZoneIds(_adoption, "the id of the hosted zone, such as Z0123456789ABCDEFGHIJ"),

@@ -119,12 +119,17 @@ async def test_the_provider_says_what_throttling_is_and_only_the_narrow_budget_r
     assert (zone.stop, account.stop, account.tokens()) == (stop, 0, full - 1)
 
 
+ADD_NAMESPACE = (
+    "the namespace to the provider's chart value settings.runtimeIdentityNamespaces (--runtime-identity-namespaces)."
+)
+
+
 @pytest.mark.parametrize(
     ("namespaces", "principals", "principal", "remedy"),
     [
-        ((), (), None, "it to --runtime-identity-namespaces"),
-        ((), ("*",), "dns@acme", "it to --runtime-identity-namespaces"),
-        (("other",), (), None, "it to --runtime-identity-namespaces"),
+        ((), (), None, ADD_NAMESPACE),
+        ((), ("*",), "dns@acme", ADD_NAMESPACE),
+        (("other",), (), None, ADD_NAMESPACE),
         (("dns-*",), (), None, None),
         (("dns-prod",), (), "dns@acme", None),
         (("*",), ("*@ACME",), "dns@acme", None),

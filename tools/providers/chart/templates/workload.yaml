@@ -1,2 +1,2 @@
 {{- include "dnsapi.globals" . }}
-{{ include "dnsapi.workload" (dict "root" . "args" (include "dnsapi.providerArgs" .)@metadataServers@) }}
+{{ include "dnsapi.workload" (dict "root" . "args" (include "@argsTemplate@" .)@metadataServers@) }}

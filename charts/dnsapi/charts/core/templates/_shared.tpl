@@ -464,6 +464,18 @@ route53.aws.secretName and a role of the service account (route53.aws.roleARN) a
 {{- end }}
 
 {{/*
+The options of a provider's controller that would otherwise lend its own cloud role to identities of any namespace. An
+empty settings.runtimeIdentityNamespaces means the platform's namespaces.
+*/}}
+{{- define "dnsapi.providerArgsWithOwnRole" -}}
+{{ include "dnsapi.providerArgs" . }}
+{{- if not .Values.settings.runtimeIdentityNamespaces }}
+{{- $namespaces := list .Release.Namespace "dns-platform" .Release.PipelineNamespace | compact | uniq }}
+- {{ printf "--runtime-identity-namespaces=%s" (join "," $namespaces) | quote }}
+{{- end }}
+{{- end }}
+
+{{/*
 The NetworkPolicy of a component: who may reach which of its ports and, where chosen, where it may connect to.
 It takes the dict of "dnsapi.workload".
 */}}

@@ -1,5 +1,10 @@
 {{- include "dnsapi.globals" . }}
 {{- include "sources.addDNSEndpoints" . }}
+{{- /*
+A provider's chart may admit this namespace, but cannot read a sibling's values. All charts share .Release, and Helm
+renders siblings in reverse alphabetical order, so this comes first.
+*/}}
+{{- $_ := set .Release "PipelineNamespace" .Values.settings.pipelineNamespace }}
 {{- define "sources.args" -}}
 - --controllers={{ include "sources.controllers" . }}
 {{- with (include "sources.otherLease" .) }}

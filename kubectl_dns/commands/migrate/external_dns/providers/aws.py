@@ -11,7 +11,7 @@ from kubectl_dns.commands.migrate.external_dns.installation import Installation,
 from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome, variable
 from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
-from kubectl_dns.shared.accounts.providers.route53 import ASSUMING_ACTIONS, actions_without, policy
+from kubectl_dns.shared.accounts.providers.route53 import ASSUMING_ACTIONS, RUNTIME_NAMESPACES, actions_without, policy
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
 
@@ -93,6 +93,7 @@ def _set_identity(draft: Draft) -> None:
         secrets.require(draft, keys, "the access key")
     else:
         draft.rights.append(_trust(draft, own))
+        draft.put(RUNTIME_NAMESPACES, [draft.home])
 
 
 def _find_own_role(installation: Installation) -> str:
