@@ -20,6 +20,7 @@ _ANNOTATIONS_CHANGE = (
     "(has(object.metadata.annotations) != has(oldObject.metadata.annotations)"
     " || (has(object.metadata.annotations) && object.metadata.annotations != oldObject.metadata.annotations))"
 )
+_LABELS_CHANGE = _ANNOTATIONS_CHANGE.replace("annotations", "labels")
 _FINALIZERS_STAY = (
     "(has(object.metadata.finalizers) && has(oldObject.metadata.finalizers)"
     " && object.metadata.finalizers == oldObject.metadata.finalizers)"
@@ -42,7 +43,7 @@ LEDGER_CHANGES: JsonObject = {
 EDITED_OR_APPLIED_LATE: JsonObject = {
     "name": "edited-or-applied-while-deleted",
     "expression": f"{_NO_UPDATE} || (has(object.metadata.deletionTimestamp)"
-    f" ? {_FINALIZERS_STAY} : ({_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE}))",
+    f" ? {_FINALIZERS_STAY} : ({_SPEC_CHANGES} || {_ANNOTATIONS_CHANGE} || {_LABELS_CHANGE}))",
 }
 NOT_WITH_NAMESPACE: JsonObject = {
     "name": "not-with-its-namespace",
@@ -66,7 +67,7 @@ NOT_BY_SOURCES: JsonObject = {
 }
 """A condition that skips the requests of the sources controller, which reads no warnings.
 
-Any client can use the same field manager, so this must never skip a refusal or a log line.
+Any client can use the same field manager, so this must never skip a log line, or a refusal that protects others.
 """
 
 
@@ -88,7 +89,7 @@ def conditions_for_object(accounts: Sequence[str], *, sees_dry_runs: bool = Fals
 
 
 def conditions_for_warning(accounts: Sequence[str]) -> list[JsonObject]:
-    """Skip our controllers, and updates that change neither spec nor annotations.
+    """Skip our controllers, and updates that change none of spec, annotations and labels.
 
     Of an object that is being deleted, skip only changes of finalizers: a revert often applies it unchanged.
     """

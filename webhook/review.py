@@ -90,6 +90,11 @@ class Review:
         return object_at(self.object, "metadata", "annotations") != object_at(self.old, "metadata", "annotations")
 
     @property
+    def changes_labels(self) -> bool:
+        """True if the labels have changed."""
+        return object_at(self.object, "metadata", "labels") != object_at(self.old, "metadata", "labels")
+
+    @property
     def changes_finalizers(self) -> bool:
         """True if the finalizers have changed."""
         return value_at(self.object, "metadata", "finalizers") != value_at(self.old, "metadata", "finalizers")

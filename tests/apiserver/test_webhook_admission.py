@@ -204,6 +204,16 @@ def test_previews_reach_the_user_as_warnings(webhook: WebhookProcess, kube: Kube
     assert any('version \\"v1beta1\\" of Provider' in text for text in changing)
 
 
+@pytest.mark.parametrize(("field", "name"), [("annotations", "deletionPolicy"), ("labels", "deletion-policy")])
+def test_a_misplaced_deletion_policy_is_refused_in_an_edit_of_the_metadata_alone(
+    webhook: WebhookProcess, kube: Kube, field: str, name: str
+) -> None:
+    kube.apply(_named(objects.record_set(), "misplaced"))
+    patch = {"metadata": {field: {f"dns.appthrust.io/{name}": "Retain"}}}
+    with pytest.raises(KubeError, match="would not keep the record"):
+        kube.merge_patch(API, "RecordSet", NAMESPACE, "misplaced", patch)
+
+
 @pytest.mark.spec("PC-AM-010")
 def test_leaving_never_waits_for_the_webhook(webhook: WebhookProcess, kube: Kube, core: Kube) -> None:
     """With the webhook gone, labels, finalizers, deletion and our controllers' writes pass."""

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from libdnsapi.api.dns.annotations import annotation_problems
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
+from libdnsapi.contract._specs.deletion_policy import misplaced_policy_problems
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review
@@ -17,10 +18,13 @@ Rule = Callable[[Review, Snapshot], AdmissionAnswer]
 def preview_annotations(kind: str, rule: Rule | None = None) -> Rule:
     """Return a rule that runs another rule and then warns about annotations without effect.
 
-    For an object that is being deleted, a warning about that replaces the other rule.
+    For an object that is being deleted, a warning about that replaces the other rule. A misplaced deletion policy is
+    refused here too, because the validating entry sees no edit of the metadata alone.
     """
 
     def preview(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
+        if kind == "RecordSet" and (problems := tuple(misplaced_policy_problems(review.object, review.old))):
+            return AdmissionAnswer(problems)
         if review.is_leaving:
             answer = AdmissionAnswer(warnings=tuple(terminating_warnings(kind, review)))
         else:

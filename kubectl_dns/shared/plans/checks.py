@@ -13,6 +13,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.contract._specs.deletion_policy import misplaced_policy_problems
 from libdnsapi.contract._specs.immutable import IMMUTABLE
 from libdnsapi.contract._specs.record_sets import record_set_problems
 from libdnsapi.contract._specs.versions import Declared, served_version
@@ -83,6 +84,8 @@ def find_admission_problems(
         return zone_class_problems(ZoneClass.model_validate(plain), document, stored, declared)
     claim = RecordSet.model_validate(plain)
     found = record_set_problems(claim, document, stored, declared)
+    if before is None:  # the stored metadata is unknown, and may have the mistake already
+        found += tuple(misplaced_policy_problems(document, {}))
     if not found and contract is None and claim.spec.options is None:  # only options can replace a TTL or a body
         ignored = frozenset({RecordSetValidation.FORBID_CNAME_APEX})
         return all_at("spec", content_problems(claim.spec.name, claim.spec.type, claim.spec, ignored))

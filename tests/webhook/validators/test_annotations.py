@@ -6,10 +6,13 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject
 from tests.webhook.objects import (
     changed,
+    creation,
+    record_set,
     update,
     zone,
 )
 from tests.webhook.validators.requests import OBJECTS
+from webhook.review import Review
 from webhook.routes import BY_PATH, ENTRIES
 from webhook.validators.snapshot import Snapshot
 
@@ -59,3 +62,48 @@ def test_an_edit_of_spec_alone_says_nothing_of_old_annotations() -> None:
     rule = BY_PATH["/warn-dns-appthrust-io-v1alpha1-zone"].update
     assert rule is not None
     assert not rule(update(old, changed(old, spec__adoption={"id": "Z1"})), Snapshot()).warnings
+
+
+def refusals(review: Review) -> set[str]:
+    """Return the field paths that any entry of RecordSets refuses."""
+    entries = [entry for entry in ENTRIES if entry.resource.kind == "RecordSet" and not entry.leaves_alone(review)]
+    paths = {problem.path for entry in entries for problem in entry.rule(review)(review, Snapshot()).problems}
+    return {path for path in paths if path.startswith("metadata")}
+
+
+@pytest.mark.parametrize(
+    ("field", "key", "value", "is_refused"),
+    [
+        ("annotations", "dns.appthrust.io/deletion-polcy", "Retain", True),
+        ("annotations", "dns.appthrust.io/deletionPolicy", "Retain", True),
+        ("annotations", "dns.appthrust.io/Deletion-Policy", "Retain", True),
+        ("annotations", "dns.appthrust.io/delete-policy", "Immediate", True),
+        ("annotations", "dns.appthrust.io/reclaim", "retain", True),
+        ("annotations", "dns.appthrust.io.deletion-policy", "Retain", True),
+        ("annotations", "dns.apptrust.io/deletion-policy", "Retain", True),
+        ("annotations", "appthrust.io/deletion-policy", "Retain", True),
+        ("annotations", "cloudflare.dns.appthrust.io/deletion-policy", "Retain", True),
+        ("annotations", "dnsapi.io/deletion-policy", "Retain", True),
+        ("annotations", "deletion-policy", "Retain", True),
+        ("labels", "dns.appthrust.io/deletion-policy", "Retain", True),
+        ("annotations", "dns.appthrust.io/deletion-policy", "Retain", False),
+        ("annotations", "dns.appthrust.io/description", "retain", False),
+        ("annotations", "dns.appthrust.io/delegation", "true", False),
+        ("annotations", "services.k8s.aws/deletion-policy", "retain", False),
+        ("annotations", "helm.sh/resource-policy", "keep", False),
+        ("annotations", "deletion-policy", "weekly", False),
+        ("labels", "sources.dns.appthrust.io/pipeline", "retain", False),
+    ],
+)
+def test_a_near_miss_of_the_deletion_policy_is_refused_when_it_is_added(
+    field: str, key: str, value: str, is_refused: bool
+) -> None:
+    plain = record_set()
+    marked = changed(plain, **{f"metadata__{field}": {key: value}})
+    leaving = {"metadata__deletionTimestamp": "2026-01-01T00:00:00Z", "metadata__finalizers": ["a"]}
+    expected = {f"metadata.{field}[{key}]"} if is_refused else set()
+
+    assert refusals(creation(marked)) == expected
+    assert refusals(update(plain, marked)) == expected
+    assert refusals(update(changed(plain, **leaving), changed(marked, **leaving))) == expected
+    assert not refusals(update(marked, changed(marked, spec__ttl=5)))

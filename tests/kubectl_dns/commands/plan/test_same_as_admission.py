@@ -117,6 +117,12 @@ def test_an_edit_cannot_make_a_preview() -> None:
     assert "cannot be added later" in "".join(offline(preview, objects.record_set()["spec"]))
 
 
+def test_a_new_record_set_cannot_have_a_misspelt_deletion_policy() -> None:
+    misspelt = objects.record_set(metadata__annotations={"dns.appthrust.io/deletionPolicy": "Retain"})
+    assert "write dns.appthrust.io/deletion-policy" in "".join(offline(misspelt))
+    assert not is_admitted(misspelt, None)
+
+
 REFUSED = {
     case: document
     for case, (document, field, _) in schema_cases.REFUSED.items()
