@@ -99,7 +99,7 @@ ANNOTATIONS: dict[str, Marking] = {
     KEEP_WILDCARDS_ANNOTATION: Marking(
         "Zone",
         "`true`",
-        "Hosts below a wildcard record keep their answers during an ACME challenge. `kubectl dns init` sets it.",
+        "No effect. Hosts below a wildcard record always keep their answers during an ACME challenge.",
     ),
     LIST_UNMANAGED_ANNOTATION: Marking(
         "Zone",

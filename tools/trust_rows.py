@@ -193,8 +193,8 @@ _OF_RECORD_SETS = (
         Form.LABEL,
         (f"{ACME}wildcard-copy",),
         Writer.CONTROLLER,
-        "It counts only in a Zone with `keep-wildcard-answers`, on a RecordSet that repeats its own namespace's "
-        "wildcard when it is created or edited.",
+        "It counts only on a RecordSet that repeats its own namespace's wildcard when it is created or edited. "
+        "The Zone's rules apply to it.",
         "Such records share the limit of 300, and stay outside the quota if the wildcard changes later.",
     ),
     TrustRow(

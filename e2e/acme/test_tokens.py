@@ -23,25 +23,24 @@ from e2e.polling import eventually
 from e2e.stack.demo import apply_and_wait
 
 ADDRESS = "192.0.2.7"
-USUAL_RULE = {
-    "namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "team-a"}}},
-    "records": [{"name": {"pattern": r"(.+\.)?team-a"}, "types": ["A", "AAAA", "CNAME", "TXT"]}],
-}
+USUAL_NAMES, ONLY_THE_WILDCARD = r"(.+\.)?team-a", r"\*\.wild\.team-a"
 
 
-def test_hosts_below_a_wildcard_miss_no_answer_while_their_certificate_is_issued(site: Site) -> None:
+@pytest.mark.parametrize("pattern", [ONLY_THE_WILDCARD, pytest.param(USUAL_NAMES, marks=pytest.mark.repetition)])
+def test_hosts_below_a_wildcard_miss_no_answer_while_their_certificate_is_issued(site: Site, pattern: str) -> None:
     hosts = [f"{host}.wild.team-a.{DOMAIN}" for host in ("shop", "api.shop", "eu", "www.eu", "cdn.www.eu")]
     wanted = certificate("team-a", site.issuer, f"shop.wild.team-a.{DOMAIN}", f"www.eu.wild.team-a.{DOMAIN}")
-    with _wildcard(site) as wildcard:
+    with _wildcard(site, pattern) as wildcard:
         with _asking(site.stack.emulator.dns_port, hosts) as answers:
             site.cert_manager.request(wanted)
             site.await_issued(wanted)
             site.await_clean(*wanted["spec"]["dnsNames"])
             eventually(
-                lambda: [address(one) for one in site.kube.list(DNS, "RecordSet", "team-a")],
-                lambda left: left == [address(wildcard)],
+                lambda: [one["metadata"]["name"] for one in site.kube.list(DNS, "RecordSet", "")],
+                lambda left: not any(name.startswith("wildcard-copy-") for name in left),
                 what="the end of all copies",
             )
+        assert [address(one) for one in site.kube.list(DNS, "RecordSet", "team-a")] == [address(wildcard)]
         assert answers == {(host, ADDRESS) for host in hosts}
 
 
@@ -74,7 +73,7 @@ def _check(site: Site) -> list[Document]:
 
 
 @contextmanager
-def _wildcard(site: Site) -> Iterator[Document]:
+def _wildcard(site: Site, pattern: str) -> Iterator[Document]:
     (zone,) = example("Zone")
     spec = {
         "zoneRef": {"namespace": "dns-platform", "name": "apps"},
@@ -88,7 +87,11 @@ def _wildcard(site: Site) -> Iterator[Document]:
     metadata = {"namespace": "team-a", "name": "wild", "annotations": annotations}
     wildcard = {"apiVersion": DNS, "kind": "RecordSet", "metadata": metadata, "spec": spec}
     rules = zone["spec"]["allowedRecordSets"]
-    site.kube.merge_patch(*address(zone), {"spec": {"allowedRecordSets": [*rules, USUAL_RULE]}})
+    rule = {
+        "namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "team-a"}}},
+        "records": [{"name": {"pattern": pattern}, "types": ["A", "AAAA", "CNAME", "TXT"]}],
+    }
+    site.kube.merge_patch(*address(zone), {"spec": {"allowedRecordSets": [*rules, rule]}})
     try:
         apply_and_wait(site.kube, [wildcard])
         yield wildcard

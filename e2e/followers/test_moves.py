@@ -19,7 +19,6 @@ from e2e.polling import eventually
 from e2e.stack import Stack, up
 from e2e.stack.providers import cloudflare, processes, rfc2136
 from e2e.switch.reader import Reader
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION
 
 pytestmark = pytest.mark.usefixtures("controllers")
@@ -115,7 +114,6 @@ def test_hosts_below_a_replaced_or_copied_alias_keep_the_followers_answer_during
     alias = {"alias": {"dnsName": f"{balancer}.", "hostedZoneID": "Z35SXDOTRQ7X7K", "evaluateTargetHealth": False}}
     wildcards = (site.host(old, name, NEW) for name in ("*.copied", "*.replaced"))
     site.program(old, *(with_spec(one, ttl=None, a=None, options=alias) for one in wildcards))
-    site.annotate(old, KEEP_WILDCARDS_ANNOTATION, "true")
     new = site.hosted("knot", Knot, NS_TTL, follows={"name": "old", "aliases": "CNAME"})
     site.program(new.zone, site.record(new.zone, "*.replaced", "CNAME", {"target": balancer}))
     site.reaches(new.zone, "Equal")

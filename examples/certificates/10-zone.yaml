@@ -29,8 +29,6 @@ kind: Zone
 metadata:
   namespace: dns-platform
   name: apps
-  # Hosts below a wildcard record keep their answers during a challenge.
-  annotations: {dns.appthrust.io/keep-wildcard-answers: "true"}
 spec:
   domainName: apps.example.com
   protection: {}

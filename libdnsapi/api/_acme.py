@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 KEEP_WILDCARDS_ANNOTATION = "dns.appthrust.io/keep-wildcard-answers"
-"""On a Zone: "true" copies a wildcard record to the names that an ACME token would take away from it."""
+"""On a Zone. It has no effect, but stored Zones and manifests have it, so it causes no warning."""
 REMOVE_TOKENS_ANNOTATION = "dns.appthrust.io/remove-tokens"
 """On a Zone: the codes of left-over ACME tokens that a waiting Challenge may replace, separated by commas."""
 WILDCARD_COPY_LABEL = "acme.dns.appthrust.io/wildcard-copy"

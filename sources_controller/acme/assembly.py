@@ -8,7 +8,6 @@ from libdnsapi._acme.caches import PolicyCaches, watch_challenges
 from libdnsapi._acme.challenge import Challenge
 from libdnsapi._acme.delegation import needs_token
 from libdnsapi._acme.placement import ChallengeRecord, record_of
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
@@ -121,5 +120,4 @@ def _published_name(found: RecordSet | None) -> tuple[str, ...]:
 
 def _deciding(zone: Zone | None) -> object:
     """Return the fields that decide whether a Zone gets a challenge's record. Other status fields change too often."""
-    keeps_wildcards = zone and zone.metadata.annotations.get(KEEP_WILDCARDS_ANNOTATION)
-    return zone and (zone.spec, zone.metadata.deleting, visibility_of(zone), keeps_wildcards)
+    return zone and (zone.spec, zone.metadata.deleting, visibility_of(zone))

@@ -1,13 +1,11 @@
 """The RecordSets that repeat a wildcard for one ACME token, and how far they have come. Pure."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from libdnsapi._acme.challenge import SOLVER
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.conditions import Condition, is_current
-from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed
@@ -35,11 +33,11 @@ _IN_PROGRESS = frozenset(
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """One record set of a wildcard at another name. `is_allowed` says whether the Zone's rules admit it."""
+    """One record set of a wildcard at another name."""
 
     source: RecordSet
     name: str
-    is_allowed: bool
+    namespace: str
 
     @property
     def key(self) -> ObjectKey:
@@ -48,12 +46,12 @@ class Copy:
         fixed = (self.source.zone_key, spec.provider.name, spec.provider.version, self.name, spec.type.value)
         readable = "-".join(re.findall("[a-z0-9]+", self.name[:_READABLE_LENGTH]))
         digest = hashed("|".join(map(str, (*fixed, spec.set_identifier or ""))))
-        return ObjectKey(self.source.key.namespace, f"wildcard-copy-{readable}-{digest}")
+        return ObjectKey(self.namespace, f"wildcard-copy-{readable}-{digest}")
 
     @property
     def can_be_written(self) -> bool:
-        """False if the Zone refuses the copy, or if DNS does not have the content of the wildcard's RecordSet."""
-        return self.is_allowed and refusal_of(self.source) is None
+        """False if the Zone refuses the wildcard's RecordSet, or if DNS does not have its content."""
+        return refusal_of(self.source) is None
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,31 +59,54 @@ class CoveredToken:
     """An ACME token that takes hosts away from a wildcard. Names are relative to the Zone."""
 
     zone: Zone
-    hosts: tuple[str, ...]
-    """The names that exist only because of the token, from the top down."""
     wildcard: tuple[RecordSet, ...]
-    labels: Mapping[str, Mapping[str, str]]
-    """The labels of the wildcard's namespaces."""
+    levels: tuple[tuple[Copy, ...], ...]
+    """The copies for each host, from the top down. Those of one host answer for the next until it has its own."""
     challenges: frozenset[str] = frozenset()
     """The uids of the Challenges that want the token. Empty if this stands for the token's RecordSet."""
-    leader: Zone | None = None
-    """The Zone from which core copies the token."""
 
-    @property
-    def is_switched_on(self) -> bool:
-        """True if the Zone's owner wants copies, here or where the token comes from."""
-        zones = filter(None, (self.zone, self.leader))
-        return any(is_true(zone.metadata.annotations.get(KEEP_WILDCARDS_ANNOTATION)) for zone in zones)
 
-    def levels(self) -> Iterator[list[Copy]]:
-        """Yield the copies for each host. Those of one host answer for the next until it has its own."""
-        for host in self.hosts:
-            yield [self._copy(source, name) for name in (host, f"*.{host}") for source in self.wildcard]
+@dataclass(frozen=True, slots=True)
+class Wildcard:
+    """The record sets of a wildcard, with all that decides about the place of their copies."""
 
-    def _copy(self, source: RecordSet, name: str) -> Copy:
+    zone: Zone
+    record_sets: Sequence[RecordSet]
+    labels: Mapping[str, Mapping[str, str]]
+    """The labels of their namespaces."""
+    find_stored: Callable[[ObjectKey], RecordSet | None]
+
+    def list_levels(self, hosts: Iterable[str]) -> tuple[tuple[Copy, ...], ...]:
+        """Return the copies for the names that exist only because of a token. `hosts` has them from the top down."""
+        levels = []
+        for host in hosts:
+            level = [self._place(source, host) for source in self.record_sets]
+            level += [self._place(source, f"*.{host}") for source in self.record_sets]
+            levels.append(tuple(level))
+            # The wildcard never answered below a stranger's name. A copy there could take the stranger's clients.
+            if any(self._meets_stranger(copy) for copy in level):
+                break
+        return tuple(levels)
+
+    def _place(self, source: RecordSet, name: str) -> Copy:
+        """Return a copy in its wildcard's namespace, or in the Zone's if the rules refuse that namespace the name.
+
+        So a copy needs only its wildcard's permission, and a team that writes the label of a copy gains no name.
+        """
         namespace = source.key.namespace
+        beside_wildcard = Copy(source, name, namespace)
+        beside_zone = Copy(source, name, self.zone.key.namespace)
+        # A copy stays where it is when the rules change, because a move would leave a gap.
+        for copy in (beside_zone, beside_wildcard):
+            if self.find_stored(copy.key) is not None:
+                return copy
         refusal = zone_refusal(self.zone, namespace, self.labels.get(namespace), name, source.spec.type)
-        return Copy(source, name, is_allowed=refusal is None)
+        return beside_wildcard if refusal is None else beside_zone
+
+    def _meets_stranger(self, copy: Copy) -> bool:
+        stored = self.find_stored(copy.key)
+        refusal = refusal_of(stored) if stored is not None else None
+        return refusal is not None and refusal.reason == Reason.PROVIDER_CONFLICT
 
 
 def refusal_of(found: RecordSet) -> Condition | None:

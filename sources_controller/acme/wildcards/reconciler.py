@@ -16,7 +16,7 @@ from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
-from sources_controller.acme.wildcards.copies import CoveredToken
+from sources_controller.acme.wildcards.copies import CoveredToken, Wildcard
 from sources_controller.acme.wildcards.names import COPIES, FOLLOWERS_TOKENS, TOKENS, ZoneNames, role_of
 from sources_controller.acme.wildcards.plan import (
     CopiesSnapshot,
@@ -100,10 +100,13 @@ class WildcardReconciler:
         """Return the stored copies that these tokens need. Each new token asks, so the others are not read."""
         keys: list[ObjectKey] = []
         for token in tokens:
-            for level in token.levels():
+            for level in token.levels:
                 keys += [copy.key for copy in level]
-        found = filter(None, map(self.record_sets.fitting, keys))
-        return {stored.key: stored for stored in found if role_of(stored) == COPIES}
+        return {stored.key: stored for stored in filter(None, map(self._find_copy, keys))}
+
+    def _find_copy(self, key: ObjectKey) -> RecordSet | None:
+        stored = self.record_sets.fitting(key)
+        return stored if stored is not None and role_of(stored) == COPIES else None
 
     def _copies(self) -> dict[ObjectKey, RecordSet]:
         return {copy.key: copy for copy in ZoneNames(self.record_sets).with_role(COPIES)}
@@ -122,22 +125,24 @@ class WildcardReconciler:
                 yield from self._in_all_zones(zone, found.spec.name, frozenset())
         for found in names.with_role(FOLLOWERS_TOKENS):  # They outlast their originals.
             if zone := self.policies.zones.fitting(found.zone_key):
-                leader = zone.leader_key and self.policies.zones.fitting(zone.leader_key)
-                yield self._covered(zone, found.spec.name, frozenset(), leader)
+                yield self._covered(zone, found.spec.name, frozenset())
 
     def _in_all_zones(self, zone: Zone, name: str, challenges: frozenset[str]) -> list[CoveredToken]:
         """Return a token in its Zone and in the followers that get it. Each has its own wildcards and names."""
         followers = (other for other in self.policies.containing(zone.spec.domain_name) if gets_tokens_of(other, zone))
-        copied = (self._covered(follower, name, challenges, zone) for follower in followers)
-        return [*filter(None, (self._covered(zone, name, challenges, None), *copied))]
+        copied = (self._covered(follower, name, challenges) for follower in followers)
+        return [*filter(None, (self._covered(zone, name, challenges), *copied))]
 
-    def _covered(self, zone: Zone, name: str, challenges: frozenset[str], leader: Zone | None) -> CoveredToken | None:
+    def _covered(self, zone: Zone, name: str, challenges: frozenset[str]) -> CoveredToken | None:
         hosts, wildcard = ZoneNames(self.record_sets).ended_by(zone.key, name)
+        if not wildcard:
+            return None
         namespaces = (
             self.policies.namespaces.fitting(ObjectKey("", record_set.key.namespace)) for record_set in wildcard
         )
         labels = {namespace.metadata.name: namespace.metadata.labels for namespace in namespaces if namespace}
-        return CoveredToken(zone, hosts, wildcard, labels, challenges, leader) if wildcard else None
+        levels = Wildcard(zone, wildcard, labels, self._find_copy).list_levels(hosts)
+        return CoveredToken(zone, wildcard, levels, challenges)
 
     async def _apply(self, action: CopyAction) -> None:
         match action:

@@ -45,9 +45,10 @@ class AnswerJudge:
                 yield f"{name} {type_}"
 
     def disturbed_by(self, write: Write) -> Iterator[str]:
-        """Yield the hosts of strangers at which a write changes the records."""
+        """Yield the hosts of strangers at or below which a write changes other records than tokens."""
         changed = set(write.before.values()) ^ set(write.after.values())
-        yield from sorted(self.strangers & {one.key.name.removeprefix("*.") for one in changed})
+        names = {one.key.name for one in changed if not one.key.name.startswith("_acme-challenge.")}
+        yield from sorted(host for host in self.strangers if any(_is_within(name, host) for name in names))
 
     def wrong(self, records: Records, *, is_over: bool) -> Iterator[str]:
         """Yield what is wrong at rest: an answer that is not the wildcard's, or a copy without a Challenge."""

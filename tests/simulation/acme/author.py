@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator
 
 from tests.simulation.acme.answers import HOSTS
 from tests.simulation.acme.judge import token
+from tests.simulation.acme.wildcard import ONLY_WILDCARD_AND_TOKENS
 from tests.simulation.authors.author import PAUSES, Author
 from tests.simulation.story import Step, step
 from tests.simulation.world.providers import PROVIDERS
@@ -11,6 +12,8 @@ from tests.simulation.world.providers import PROVIDERS
 NAMES = ("_acme-challenge", "_acme-challenge", "acme", "acme", "shop.acme")
 PROCESSES = ("sources", "core", "engine")
 RENEWING = ("bridge", "route53", "bridge", *PROVIDERS)
+FIRST_CLAIM = 16
+"""From this step on, hosts below the wildcard may get RecordSets of their own."""
 
 
 class ChallengesAuthor(Author):
@@ -89,9 +92,12 @@ class WildcardAuthor(ChallengesAuthor):
 
     def steps(self, challenges: Collection[str]) -> Iterator[Step]:
         one = self.one
+        yield step("owner.allow", one(".*", ONLY_WILDCARD_AND_TOKENS))
         yield step("wildcard.create", one("team-a", "team-b", "dns"), *one(["A"], ["A", "AAAA"], ["CNAME"]))
         yield step("wildcard.give_to_stranger", HOSTS[-1])
         for number in range(25):
+            if number == FIRST_CLAIM:
+                yield step("owner.allow", ".*")
             yield from (self._fault() for _ in range(one(0, 0, 1)))
             host, known = one(*HOSTS), one(*challenges or ["team-a/none"])
             team = "team-b" if host == HOSTS[-1] else "team-a"
@@ -102,7 +108,7 @@ class WildcardAuthor(ChallengesAuthor):
                 (
                     1,
                     step("wildcard.claim", one("team-a", "team-b"), host, one("A", "CNAME"))
-                    if number > 15
+                    if number >= FIRST_CLAIM
                     else step("time.wait", 1),
                 ),
             )

@@ -1,19 +1,20 @@
 """The owner of a wildcard record, and the teams that give hosts below it their own RecordSets."""
 
-from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.acme.answers import AnswerJudge
 from tests.simulation.acme.judge import TokenJudge
 from tests.simulation.actors.stranger import Stranger
 from tests.simulation.actors.tenants import Tenants
 from tests.simulation.world.records import full_name
-from tests.simulation.world.world import ZONE, World
+from tests.simulation.world.world import World
 
+ONLY_WILDCARD_AND_TOKENS = r"\*|_acme-challenge\..*"
+"""A rule that gives the teams none of the names of copies."""
 OWN_SERIES = 7
 """The values of RecordSets at hosts. The wildcard never has them."""
 
 
 class Wildcard:
-    """`create` also switches the copies on, and has the answers judged."""
+    """`create` also has the answers judged."""
 
     def __init__(self, world: World, judge: TokenJudge) -> None:
         self._world, self._judge, self._tenants = world, judge, Tenants(world)
@@ -21,7 +22,6 @@ class Wildcard:
         self._claims: list[str] = []
 
     def create(self, namespace: str, *types: str) -> None:
-        self._world.annotate(ZONES, ZONE, "keep-wildcard-answers", "true")
         for type_ in types:
             self._tenants.create(namespace, "any", type_)
             self._claims.append(f"{namespace}/any-{type_.lower()}")

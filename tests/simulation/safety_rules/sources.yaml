@@ -168,3 +168,17 @@
   new: 'True'
   provider: sources
   story: test_the_parents_record_answers_without_a_delegation_and_goes_on_following_its_object
+
+# Copies of a wildcard
+- rule: No copy of a wildcard is published below a stranger's name
+  function: sources.acme.wildcards.copies:Wildcard.list_levels
+  old: self._meets_stranger(copy)
+  new: 'False'
+  provider: challenges-wildcard
+  story: test_no_copy_is_published_below_a_strangers_name
+- rule: A copy of a wildcard stays in its namespace when the Zone's rules change
+  function: sources.acme.wildcards.copies:Wildcard._place
+  old: self.find_stored(copy.key) is not None
+  new: 'False'
+  provider: challenges-wildcard
+  story: test_copies_stay_where_they_are_when_the_rules_change

@@ -3,7 +3,6 @@
 import pytest
 
 from libdnsapi._acme.challenge import CHALLENGES
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
@@ -16,12 +15,11 @@ HOSTS = 100
 
 
 async def test_a_new_token_reads_only_its_own_copies(world: AcmeWorld, monkeypatch: pytest.MonkeyPatch) -> None:
-    keeping = zone(rules=[rule(types=("TXT", "A"), pattern=".*")])
-    keeping["metadata"]["annotations"] = {KEEP_WILDCARDS_ANNOTATION: "true"}
-    world.put(ZONES, keeping)
+    open_zone = zone(rules=[rule(types=("TXT", "A"), pattern=".*")])
+    world.put(ZONES, open_zone)
     wildcard = {
-        "zoneRef": {"namespace": keeping["metadata"]["namespace"], "name": "main"},
-        "provider": keeping["spec"]["provider"],
+        "zoneRef": {"namespace": open_zone["metadata"]["namespace"], "name": "main"},
+        "provider": open_zone["spec"]["provider"],
         "type": "A",
         "name": "*.team-a",
         "ttl": 60,

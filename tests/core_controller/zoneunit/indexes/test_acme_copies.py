@@ -2,13 +2,12 @@
 
 import pytest
 
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, WILDCARD_COPY_LABEL
+from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.edits import REFUSED, quota
-from tests.core_controller.zoneunit.objects import ZONE, allow, namespace, record_set, zone
+from tests.core_controller.zoneunit.objects import allow, namespace, record_set, zone
 from tests.core_controller.zoneunit.reading import PROGRAMMED, words
 from tests.core_controller.zoneunit.world import World
 
@@ -21,13 +20,8 @@ async def full(world: World) -> World:
     world.put(zone(allowedRecordSets=[allow()], quotas=[quota(perNamespace=1)]))
     world.put(*(namespace(name, dns="yes", limited="yes") for name in "ab"))
     world.put(record_set("*.apps", "a"), record_set("www", "b"))
-    await switch_copies(world, "true")
-    return world
-
-
-async def switch_copies(world: World, value: str | None) -> None:
-    await world.edit(ZONES, ZONE, {"metadata": {"annotations": {KEEP_WILDCARDS_ANNOTATION: value}}})
     await world.settle()
+    return world
 
 
 async def add_labelled(world: World, name: str, team: str = "a", **spec: object) -> ObjectKey:
@@ -53,12 +47,6 @@ async def test_a_copy_repeats_its_namespaces_wildcard(
     key = await add_labelled(full, name, team, **spec)
 
     assert words(full, key) == (PROGRAMMED if passes else REFUSED)
-
-
-async def test_a_zone_without_the_switch_has_no_copies(full: World) -> None:
-    await switch_copies(full, None)
-
-    assert words(full, await add_labelled(full, "shop.apps")) == REFUSED
 
 
 async def test_a_copy_may_follow_its_wildcard_late_but_may_not_go_its_own_way(full: World) -> None:

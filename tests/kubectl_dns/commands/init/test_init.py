@@ -40,7 +40,6 @@ def test_every_provider_gets_a_protected_zone_after_the_objects_that_it_needs() 
         assert [one["kind"] for one in found.values()] == ["Namespace", row.identity_kind, "ZoneClass", "Zone"]
         assert found["Zone"]["spec"]["protection"] == {}
         assert found["Zone"]["metadata"]["annotations"] == {
-            "dns.appthrust.io/keep-wildcard-answers": "true",
             "dns.appthrust.io/list-unmanaged": "true",
         }
         assert "allowedRecordSets" not in found["Zone"]["spec"]

@@ -6,6 +6,7 @@ from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.acme.answers import resolve
 from tests.simulation.acme.judge import token
 from tests.simulation.acme.simulation import ChallengeSimulation
+from tests.simulation.acme.wildcard import ONLY_WILDCARD_AND_TOKENS
 from tests.simulation.helpers import answers, everywhere
 from tests.simulation.world.records import full_name
 from tests.simulation.world.world import ZONE
@@ -33,6 +34,10 @@ def address(s: ChallengeSimulation, host: str, type_: str = "A") -> list[str]:
     return resolve(s.world.zone.records, full_name(host), type_)
 
 
+def list_namespaces_of_copies(s: ChallengeSimulation) -> set[str]:
+    return {claim.partition("/")[0] for claim in s.claims if "copy" in claim}
+
+
 def warning(s: ChallengeSimulation) -> str:
     return "".join(one.note for one in s.world.events if one.regarding.kind == "Challenge")
 
@@ -43,7 +48,7 @@ def test_a_host_and_the_names_below_and_between_keep_their_answers(provider: str
     with ChallengeSimulation(provider, teams=TEAMS, protected=True) as s:
         s.wildcard.create("team-b", "A", "AAAA")
         begin(s, name="_acme-challenge.api.shop", within=240)
-        assert {claim.partition("/")[0] for claim in s.claims if "copy" in claim} == {"team-b"}
+        assert list_namespaces_of_copies(s) == {"team-b"}
         s.wildcard.edit(2)
         s.time.wait(60)
         assert (address(s, "api.shop"), warning(s)) == (["192.0.2.1"], "")
@@ -97,35 +102,77 @@ def test_a_copy_yields_to_any_record_set_without_a_gap(namespace: str, type_: st
 
 
 @pytest.mark.repetition
-def test_without_the_annotation_the_token_goes_on_with_a_warning_that_names_it() -> None:
+def test_the_annotation_of_earlier_zones_switches_nothing_off() -> None:
     with ChallengeSimulation("rfc2136") as s:
-        s.tenants.create("team-a", "any", "A")
-        s.time.wait(60)
-        begin(s, within=10)
-        assert address(s, "shop") == []
-        assert all(words in warning(s) for words in ("shop.example.com", "dns.appthrust.io/keep-wildcard-answers"))
-
-
-@pytest.mark.repetition
-def test_switching_the_copies_off_and_on_acts_on_a_running_challenge() -> None:
-    with ChallengeSimulation("rfc2136") as s:
-        s.tenants.create("team-a", "any", "A")
-        begin(s)
-        for value, expected in (("true", ["192.0.1.1"]), (None, [])):
-            s.world.annotate(ZONES, ZONE, "keep-wildcard-answers", value)
-            s.time.wait(20)
-            assert address(s, "shop") == expected
-
-
-@pytest.mark.repetition
-def test_copies_obey_the_rules_of_the_zone_and_the_token_does_not_wait_for_them() -> None:
-    with ChallengeSimulation("rfc2136") as s:
-        s.owner.allow(r"\*|_acme-challenge\..*")
+        s.world.annotate(ZONES, ZONE, "keep-wildcard-answers", "false")
         s.wildcard.create("team-a", "A")
+        begin(s)
+        assert (address(s, "shop"), warning(s)) == (["192.0.1.1"], "")
+
+
+@pytest.mark.repetition
+@everywhere
+def test_a_copy_needs_only_the_permission_of_its_wildcard(provider: str) -> None:
+    with ChallengeSimulation(provider, teams=TEAMS, protected=True) as s:
+        s.owner.allow(ONLY_WILDCARD_AND_TOKENS)
+        s.wildcard.create("team-b", "A", "AAAA")
+        begin(s, name="_acme-challenge.api.shop", within=240)
+        assert list_namespaces_of_copies(s) == {"dns"}
+        s.wildcard.edit(2)
+        s.time.wait(60)
+        assert (address(s, "api.shop"), warning(s)) == (["192.0.2.1"], "")
+        s.cert_manager.finish(ONE)
+        s.time.wait(200)
+        assert {one.key.name for one in s.world.zone.records.values() if "shop" in one.key.name} == set()
+
+
+def change_rules_during_a_challenge(before: str, after: str) -> set[str]:
+    with ChallengeSimulation("rfc2136", teams=TEAMS) as s:
+        s.owner.allow(before)
+        s.wildcard.create("team-b", "A")
+        begin(s)
+        s.owner.allow(after)
+        s.time.wait(60)
+        return list_namespaces_of_copies(s)
+
+
+def test_copies_stay_where_they_are_when_the_rules_change() -> None:
+    assert change_rules_during_a_challenge(ONLY_WILDCARD_AND_TOKENS, ".*") == {"dns"}
+    assert change_rules_during_a_challenge(".*", ONLY_WILDCARD_AND_TOKENS) == {"team-b"}
+
+
+@pytest.mark.parametrize(("namespace", "type_"), [("team-a", "A"), ("team-b", "CNAME"), ("dns", "A")])
+def test_a_copy_in_the_zones_namespace_yields_without_a_gap(namespace: str, type_: str) -> None:
+    with ChallengeSimulation("rfc2136", teams=TEAMS, protected=True) as s:
+        s.owner.allow(ONLY_WILDCARD_AND_TOKENS)
+        s.wildcard.create("team-b", "A")
+        begin(s)
+        s.owner.allow(".*")
+        s.wildcard.claim(namespace, "shop", type_)
+        for _ in range(100):
+            s.time.wait(0.1)
+            assert address(s, "shop")
+        assert address(s, "shop") in (["192.0.7.1"], ["host-7-1.example.net"])
+        assert not list_namespaces_of_copies(s)
+
+
+def test_a_wildcard_that_has_lost_its_permission_is_not_copied() -> None:
+    with ChallengeSimulation("rfc2136") as s:
+        s.wildcard.create("team-a", "A")
+        s.owner.allow(r"_acme-challenge\..*")
+        s.time.wait(30)
         s.judge.answers = None
         begin(s, within=10)
-        assert address(s, "shop") == []
-        assert "allow the wildcard's namespace A records at shop" in warning(s)
+        assert not list_namespaces_of_copies(s)
+        assert "says NotAllowedByZone, so it cannot be copied" in warning(s)
+
+
+def test_no_copy_is_published_below_a_strangers_name() -> None:
+    with ChallengeSimulation("rfc2136") as s:
+        s.wildcard.create("team-a", "A")
+        s.wildcard.give_to_stranger("shop")
+        begin(s, name="_acme-challenge.api.shop", within=30)
+        assert address(s, "api.shop") == []
 
 
 def test_no_copy_is_published_beside_a_strangers_record() -> None:

@@ -3,7 +3,6 @@
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
 from sources_controller.acme.assembly import add_challenges
 from tests.simulation.acme.answers import AnswerJudge, resolve
 from tests.simulation.acme.judge import TokenJudge
@@ -15,7 +14,6 @@ from tests.simulation.helpers import answers, publish
 from tests.simulation.sources.judge import ZoneLog
 from tests.simulation.world.process import Process
 from tests.simulation.world.records import full_name
-from tests.simulation.world.world import ZONE
 
 CHALLENGE, TOKEN, HOST = "team-a/one", "_acme-challenge.shop", full_name("shop")
 
@@ -30,7 +28,6 @@ class ChallengePair(PairSimulation):
         publish(self, *names)
         if override:
             self.follower.override("team-a", "any", override)
-        world.annotate(ZONES, ZONE, "keep-wildcard-answers", "true")
         self.time.wait(100)
         self.time.judges[:] = judges = [TokenJudge(x.zone, x.provider.dialect.traits.guard) for x in self._sides]
         world.api.watchers[:] = [judges[0].object_changed]

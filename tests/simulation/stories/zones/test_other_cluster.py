@@ -7,7 +7,6 @@ import pytest
 
 from e2e.repetitions import repeated
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from sources_controller.acme.assembly import add_challenges
@@ -76,7 +75,6 @@ def count_reads(cluster: Cluster, seconds: float) -> int:
 
 def start_cert_manager(cluster: Cluster) -> CertManager:
     world = cluster.world
-    world.annotate(ZONES, ZONE, "keep-wildcard-answers", "true")
     world.processes["sources"] = Process("sources", world.api, world.network, world.events, add_challenges)
     world.wait(30)
     return CertManager(world, TokenJudge(world.zone, world.provider.dialect.traits.guard))
