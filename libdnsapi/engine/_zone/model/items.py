@@ -25,42 +25,31 @@ from libdnsapi.ledger._zone_size import record_hash
 _TRUE = ConditionStatus.TRUE.value
 
 
-class ConditionValue(NamedTuple):
+@dataclass(frozen=True, slots=True)
+class ConditionValue:
     """A condition without its timestamp, for deciding whether a status must be written."""
 
     status: str
     reason: str
     message: str
     generation: int
+    cause: WaitCause | None = field(default=None, compare=False)
+    """What the condition waits for. Comparisons ignore it, so it is never the only reason for a write."""
 
     def says(self, other: "ConditionValue | None") -> bool:
         """Return True if another condition is equivalent to this one, so that no status write is needed.
 
         A condition that stays True is not written again only because its message is different.
         """
-        if other is None or self == other:
-            return other is not None
-        return self.status == _TRUE and self._replace(message="") == other._replace(message="")
-
-    @property
-    def cause(self) -> WaitCause | None:
-        """What the condition waits for. Comparisons ignore it, so it is never the only reason for a write."""
-        return None
+        if other is None:
+            return False
+        if (self.status, self.reason, self.generation) != (other.status, other.reason, other.generation):
+            return False
+        return self.status == _TRUE or self.message == other.message
 
     def because(self, cause: WaitCause | None) -> "ConditionValue":
         """Return an equal condition with this cause."""
-        found = _ConditionWithCause(*self)
-        found.cause = cause
-        return found
-
-
-class _ConditionWithCause(ConditionValue):
-    """A condition with the cause of its wait. `_replace` drops the cause.
-
-    The cause is not a field of the tuple, because the tuple's four fields are part of the released interface.
-    """
-
-    cause: WaitCause | None = None
+        return ConditionValue(self.status, self.reason, self.message, self.generation, cause)
 
 
 class AdjustedTtl(NamedTuple):

@@ -169,7 +169,7 @@ def fact(
 @lru_cache(maxsize=256)
 def _shared_fact(status: str, reason: str, message: str, generation: int, cause: str) -> ConditionValue:
     known = WaitCause(cause) if cause in WAITS else released_cause(reason, message)
-    return ConditionValue(status, reason, message, generation).because(known)
+    return ConditionValue(status, reason, message, generation, known)
 
 
 def _mark(state: JsonObject) -> Mark | None:

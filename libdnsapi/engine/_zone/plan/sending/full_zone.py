@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from heapq import nsmallest
 from itertools import chain
 
@@ -163,4 +164,4 @@ def report_full_zone(
         counts.update(ledger_object.owned_by_namespace)
     largest = nsmallest(LARGEST_USERS, counts, key=lambda namespace: (-counts[namespace], namespace))
     users = ", ".join(f"{namespace} ({counts[namespace]})" for namespace in largest) or "none"
-    return programmed._replace(message=WAITS[WaitCause.ZONE_FULL].message.format(users)).because(WaitCause.ZONE_FULL)
+    return replace(programmed, message=WAITS[WaitCause.ZONE_FULL].message.format(users), cause=WaitCause.ZONE_FULL)

@@ -43,8 +43,8 @@ def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | No
     if condition is None or not keeps_programmed(condition, hold, snapshot.zone_generation):
         return zone_unprogrammed(snapshot, consequence(hold.error).reason, message)
     cause = WaitCause.UNLISTED_ZONE if isinstance(hold.error, UnlistedZoneError) else WaitCause.COMPARISON
-    unread = condition._replace(message=WAITS[cause].message.format(message))
-    return unread.because(cause) if hold.failures >= LASTING else None
+    unread = replace(condition, message=WAITS[cause].message.format(message), cause=cause)
+    return unread if hold.failures >= LASTING else None
 
 
 def is_unread_news(snapshot: ZoneSnapshot, new: ConditionValue | None) -> bool:
@@ -72,7 +72,7 @@ def with_held(
     if held is None:
         return said
     message = outcomes.held_message(held, protected=protected, other_active=other_active)
-    return said._replace(message=f"{said.message} {message}".lstrip()).because(said.cause)
+    return replace(said, message=f"{said.message} {message}".lstrip())
 
 
 def assemble(

@@ -174,7 +174,7 @@ def test_an_item_is_calm_only_while_its_status_says_that_it_is_ours_and_programm
         replace(settled_item, facts=replace(facts, accepted=None)),
         replace(
             settled_item,
-            facts=replace(facts, programmed=programmed(settled_item)._replace(status=ConditionStatus.UNKNOWN.value)),
+            facts=replace(facts, programmed=replace(programmed(settled_item), status=ConditionStatus.UNKNOWN.value)),
         ),
     ):
         assert not other.is_settled

@@ -156,7 +156,7 @@ def test_a_refusal_for_good_survives_the_process() -> None:
     known = replace(wanted, generation=2, facts=ItemFacts(rejected=wanted.digest, programmed=said))
     plan = decided(known, given=context())
     assert actions(plan) == []
-    assert plan.outcomes[wanted.key].programmed == said._replace(generation=2)
+    assert plan.outcomes[wanted.key].programmed == replace(said, generation=2)
 
 
 @pytest.mark.spec("R53-IB-004")
