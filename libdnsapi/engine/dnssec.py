@@ -3,8 +3,6 @@
 from dataclasses import dataclass
 from enum import Enum, auto
 
-__all__ = ["Signing", "Switch"]
-
 
 class Switch(Enum):
     """How far signing is turned on."""

@@ -2,8 +2,6 @@
 
 from libdnsapi.engine.errors import ServiceError
 
-__all__ = ["UnlistedZoneError"]
-
 
 class UnlistedZoneError(ServiceError):
     """The provider answers, but lists no record of a zone. The zone may have been deleted, so people must be told.

@@ -12,11 +12,9 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import errors, rest
 from libdnsapi.runtime._lists import Lean, Scope
 from libdnsapi.runtime.clock import in_batches
-from libdnsapi.runtime.kubernetes import EventType, Kubernetes, ListPage, Propagation, WatchEvent
+from libdnsapi.runtime.kubernetes import EventType, ListPage, Propagation, WatchEvent
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.transport import LIST_LIMIT, Credentials, HttpRequest, Transport
-
-__all__ = ["Kubernetes", "KubernetesClient", "ListPage", "WatchEvent"]
 
 _EVENTS: dict[str, EventType] = {
     "ADDED": "ADDED",

@@ -10,8 +10,6 @@ from urllib.parse import urlsplit
 
 from libdnsapi.api._domains import is_subdomain
 
-__all__ = ["is_exempt", "proxy_for", "through"]
-
 _Address = IPv4Address | IPv6Address
 _PORTS = {"http": 80, "https": 443}
 

@@ -8,8 +8,6 @@ import os
 import ssl
 from functools import lru_cache
 
-__all__ = ["add_private_cas", "verify_as_go"]
-
 
 def add_private_cas(context: ssl.SSLContext) -> None:
     """Add the CAs of `SSL_CERT_FILE` or `SSL_CERT_DIR` to an SDK's TLS context, if either variable is set.

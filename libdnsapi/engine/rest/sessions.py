@@ -6,8 +6,6 @@ from yarl import URL
 from libdnsapi.runtime.proxies import proxy_for
 from libdnsapi.runtime.trust import system_trust
 
-__all__ = ["open_session"]
-
 
 def open_session(timeout: aiohttp.ClientTimeout = aiohttp.client.DEFAULT_TIMEOUT) -> aiohttp.ClientSession:
     """Open a session on the running event loop. The caller closes it."""
