@@ -1,7 +1,7 @@
 """The placeholders `{namespace}` and `{label:KEY}` in the name patterns of a Zone's rules. Pure.
 
-RE2 reads a placeholder as plain text, and no record name has braces. So one that gets no value matches nothing, here
-and in older releases. The syntax around it is RE2's (https://github.com/google/re2/wiki/Syntax).
+RE2 reads a placeholder as plain text, and no record name has braces. So one that gets no value matches nothing.
+The syntax around it is RE2's (https://github.com/google/re2/wiki/Syntax).
 """
 
 import re
@@ -14,7 +14,7 @@ from libdnsapi.api.dns.zone import AllowedRecords
 from libdnsapi.dns.patterns import CACHED_PATTERNS
 
 _MAX_LENGTH = 1024
-"""What a ZoneGrant can show. Released plugins read no longer pattern."""
+"""The longest pattern that a ZoneGrant can show."""
 _LONGEST_VALUE = len("(?:)") + 63
 _PLACEHOLDER = re.compile(r"\{(?:namespace|label:([\w./-]+))\}", re.ASCII)
 _TOKENS = (

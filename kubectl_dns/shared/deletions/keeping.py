@@ -154,7 +154,7 @@ def _is_misspelt(claim: RecordSet) -> bool:
 
 
 def _is_blocked(claim: RecordSet, zone: Zone) -> bool:
-    """Return True if a deletion waits for the permission to retain. An older core ignores a Retain that came later."""
+    """Return True if a deletion waits for the permission to retain, and is neither held nor paused."""
     is_refused = claims.deletion_policy(claim) == "Retain" and not may_retain(claim, zone)
     return _is_deleted(claim) and is_refused and _read_cause(claim) not in _HELD_OR_PAUSED
 

@@ -1,4 +1,4 @@
-"""How `waitsFor` decides the state, and what released programs need of the messages."""
+"""How `waitsFor` decides the state, and how a status without it is read."""
 
 import pytest
 
@@ -38,14 +38,6 @@ def test_a_cause_of_a_later_release_counts_while_its_condition_is_current(
 )
 def test_the_messages_of_released_controllers_are_recognised(message: str, cause: str | None) -> None:
     assert released_cause(DEFERRED, message) == cause
-
-
-def test_the_released_keep_finds_its_words_in_exactly_the_held_and_paused_deletions() -> None:
-    def saying(words: str) -> set[WaitCause]:
-        return {cause for cause, text in WAITS.items() if words in text.message}
-
-    assert saying("unusually many") == {WaitCause.CONFIRMATION, WaitCause.RESTORED_DELETION, WaitCause.OTHER_CLUSTER}
-    assert saying("paused") == {WaitCause.RESUME}
 
 
 def test_the_way_to_give_up_a_record_covers_several_successors() -> None:

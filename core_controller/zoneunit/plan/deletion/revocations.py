@@ -4,8 +4,6 @@
 2. The provider controller reads the live item right before it deletes, so it sends nothing after that.
 3. If it has sent the deletion already, or the item has no record, it finishes as usual with `deletionCompleted`.
    Otherwise it reports on the new version of the ledger object with no change pending: the record was kept.
-
-Older provider controllers stop as well. They only never say that it was too late.
 """
 
 from datetime import datetime, timedelta
