@@ -24,9 +24,6 @@ validation:
   omitted_files: warn
   unrecognized_links: warn
   anchors: warn
-not_in_nav: |
-  /runbooks/*
-  /how-to/migrate-from-external-dns.md
 # kubectl dns names some pages by these titles: see kubectl_dns/terminal/manual.py.
 nav:
   - Start:

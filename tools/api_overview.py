@@ -1,6 +1,6 @@
 """docs/reference/api.md, which leads to the fields of each kind, and the page of annotations and labels.
 
-Other pages and old bookmarks use the overview's headings as anchors, so each kind and each provider has one.
+Each kind and each provider has a heading, so that the search finds it.
 """
 
 from collections.abc import Iterator

@@ -60,7 +60,7 @@ global:
     enabled: false
     # Labels of the PrometheusRule. Prometheus must select them.
     labels: {}
-    # Address of the folder docs/runbooks on your Git server. The links of the alerts begin with it. Empty: alerts
+    # Address of docs/troubleshooting.md on your Git server. Each alert links to its section there. Empty: alerts
     # only name the file.
     runbookURL: ""
   dashboards:

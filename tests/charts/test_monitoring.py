@@ -7,32 +7,13 @@ from typing import Any
 
 import pytest
 import yaml
+from yarl import URL
 
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from tests.charts.conftest import ALERTS_ON, CHART, Render
 from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, switched
 from tools.metrics import names
 
-RUNBOOKS = CHART.parents[1] / "docs" / "runbooks"
-"""A small file at each address that the alerts of releases up to 0.3.0 link to; it leads to the alert's section."""
-WITHOUT_A_FILE = frozenset(
-    {
-        "DnsapiAcmeAbsent",
-        "DnsapiAcmeSolverUnavailable",
-        "DnsapiBridgeZoneMissing",
-        "DnsapiCopyOutdated",
-        "DnsapiDnssecBroken",
-        "DnsapiFollowerBehind",
-        "DnsapiLoadBalancerAddressMissing",
-        "DnsapiQuotaReached",
-        "DnsapiRecordSetsFailing",
-        "DnsapiRestoreUnfinished",
-        "DnsapiWebhookUnreachable",
-        "DnsapiZoneFailing",
-        "DnsapiZoneMissing",
-    }
-)
-"""Later alerts link to their section directly."""
 TROUBLESHOOTING = (CHART.parents[1] / "docs" / "troubleshooting.md").read_text()
 ALERTS: list[dict[str, Any]] = [
     rule for group in yaml.safe_load((CHART / "files" / "alerts.yaml").read_text())["groups"] for rule in group["rules"]
@@ -78,21 +59,15 @@ def test_each_query_that_others_could_answer_keeps_only_our_processes() -> None:
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: alert["alert"])
 def test_an_alert_links_to_its_section_on_troubleshooting(alert: dict[str, Any]) -> None:
     name, severity = alert["alert"], alert["labels"]["severity"]
-    section = f"../troubleshooting.md#{name.lower()}"
 
-    if name in WITHOUT_A_FILE:
-        assert alert["annotations"]["runbook_url"] == f"RUNBOOKS/{section}"
-    else:
-        assert alert["annotations"]["runbook_url"] == f"RUNBOOKS/{name}.md"
-        assert f"({section})" in (RUNBOOKS / f"{name}.md").read_text()
+    assert alert["annotations"]["runbook_url"] == f"TROUBLESHOOTING#{name.lower()}"
     assert severity in {"warning", "critical"}
     assert f"\n### {name}\n\n*{severity.capitalize()}.* " in TROUBLESHOOTING
 
 
-def test_every_section_and_every_linked_file_is_of_an_alert() -> None:
+def test_every_section_is_of_an_alert() -> None:
     names = {alert["alert"] for alert in ALERTS}
 
-    assert {page.stem for page in RUNBOOKS.glob("*.md")} - {"README"} == names - WITHOUT_A_FILE
     assert {*re.findall(r"^### (Dnsapi\w+)$", TROUBLESHOOTING, re.MULTILINE)} == names
 
 
@@ -136,8 +111,26 @@ def test_the_rules_reach_the_prometheus_operator_with_links_to_the_pages(render:
         alert["expr"].replace("NAMESPACE", "dns-system").replace("INSTANCE", INSTANCE) for alert in ALERTS
     ]
     assert [alert["labels"] for alert in rendered] == [alert["labels"] for alert in ALERTS]
-    assert rendered[0]["annotations"]["runbook_url"] == "https://x.test/r/DnsapiNoLeader.md"
+    assert rendered[0]["annotations"]["runbook_url"] == "https://x.test/r/../troubleshooting.md#dnsapinoleader"
     assert rule["metadata"]["labels"]["release"] == "prometheus"
+
+
+@pytest.mark.parametrize(
+    ("value", "page"),
+    [
+        ("https://git.test/dnsapi/docs/troubleshooting.md", "https://git.test/dnsapi/docs/troubleshooting.md"),
+        ("https://site.test/troubleshooting/", "https://site.test/troubleshooting/"),
+        ("https://git.test/dnsapi/docs/runbooks", "https://git.test/dnsapi/docs/troubleshooting.md"),
+        ("https://git.test/dnsapi/docs/runbooks/", "https://git.test/dnsapi/docs/troubleshooting.md"),
+    ],
+)
+def test_alerts_link_to_the_page_also_from_a_stored_address_of_the_former_folder(
+    render: Render, value: str, page: str
+) -> None:
+    documents = render({"global": {"prometheusRule": {"enabled": True, "runbookURL": value}}})
+    first_alert = named(documents, "PrometheusRule", "dnsapi")["spec"]["groups"][0]["rules"][0]
+
+    assert URL(first_alert["annotations"]["runbook_url"]) == URL(f"{page}#dnsapinoleader")  # URL resolves ".."
 
 
 @pytest.mark.parametrize("component", COMPONENTS)

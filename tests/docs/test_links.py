@@ -23,13 +23,3 @@ def test_links_to_headings_lead_to_a_heading(page: Path) -> None:
     files = [(page.parent / file if file else page, anchor) for file, anchor in links]
 
     assert [f"{file}#{anchor}" for file, anchor in files if anchor not in anchors(file)] == []
-
-
-def test_every_address_that_a_release_links_to_still_exists() -> None:
-    """The list has the addresses below docs that released alerts, charts and messages name. Add each new release."""
-    addresses = Path(__file__).with_name("released_addresses.txt").read_text().split()
-    places = [(ROOT / "docs" / file, anchor) for file, _, anchor in (one.partition("#") for one in addresses)]
-
-    assert places
-    assert [page for page, _ in places if not page.exists()] == []
-    assert [f"{page}#{anchor}" for page, anchor in places if anchor and anchor not in anchors(page)] == []

@@ -1,13 +1,11 @@
-"""The site's menu has every page once, and old addresses still lead somewhere."""
+"""The site's menu has every page once."""
 
 import re
-from fnmatch import fnmatch
 
 import yaml
 
-from tests.docs.pages import ROOT, anchors
+from tests.docs.pages import ROOT
 from tools.manual.repository import TOP_PAGES
-from tools.manual.search import STUBS
 
 DOCS = ROOT / "docs"
 SETTINGS = yaml.safe_load((ROOT / "mkdocs.yml").read_text())
@@ -15,31 +13,12 @@ MENU = re.findall(r"[\w/-]+\.md", yaml.safe_dump(SETTINGS["nav"]))
 PAGES = [*(page.relative_to(DOCS).as_posix() for page in DOCS.rglob("*.md")), *TOP_PAGES]
 
 
-def is_stub(page: str) -> bool:
-    return any(fnmatch(page, pattern) for pattern in STUBS)
-
-
 def test_every_page_of_the_menu_exists() -> None:
     assert [page for page in MENU if page not in PAGES] == []
 
 
-def test_every_page_but_the_stubs_is_in_the_menu_once() -> None:
-    assert [page for page in PAGES if not is_stub(page) and MENU.count(page) != 1] == [], "add these to mkdocs.yml"
-
-
-def test_the_menu_and_the_search_leave_out_the_same_stubs() -> None:
-    assert SETTINGS["not_in_nav"].split() == [f"/{pattern}" for pattern in STUBS]
-
-
-def test_the_api_reference_keeps_the_anchors_that_it_had_as_one_page() -> None:
-    old = """
-        api-reference provider zoneclass zone recordset zoneunit zoneunitslice zonegrant zonehistory zoneinventory
-        route53identity cloudflareidentity rfc2136identity googleidentity azureidentity bridgeidentity dnsprovider
-        clusterdnsprovider route-53 cloudflare dns-servers google-cloud-dns azure webhook-providers
-        annotations-and-labels
-    """
-
-    assert set(old.split()) <= anchors(DOCS / "reference" / "api.md")
+def test_every_page_is_in_the_menu_once() -> None:
+    assert [page for page in PAGES if MENU.count(page) != 1] == [], "add these to mkdocs.yml"
 
 
 def test_no_page_shows_the_note_of_its_generator() -> None:

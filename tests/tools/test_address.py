@@ -141,7 +141,7 @@ def test_alerts_and_notes_link_to_the_repository(published: Path) -> None:
 
     printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout  # noqa: S603 — our own command
 
-    assert f"runbook_url: {SOURCE}/docs/runbooks/DnsapiNoLeader.md\n" in printed
+    assert f"runbook_url: {SOURCE}/docs/troubleshooting.md#dnsapinoleader\n" in printed
     assert f"({SOURCE}/docs/how-to/uninstall.md)" in printed.partition("NOTES:")[2]
 
 

@@ -2,10 +2,7 @@
 
 from fnmatch import fnmatch
 
-STUBS = ("runbooks/*", "how-to/migrate-from-external-dns.md")
-"""These only keep the addresses of released alerts and charts alive. They are in neither the menu nor the search."""
 SKIPPED = (
-    *STUBS,
     "decisions/*",
     "internals/*",
     "repository/ARCHITECTURE.md",

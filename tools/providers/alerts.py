@@ -1,7 +1,6 @@
 """The alerts of a provider: those that every provider has, and its own. The chart's alerts.yaml explains patterns."""
 
 from libdnsapi.api.meta import JsonObject
-from tools.generated import ROOT
 from tools.providers.package import ProviderPackage
 from tools.providers.packaging import Alert
 
@@ -12,7 +11,7 @@ _OUTCOMES = {"Throttled": "Throttled", "Denied": "AccessDenied", "Unavailable": 
 
 
 def alert_group(package: ProviderPackage) -> JsonObject:
-    """Return the group of rules. It has the placeholders NAMESPACE, INSTANCE and RUNBOOKS/. Raises ValueError."""
+    """Return the group of rules. It has the placeholders NAMESPACE, INSTANCE and TROUBLESHOOTING. Raises ValueError."""
     common, own = _common(package), package.packaging.alerts
     rules = []
     for name in common | own:
@@ -110,11 +109,5 @@ def _rule(name: str, alert: Alert) -> JsonObject:
         "expr": alert.expr,
         **({"for": alert.wait} if alert.wait else {}),
         "labels": {"severity": alert.severity},
-        "annotations": {"summary": alert.summary, "runbook_url": f"RUNBOOKS/{_runbook(name)}"},
+        "annotations": {"summary": alert.summary, "runbook_url": f"TROUBLESHOOTING#{name.lower()}"},
     }
-
-
-def _runbook(name: str) -> str:
-    """Return an alert's link, relative to docs/runbooks. Only the alerts of releases up to 0.3.0 have a file there."""
-    file = f"{name}.md"
-    return file if (ROOT / "docs" / "runbooks" / file).exists() else f"../troubleshooting.md#{name.lower()}"

@@ -1,6 +1,6 @@
-# Alerts, each with a section in docs/troubleshooting.md. Those of releases up to 0.3.0 keep their link to docs/runbooks.
-# The chart (templates/monitoring.yaml) takes the groups of the components that
-# are switched on and `controllers`, and replaces RUNBOOKS/ by its value prometheusRule.runbookURL and NAMESPACE by its own.
+# Alerts, each with a section in docs/troubleshooting.md.
+# The chart (templates/monitoring.yaml) takes the groups of the components that are switched on and `controllers`. It
+# replaces TROUBLESHOOTING by the address of that page (prometheusRule.runbookURL), and NAMESPACE by its own.
 # What is absent is asked for by namespace: elsewhere another release may have the same component, and be well.
 # Series without a namespace count too, because a scrape configuration may lack that label.
 # A provider's alerts come from tools/providers/alerts.py and from packaging.yaml in its folder.
@@ -23,7 +23,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No pod leads {{ $labels.name }}: changes are not processed."
-          runbook_url: RUNBOOKS/DnsapiNoLeader.md
+          runbook_url: TROUBLESHOOTING#dnsapinoleader
       - alert: DnsapiTwoLeaders
         # Prometheus keeps the last sample of a deleted pod for up to five minutes. So a pod counts only if it was scraped
         # in the last two minutes, and led before them: a leader and its successor never count at once.
@@ -37,7 +37,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "More than one pod leads {{ $labels.name }}."
-          runbook_url: RUNBOOKS/DnsapiTwoLeaders.md
+          runbook_url: TROUBLESHOOTING#dnsapitwoleaders
       - alert: DnsapiTwoInstallations
         # Leases are of a namespace, so that each of two installations has its leader. Several provider controllers may
         # be right, so of them DnsapiZoneServedTwice tells. `cluster` is there where one Prometheus sees several.
@@ -48,14 +48,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.name }} runs in {{ $value }} namespaces and writes the same objects."
-          runbook_url: RUNBOOKS/DnsapiTwoInstallations.md
+          runbook_url: TROUBLESHOOTING#dnsapitwoinstallations
       - alert: DnsapiPodRestarts
         # Pods that start and die again and again are seen now and then, so that nothing is absent for long enough.
         expr: max by (namespace, pod) (changes(dnsapi_process_start_time_seconds[30m])) > 2
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.pod }} restarted {{ $value }} times in half an hour."
-          runbook_url: RUNBOOKS/DnsapiPodRestarts.md
+          runbook_url: TROUBLESHOOTING#dnsapipodrestarts
       - alert: DnsapiReconcileErrors
         # Either an object keeps failing, or many reconciles fail and succeed at the next try.
         expr: |
@@ -70,14 +70,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Reconciles of {{ $labels.controller }} keep failing."
-          runbook_url: RUNBOOKS/DnsapiReconcileErrors.md
+          runbook_url: TROUBLESHOOTING#dnsapireconcileerrors
       - alert: DnsapiTerminalErrors
         expr: |
           max by (namespace, controller) (dnsapi_controller_failing_objects{error="terminal"}) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.controller }} has objects with errors that a retry cannot solve."
-          runbook_url: RUNBOOKS/DnsapiTerminalErrors.md
+          runbook_url: TROUBLESHOOTING#dnsapiterminalerrors
       - alert: DnsapiQueueSlow
         # The window is a third of `for`, so that the slow starts of an upgrade and a rollback do not add up to it.
         expr: |
@@ -88,7 +88,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Changes wait {{ $value | humanizeDuration }} until {{ $labels.controller }} processes them."
-          runbook_url: RUNBOOKS/DnsapiQueueSlow.md
+          runbook_url: TROUBLESHOOTING#dnsapiqueueslow
       - alert: DnsapiWorkerStuck
         expr: |
           max by (namespace, controller) (
@@ -98,14 +98,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.controller }} has processed one object for {{ $value | humanizeDuration }}."
-          runbook_url: RUNBOOKS/DnsapiWorkerStuck.md
+          runbook_url: TROUBLESHOOTING#dnsapiworkerstuck
       - alert: DnsapiWatchStuck
         expr: max by (namespace, pod, resource) (dnsapi_informer_last_event_age_seconds) > 420
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.pod }} has received no changes of {{ $labels.resource }} for {{ $value | humanizeDuration }}."
-          runbook_url: RUNBOOKS/DnsapiWatchStuck.md
+          runbook_url: TROUBLESHOOTING#dnsapiwatchstuck
       - alert: DnsapiUndecodableObjects
         # As many as there are now, not as many as came: an object that was there at the start is ignored just the same.
         expr: max by (namespace, resource) (dnsapi_informer_unfit_objects) > 0
@@ -113,7 +113,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} objects of {{ $labels.resource }} cannot be read and are ignored."
-          runbook_url: RUNBOOKS/DnsapiUndecodableObjects.md
+          runbook_url: TROUBLESHOOTING#dnsapiundecodableobjects
       # Zones of all providers: the metrics of each controller begin with its own name.
       - alert: DnsapiZoneMissing
         expr: |
@@ -128,7 +128,7 @@ groups:
           summary: >-
             The provider no longer has the zone of {{ $labels.zone }}: none of its names resolve there. Run `kubectl dns
             check`, and follow the Zone's message to create it again.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapizonemissing
+          runbook_url: TROUBLESHOOTING#dnsapizonemissing
       - alert: DnsapiZoneFailing
         expr: |
           max by (namespace, zone, reason) (
@@ -142,7 +142,7 @@ groups:
           summary: >-
             The Zone {{ $labels.zone }} has the problem {{ $labels.reason }}: its changes may wait. Run `kubectl dns
             zones --all-namespaces`, and follow the Zone's message.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapizonefailing
+          runbook_url: TROUBLESHOOTING#dnsapizonefailing
       - alert: DnsapiRecordSetsFailing
         # One alert for each team and reason, so that a mistake that nobody corrects hides no other problem.
         expr: |
@@ -157,7 +157,7 @@ groups:
           summary: >-
             RecordSets of {{ $labels.team }} in {{ $labels.zone }} are not published as declared ({{ $labels.reason }}).
             Run `kubectl dns records --problems --namespace {{ $labels.team }}`.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapirecordsetsfailing
+          runbook_url: TROUBLESHOOTING#dnsapirecordsetsfailing
       - alert: DnsapiQuotaReached
         expr: |
           max by (namespace, zone, team) (
@@ -171,7 +171,7 @@ groups:
           summary: >-
             A quota of the provider keeps records of {{ $labels.team }} out of {{ $labels.zone }}. Have the quota
             raised, or delete records that are not needed.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiquotareached
+          runbook_url: TROUBLESHOOTING#dnsapiquotareached
       - alert: DnsapiRestoreUnfinished
         expr: |
           max by (namespace, zone) (
@@ -185,7 +185,7 @@ groups:
           summary: >-
             The restore of {{ $labels.zone }} is unfinished: its changes wait. Apply today's manifests, then run
             `kubectl dns restore`.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapirestoreunfinished
+          runbook_url: TROUBLESHOOTING#dnsapirestoreunfinished
       - alert: DnsapiDeletionsHeld
         expr: |
           max by (namespace, zone) (
@@ -197,7 +197,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Unusually many deletions in {{ $labels.zone }} wait for confirmation. If they belong to several namespaces, use `kubectl dns confirm --only`."
-          runbook_url: RUNBOOKS/DnsapiDeletionsHeld.md
+          runbook_url: TROUBLESHOOTING#dnsapideletionsheld
       - alert: DnsapiZonePaused
         # What a pod said last counts until its successor has looked at the zone: a rolling update does not begin anew.
         # The gauge also counts a restore, which `kubectl dns resume` does not end.
@@ -211,7 +211,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The zone {{ $labels.zone }} has been paused for twelve hours: its changes wait."
-          runbook_url: RUNBOOKS/DnsapiZonePaused.md
+          runbook_url: TROUBLESHOOTING#dnsapizonepaused
       - alert: DnsapiDnssecBroken
         expr: |
           max by (namespace, zone) (
@@ -223,7 +223,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Resolvers may refuse the zone {{ $labels.zone }}: its signing fails, or its DS fits no key."
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapidnssecbroken
+          runbook_url: TROUBLESHOOTING#dnsapidnssecbroken
       - alert: DnsapiZoneNotProgrammed
         # A busy zone always has a change on its way. So something must fail, or a sent change must be overdue, or records
         # must wait while nothing is sent and no count moves.
@@ -243,7 +243,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The zone {{ $labels.zone }} or one of its records has had a problem for an hour."
-          runbook_url: RUNBOOKS/DnsapiZoneNotProgrammed.md
+          runbook_url: TROUBLESHOOTING#dnsapizonenotprogrammed
       - alert: DnsapiZoneServedTwice
         expr: |
           count by (cluster, zone) (max by (cluster, namespace, zone) (
@@ -253,7 +253,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Controllers in {{ $value }} namespaces manage the zone {{ $labels.zone }}."
-          runbook_url: RUNBOOKS/DnsapiZoneServedTwice.md
+          runbook_url: TROUBLESHOOTING#dnsapizoneservedtwice
       - alert: DnsapiDrift
         # Our series are chosen first: `increase` drops names, and fails if two series of another program are then equal.
         expr: |
@@ -263,7 +263,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Somebody else changes records of {{ $labels.zone }} at the provider."
-          runbook_url: RUNBOOKS/DnsapiDrift.md
+          runbook_url: TROUBLESHOOTING#dnsapidrift
   - name: dnsapi.core
     rules:
       - alert: DnsapiCoreAbsent
@@ -274,7 +274,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No pod of core in {{ $labels.namespace }} reports metrics: Zones and RecordSets are not processed."
-          runbook_url: RUNBOOKS/DnsapiCoreAbsent.md
+          runbook_url: TROUBLESHOOTING#dnsapicoreabsent
       - alert: DnsapiWebhookUnreachable
         # The webhook's own pods may be healthy. Core asks when a delayed deletion is near; the sources see refused writes.
         expr: |
@@ -285,7 +285,7 @@ groups:
           summary: >-
             The API server cannot call the webhook of dnsapi: nobody can create, change or rescue a RecordSet. Run
             `kubectl dns check` for the error, repair the webhook, then apply refused manifests again.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiwebhookunreachable
+          runbook_url: TROUBLESHOOTING#dnsapiwebhookunreachable
       - alert: DnsapiFollowerBehind
         # The age of the oldest difference, because a busy pair always has a few that are under way.
         expr: max by (namespace, zone) (dnsapi_follower_behind_seconds) > 600
@@ -294,7 +294,7 @@ groups:
           summary: >-
             The Zone {{ $labels.zone }} has been behind its leader for more than ten minutes: their answers may differ.
             Its status.following says why.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapifollowerbehind
+          runbook_url: TROUBLESHOOTING#dnsapifollowerbehind
       - alert: DnsapiCopyOutdated
         expr: max by (namespace, zone, record) (dnsapi_follower_outdated_copy) > 0
         labels: {severity: warning}
@@ -302,7 +302,7 @@ groups:
           summary: >-
             The follower {{ $labels.zone }} still answers with the old content of {{ $labels.record }}: an edit cannot
             be copied. Keep the old target running, and follow the warning NotCopied of the RecordSet.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapicopyoutdated
+          runbook_url: TROUBLESHOOTING#dnsapicopyoutdated
   # Providers: generated by `python -m tools.provider_lists`; do not edit.
   - name: dnsapi.route53
     rules:
@@ -313,7 +313,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of route53 in {{ $labels.namespace }} reports metrics: no change reaches Route 53.'
-        runbook_url: RUNBOOKS/DnsapiRoute53Absent.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53absent
     - alert: DnsapiRoute53Throttled
       expr: max by (namespace, identity) (({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"Throttled|PriorRequestNotComplete"}
         or last_over_time({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"Throttled|PriorRequestNotComplete"}[3m])
@@ -325,7 +325,7 @@ groups:
         severity: warning
       annotations:
         summary: 'Route 53 limits the requests of {{ $labels.identity }}: changes are late.'
-        runbook_url: RUNBOOKS/DnsapiRoute53Throttled.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53throttled
     - alert: DnsapiRoute53Denied
       expr: max by (namespace, identity, outcome) (({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"AccessDenied|CredentialsUnavailable"}
         or last_over_time({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"AccessDenied|CredentialsUnavailable"}[3m])
@@ -335,7 +335,7 @@ groups:
         severity: critical
       annotations:
         summary: 'AWS refuses calls of {{ $labels.identity }} ({{ $labels.outcome }}): its zones do not change.'
-        runbook_url: RUNBOOKS/DnsapiRoute53Denied.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53denied
     - alert: DnsapiRoute53Unavailable
       expr: max by (namespace, identity) (({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}
         or last_over_time({__name__=~"route53_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}[3m])
@@ -348,7 +348,7 @@ groups:
         severity: warning
       annotations:
         summary: Many calls of {{ $labels.identity }} get no answer.
-        runbook_url: RUNBOOKS/DnsapiRoute53Unavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53unavailable
     - alert: DnsapiRoute53LimitReached
       expr: max by (namespace, identity) (last_over_time(route53_zone_failing_calls{outcome="LimitExceeded"}[3m])
         and on (job, instance, namespace, pod) last_over_time(dnsapi_process_start_time_seconds[3m]))
@@ -356,7 +356,7 @@ groups:
         severity: warning
       annotations:
         summary: An AWS quota of {{ $labels.identity }} is used up.
-        runbook_url: RUNBOOKS/DnsapiRoute53LimitReached.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53limitreached
     - alert: DnsapiRoute53BudgetShort
       expr: histogram_quantile(0.95, sum by (namespace, budget, le) (rate(route53_budget_wait_seconds_bucket{priority="user"}[5m])
         and on (job, instance, namespace, pod) dnsapi_process_start_time_seconds)) > 10
@@ -365,7 +365,7 @@ groups:
         severity: warning
       annotations:
         summary: Changes wait {{ $value | humanizeDuration }} because of the request rate of {{ $labels.budget }}.
-        runbook_url: RUNBOOKS/DnsapiRoute53BudgetShort.md
+        runbook_url: TROUBLESHOOTING#dnsapiroute53budgetshort
     - alert: DnsapiChangePendingLong
       expr: max by (namespace, zone) (route53_zone_pending_change_age_seconds and on (job, instance, namespace, pod)
         dnsapi_process_start_time_seconds) > 900
@@ -374,7 +374,7 @@ groups:
         severity: warning
       annotations:
         summary: Route 53 has not published a change in {{ $labels.zone }} for {{ $value | humanizeDuration }}.
-        runbook_url: RUNBOOKS/DnsapiChangePendingLong.md
+        runbook_url: TROUBLESHOOTING#dnsapichangependinglong
   - name: dnsapi.cloudflare
     rules:
     - alert: DnsapiCloudflareAbsent
@@ -384,7 +384,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of cloudflare in {{ $labels.namespace }} reports metrics: no change reaches Cloudflare.'
-        runbook_url: RUNBOOKS/DnsapiCloudflareAbsent.md
+        runbook_url: TROUBLESHOOTING#dnsapicloudflareabsent
     - alert: DnsapiCloudflareThrottled
       expr: sum by (namespace, identity) (increase(cloudflare_api_calls_total{outcome="Throttled"}[1h]) and on (job,
         instance, namespace, pod) last_over_time(dnsapi_process_start_time_seconds[1h])) > 3
@@ -392,7 +392,7 @@ groups:
         severity: warning
       annotations:
         summary: 'Cloudflare keeps refusing calls of {{ $labels.identity }}: there are too many.'
-        runbook_url: RUNBOOKS/DnsapiCloudflareThrottled.md
+        runbook_url: TROUBLESHOOTING#dnsapicloudflarethrottled
     - alert: DnsapiCloudflareDenied
       expr: max by (namespace, identity) (({__name__=~"cloudflare_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}
         or last_over_time({__name__=~"cloudflare_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}[3m])
@@ -402,7 +402,7 @@ groups:
         severity: critical
       annotations:
         summary: Cloudflare denies calls of {{ $labels.identity }}.
-        runbook_url: RUNBOOKS/DnsapiCloudflareDenied.md
+        runbook_url: TROUBLESHOOTING#dnsapicloudflaredenied
     - alert: DnsapiCloudflareUnavailable
       expr: max by (namespace, identity) (({__name__=~"cloudflare_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}
         or last_over_time({__name__=~"cloudflare_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}[3m])
@@ -415,7 +415,7 @@ groups:
         severity: warning
       annotations:
         summary: Many calls of {{ $labels.identity }} get no answer.
-        runbook_url: RUNBOOKS/DnsapiCloudflareUnavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapicloudflareunavailable
     - alert: DnsapiCloudflareTokenExpires
       expr: min by (namespace, identity) (cloudflare_token_expiry_timestamp_seconds and on (job, instance, namespace,
         pod) dnsapi_process_start_time_seconds) - time() < 604800
@@ -424,7 +424,7 @@ groups:
         severity: warning
       annotations:
         summary: The API token of {{ $labels.identity }} expires within a week.
-        runbook_url: RUNBOOKS/DnsapiCloudflareTokenExpires.md
+        runbook_url: TROUBLESHOOTING#dnsapicloudflaretokenexpires
   - name: dnsapi.rfc2136
     rules:
     - alert: DnsapiRfc2136Absent
@@ -434,7 +434,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of rfc2136 in {{ $labels.namespace }} reports metrics: no change reaches DNS servers.'
-        runbook_url: RUNBOOKS/DnsapiRfc2136Absent.md
+        runbook_url: TROUBLESHOOTING#dnsapirfc2136absent
     - alert: DnsapiRfc2136Denied
       expr: max by (namespace, identity) (({__name__=~"rfc2136_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}
         or last_over_time({__name__=~"rfc2136_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}[3m]) unless
@@ -444,7 +444,7 @@ groups:
         severity: critical
       annotations:
         summary: 'The DNS server of {{ $labels.identity }} refuses its TSIG key or its updates: changes wait.'
-        runbook_url: RUNBOOKS/DnsapiRfc2136Denied.md
+        runbook_url: TROUBLESHOOTING#dnsapirfc2136denied
     - alert: DnsapiRfc2136Unavailable
       expr: max by (namespace, identity) (({__name__=~"rfc2136_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome|SERVFAIL"}
         or last_over_time({__name__=~"rfc2136_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome|SERVFAIL"}[3m])
@@ -457,7 +457,7 @@ groups:
         severity: warning
       annotations:
         summary: Many requests to the DNS server of {{ $labels.identity }} fail.
-        runbook_url: RUNBOOKS/DnsapiRfc2136Unavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapirfc2136unavailable
   - name: dnsapi.google
     rules:
     - alert: DnsapiGoogleAbsent
@@ -467,7 +467,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of google in {{ $labels.namespace }} reports metrics: no change reaches Google Cloud DNS.'
-        runbook_url: RUNBOOKS/DnsapiGoogleAbsent.md
+        runbook_url: TROUBLESHOOTING#dnsapigoogleabsent
     - alert: DnsapiGoogleThrottled
       expr: max by (namespace, identity) (({__name__=~"google_(zone_failing_calls|identity_denied)",outcome="Throttled"}
         or last_over_time({__name__=~"google_(zone_failing_calls|identity_denied)",outcome="Throttled"}[3m]) unless
@@ -479,7 +479,7 @@ groups:
         severity: warning
       annotations:
         summary: 'Google Cloud DNS limits the requests of {{ $labels.identity }}: changes are late.'
-        runbook_url: RUNBOOKS/DnsapiGoogleThrottled.md
+        runbook_url: TROUBLESHOOTING#dnsapigooglethrottled
     - alert: DnsapiGoogleDenied
       expr: max by (namespace, identity) (({__name__=~"google_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}
         or last_over_time({__name__=~"google_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}[3m]) unless
@@ -489,7 +489,7 @@ groups:
         severity: critical
       annotations:
         summary: Google Cloud DNS denies calls of {{ $labels.identity }}.
-        runbook_url: RUNBOOKS/DnsapiGoogleDenied.md
+        runbook_url: TROUBLESHOOTING#dnsapigoogledenied
     - alert: DnsapiGoogleUnavailable
       expr: max by (namespace, identity) (({__name__=~"google_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}
         or last_over_time({__name__=~"google_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}[3m])
@@ -502,7 +502,7 @@ groups:
         severity: warning
       annotations:
         summary: Many calls of {{ $labels.identity }} get no answer.
-        runbook_url: RUNBOOKS/DnsapiGoogleUnavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapigoogleunavailable
   - name: dnsapi.azure
     rules:
     - alert: DnsapiAzureAbsent
@@ -512,7 +512,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of azure in {{ $labels.namespace }} reports metrics: no change reaches Azure.'
-        runbook_url: RUNBOOKS/DnsapiAzureAbsent.md
+        runbook_url: TROUBLESHOOTING#dnsapiazureabsent
     - alert: DnsapiAzureThrottled
       expr: max by (namespace, identity) (({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome="Throttled"}
         or last_over_time({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome="Throttled"}[3m]) unless
@@ -524,7 +524,7 @@ groups:
         severity: warning
       annotations:
         summary: 'Azure limits the requests of {{ $labels.identity }}: changes are late.'
-        runbook_url: RUNBOOKS/DnsapiAzureThrottled.md
+        runbook_url: TROUBLESHOOTING#dnsapiazurethrottled
     - alert: DnsapiAzureDenied
       expr: max by (namespace, identity) (({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}
         or last_over_time({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome="AccessDenied"}[3m]) unless
@@ -534,7 +534,7 @@ groups:
         severity: critical
       annotations:
         summary: Azure denies calls of {{ $labels.identity }}.
-        runbook_url: RUNBOOKS/DnsapiAzureDenied.md
+        runbook_url: TROUBLESHOOTING#dnsapiazuredenied
     - alert: DnsapiAzureUnavailable
       expr: max by (namespace, identity) (({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}
         or last_over_time({__name__=~"azure_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome"}[3m])
@@ -547,7 +547,7 @@ groups:
         severity: warning
       annotations:
         summary: Many calls of {{ $labels.identity }} get no answer.
-        runbook_url: RUNBOOKS/DnsapiAzureUnavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapiazureunavailable
   - name: dnsapi.bridge
     rules:
     - alert: DnsapiBridgeAbsent
@@ -558,7 +558,7 @@ groups:
         severity: critical
       annotations:
         summary: 'No pod of {{ $labels.name }} in {{ $labels.namespace }} reports metrics: no change reaches its provider.'
-        runbook_url: RUNBOOKS/DnsapiBridgeAbsent.md
+        runbook_url: TROUBLESHOOTING#dnsapibridgeabsent
     - alert: DnsapiBridgeUnavailable
       expr: max by (namespace, identity) (({__name__=~"bridge_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome|BatchRefused"}
         or last_over_time({__name__=~"bridge_(zone_failing_calls|identity_denied)",outcome=~"Unavailable|UnknownOutcome|BatchRefused"}[3m])
@@ -571,7 +571,7 @@ groups:
         severity: warning
       annotations:
         summary: Calls to the webhook provider of {{ $labels.identity }} keep failing.
-        runbook_url: RUNBOOKS/DnsapiBridgeUnavailable.md
+        runbook_url: TROUBLESHOOTING#dnsapibridgeunavailable
     - alert: DnsapiBridgeZoneMissing
       expr: max by (namespace, identity) (bridge_unlisted_zones and on (job, instance, namespace, pod) dnsapi_process_start_time_seconds)
         > 0
@@ -581,7 +581,7 @@ groups:
       annotations:
         summary: The webhook provider lists no records for a zone of {{ $labels.identity }}. If the zone was deleted,
           none of its names resolve. Run `kubectl dns check`, then create the zone and its witness again.
-        runbook_url: RUNBOOKS/../troubleshooting.md#dnsapibridgezonemissing
+        runbook_url: TROUBLESHOOTING#dnsapibridgezonemissing
   # End of providers.
   - name: dnsapi.webhook
     rules:
@@ -593,14 +593,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No pod of the webhook in {{ $labels.namespace }} reports metrics: nobody can create or change Zones and RecordSets."
-          runbook_url: RUNBOOKS/DnsapiWebhookAbsent.md
+          runbook_url: TROUBLESHOOTING#dnsapiwebhookabsent
       - alert: DnsapiWebhookCertificateExpires
         expr: min by (namespace) (dnsapi_webhook_certificate_days_left) < 7
         for: 1h
         labels: {severity: critical}
         annotations:
           summary: "The webhook's certificate expires in {{ $value | humanize }} days and was not renewed."
-          runbook_url: RUNBOOKS/DnsapiWebhookCertificateExpires.md
+          runbook_url: TROUBLESHOOTING#dnsapiwebhookcertificateexpires
       - alert: DnsapiWebhookSlow
         # A new pod's first requests are slow. For the window, see DnsapiQueueSlow.
         expr: |
@@ -610,7 +610,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Admission requests take {{ $value | humanizeDuration }}."
-          runbook_url: RUNBOOKS/DnsapiWebhookSlow.md
+          runbook_url: TROUBLESHOOTING#dnsapiwebhookslow
   - name: dnsapi.sources
     rules:
       - alert: DnsapiSourcesAbsent
@@ -621,7 +621,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "No pod of the sources in {{ $labels.namespace }} reports metrics: records do not follow routes, Services and Ingresses."
-          runbook_url: RUNBOOKS/DnsapiSourcesAbsent.md
+          runbook_url: TROUBLESHOOTING#dnsapisourcesabsent
       - alert: DnsapiSourcesHeld
         expr: sum by (namespace) (dnsapi_sources_held) > 0
         for: 2m
@@ -630,7 +630,7 @@ groups:
           summary: >-
             {{ $value }} routes, Services or Ingresses keep their old records, because the new ones are unclear. Their
             Events say why, and what to do.
-          runbook_url: RUNBOOKS/DnsapiSourcesHeld.md
+          runbook_url: TROUBLESHOOTING#dnsapisourcesheld
       - alert: DnsapiLoadBalancerAddressMissing
         # DnsapiSourcesHeld counts these too, but one team's mistake can keep that alert firing for weeks.
         expr: sum by (namespace) (dnsapi_sources_findings{reason="KeptWithoutAddress"}) > 0
@@ -641,7 +641,7 @@ groups:
             Records keep an address that their load balancer no longer reports, and that may now be somebody else's.
             Repair the load balancer's controller, or delete the RecordSets that the Events KeptWithoutAddress name,
             and with them the records.
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiloadbalanceraddressmissing
+          runbook_url: TROUBLESHOOTING#dnsapiloadbalanceraddressmissing
   - name: dnsapi.acme
     rules:
       - alert: DnsapiAcmeSolverUnavailable
@@ -652,7 +652,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The API server does not reach the ACME solver in NAMESPACE: certificates wait, and no namespace can finish deletion."
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiacmesolverunavailable
+          runbook_url: TROUBLESHOOTING#dnsapiacmesolverunavailable
       - alert: DnsapiAcmeAbsent
         expr: |
           absent(leader_election_master_status{namespace="NAMESPACE",name=~"dnsapi-(acme|sources)"})
@@ -661,4 +661,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "No pod of the ACME controller in {{ $labels.namespace }} reports metrics: certificates wait."
-          runbook_url: RUNBOOKS/../troubleshooting.md#dnsapiacmeabsent
+          runbook_url: TROUBLESHOOTING#dnsapiacmeabsent

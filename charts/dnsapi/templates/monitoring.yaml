@@ -8,8 +8,12 @@ metadata:
     {{- include "dnsapi.labelsAnd" (dict "root" . "more" .Values.global.prometheusRule.labels) | nindent 4 }}
 spec:
   groups:
-    {{- $base := .Values.global.prometheusRule.runbookURL | default "docs/runbooks" | trimSuffix "/" }}
-    {{- $text := .Files.Get "files/alerts.yaml" | replace "RUNBOOKS/" (printf "%s/" $base) }}
+    {{- $page := .Values.global.prometheusRule.runbookURL | default "docs/troubleshooting.md" }}
+    {{- /* Older format: values up to 0.8.0 name the folder docs/runbooks, which lay beside the page. */}}
+    {{- if not (contains "troubleshooting" (base $page)) }}
+    {{- $page = printf "%s/../troubleshooting.md" (trimSuffix "/" $page) }}
+    {{- end }}
+    {{- $text := .Files.Get "files/alerts.yaml" | replace "TROUBLESHOOTING" $page }}
     {{- range ($text | replace "NAMESPACE" .Release.Namespace | fromYaml).groups }}
     {{- $component := trimPrefix "dnsapi." .name }}
     {{- if or (eq $component "controllers") (dig $component "enabled" false $.Values.AsMap) }}

@@ -56,10 +56,10 @@ def test_the_first_screen_shows_the_example_and_the_console(tab: Page, address: 
     expect(tab.get_by_role("img", name="The console")).to_be_in_viewport()
 
 
-def test_the_search_has_no_stubs_decisions_or_internals(site: Path) -> None:
+def test_the_search_has_no_decisions_or_internals(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text())
     places = [entry["location"] for entry in index["docs"]]
-    unwanted = ("runbooks/", "decisions/", "internals/", "how-to/migrate-from-external-dns/")
+    unwanted = ("decisions/", "internals/")
 
     assert "how-to/migrate/" in places
     assert [place for place in places if place.startswith(unwanted)] == []

@@ -88,7 +88,7 @@ def _webhook(cluster: Cluster, namespace: str) -> Finding:
         "webhook",
         ExplanationResult.FAIL,
         "the API server does not call it, so mistakes are found only after objects are stored",
-        "runbooks/DnsapiWebhookAbsent.md",
+        manual.locate_alert("DnsapiWebhookAbsent"),
     )
 
 
@@ -140,7 +140,7 @@ def _check_readiness(found: Sequence[Zone]) -> Finding:
     if held:
         message += f"; {held.message}"
     hint = spell_dns("zones", all_namespaces=True)
-    return Finding("zones", result, message, "runbooks/DnsapiZoneNotProgrammed.md", hint)
+    return Finding("zones", result, message, manual.locate_alert("DnsapiZoneNotProgrammed"), hint)
 
 
 def signing(cluster: Cluster, namespace: str) -> Iterator[Finding]:

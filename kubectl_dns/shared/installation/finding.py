@@ -10,7 +10,7 @@ SHOWN = 5
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One line of the answer; `page` is a runbook or another page of the documentation."""
+    """One line of the answer; `page` is a page of the manual, as `manual.page` takes it."""
 
     id: str
     result: ExplanationResult

@@ -14,6 +14,7 @@ from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.pipelines import list_readable_pipelines
 from kubectl_dns.shared.installation.providers import InstalledProvider
+from kubectl_dns.terminal import manual
 from libdnsapi.api._providers import BUILT_IN
 
 CORE = "dnsapi-core"
@@ -40,7 +41,7 @@ def findings(cluster: Cluster, namespace: str, providers: Sequence[InstalledProv
     leases: dict[str, list[Lease]] = {}
     for lease in listed:
         leases.setdefault(lease.metadata.name, []).append(lease)
-    yield leader(CORE, leases.get(CORE, ()), now, "runbooks/DnsapiCoreAbsent.md")
+    yield leader(CORE, leases.get(CORE, ()), now, manual.locate_alert("DnsapiCoreAbsent"))
     if not providers:
         yield Finding("providers", ExplanationResult.FAIL, "no Provider is installed", "how-to/install.md")
     yield from _controllers(providers, leases, now, _read_classes(cluster, namespace))
@@ -57,7 +58,7 @@ def _read_classes(cluster: Cluster, namespace: str) -> _Classes:
 
 def _sources(leases: Sequence[Lease], now: datetime, pipelines: Sequence[Pipeline]) -> Finding:
     """Warn if the sources have no leader. That is no failure, because they can also run under core's Lease."""
-    found = leader(SOURCES, leases, now, "runbooks/DnsapiSourcesAbsent.md")
+    found = leader(SOURCES, leases, now, manual.locate_alert("DnsapiSourcesAbsent"))
     if found.result is ExplanationResult.OK:
         return found
     has_status = any(pipeline.status.model_fields_set for pipeline in pipelines)

@@ -11,6 +11,7 @@ from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import Pod, WebhookConfiguration
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi import __version__
 from libdnsapi.api.names import GROUP
@@ -57,7 +58,9 @@ def _check_certificate(cluster: Cluster) -> Iterator[Finding]:
     if days >= SHORT:
         yield Finding("certificate", ExplanationResult.OK, message)
     else:
-        yield Finding("certificate", ExplanationResult.WAIT, message, "runbooks/DnsapiWebhookCertificateExpires.md")
+        yield Finding(
+            "certificate", ExplanationResult.WAIT, message, manual.locate_alert("DnsapiWebhookCertificateExpires")
+        )
 
 
 def failed_starts(pods: Sequence[Pod]) -> Iterator[Finding]:

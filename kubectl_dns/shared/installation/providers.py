@@ -11,6 +11,7 @@ from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding, join_first
 from kubectl_dns.shared.installation.kinds import Identity, Provider, discover_resources, discover_versions
+from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
@@ -38,8 +39,8 @@ class InstalledProvider:
         return self.row is not None and self.row.has_instances
 
     def page(self, alert: str) -> str:
-        """Return the runbook for an alert of a built-in provider, or the troubleshooting page for other providers."""
-        return f"runbooks/{self.row.alert_prefix}{alert}.md" if self.row else "troubleshooting.md"
+        """Return the section for an alert of a built-in provider, or the troubleshooting page for other providers."""
+        return manual.locate_alert(f"{self.row.alert_prefix}{alert}") if self.row else "troubleshooting.md"
 
 
 def installed(cluster: Cluster) -> list[InstalledProvider]:

@@ -177,13 +177,21 @@ def test_reconcile_says_why_the_provider_cannot_be_read(
     assert (done.status, done.err.count("No witness.")) == (4, 2), done.err
 
 
+def test_hints_name_sections_that_the_manual_has() -> None:
+    sources = "".join(file.read_text() for file in (ROOT / "kubectl_dns").rglob("*.py"))
+    paths = {manual.WEBHOOK_UNREACHABLE, manual.WEBHOOK_SELECTORS}
+    paths.update(map(manual.locate_alert, re.findall(r'locate_alert\("(\w+)"\)', sources)))
+    for row in BUILT_IN:
+        alerts = ("Absent", "Unavailable" if row.has_instances else "Denied")
+        paths.update(map(InstalledProvider(row.group, ()).page, alerts))
+    headings = re.findall(r"^#+ (.+)$", (ROOT / "docs" / "troubleshooting.md").read_text(), re.MULTILINE)
+
+    assert paths <= {f"troubleshooting.md#{heading}" for heading in headings}
+
+
 def test_hints_name_pages_that_the_manual_has() -> None:
     sources = "".join(one.read_text() for one in (ROOT / "kubectl_dns").rglob("*.py"))
     pages = set(re.findall(r"""["'](?!docs/)([\w/-]+\.md)["'#]""", sources))
-    for row in BUILT_IN:
-        pages |= {
-            *map(InstalledProvider(row.group, ()).page, ("Absent", "Unavailable" if row.has_instances else "Denied"))
-        }
     navigation = (ROOT / "mkdocs.yml").read_text()
 
     assert [page for page in pages if not (ROOT / "docs" / page).exists() or ".md" in manual.page(page)] == []

@@ -9,19 +9,29 @@ ADDRESS = "https://github.com/Example-Org/dnsapi"
 
 
 @pytest.mark.parametrize(
-    ("path", "words"),
+    ("path", "words", "address"),
     [
-        ("how-to/upgrade.md", 'the manual\'s page "Upgrade"'),
-        ("runbooks/DnsapiDrift.md", "the manual's runbook DnsapiDrift"),
-        (manual.WEBHOOK_UNREACHABLE, 'the manual\'s page "Troubleshooting", section DnsapiWebhookUnreachable'),
+        ("how-to/upgrade.md", 'the manual\'s page "Upgrade"', "how-to/upgrade.md"),
+        (
+            manual.locate_alert("DnsapiDrift"),
+            'the manual\'s page "Troubleshooting", section DnsapiDrift',
+            "troubleshooting.md#dnsapidrift",
+        ),
+        (
+            manual.WEBHOOK_SELECTORS,
+            'the manual\'s page "Troubleshooting", section "The webhook skips some namespaces"',
+            "troubleshooting.md#the-webhook-skips-some-namespaces",
+        ),
     ],
 )
-def test_an_address_adds_the_url_of_a_page(path: str, words: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_address_adds_the_url_of_a_page(
+    path: str, words: str, address: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     assert manual.page(path) == words
 
     monkeypatch.setattr(manual, "ADDRESS", ADDRESS)
 
-    assert manual.page(path) == f"{words} ({ADDRESS}/blob/HEAD/docs/{path})"
+    assert manual.page(path) == f"{words} ({ADDRESS}/blob/HEAD/docs/{address})"
 
 
 def test_with_an_address_commands_name_the_published_chart(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -4,8 +4,8 @@ from tools.generated import ROOT
 from tools.manual.search import BOOSTS, KEYWORDS, SKIPPED, front_matter
 
 
-@pytest.mark.parametrize("page", ["runbooks/README.md", "decisions/0017-history.md", "internals/history.md"])
-def test_stubs_decisions_and_internals_are_not_searched(page: str) -> None:
+@pytest.mark.parametrize("page", ["decisions/0017-history.md", "internals/history.md"])
+def test_decisions_and_internals_are_not_searched(page: str) -> None:
     assert front_matter(page) == {"search": {"exclude": True}}
 
 
