@@ -23,6 +23,7 @@ class SourcesAuthor(Author):
         super().__init__(seed)
         self.options = {"pipeline": self.one("managed", "managed", "cluster", "cluster", "tenant"), "policy": "sync"}
         self._source = self._new_source()
+        self._pries = seed % 2 == 1
 
     def steps(self, wishes: Wishes) -> Iterator[Step]:
         yield step("stranger.write", "put", "taken", "A")
@@ -75,7 +76,7 @@ class SourcesAuthor(Author):
             (6, self._change(balancer=balancer, gateway=one(*GATEWAYS), accepted=True, mistyped=False)),
             (2, self._change(hosts=one(*self.HOSTS))),
             (3, self._change(balancer="none", accepted=False)),
-            (1.5, self._change(mistyped="HTTPRoute" not in self._source)),
+            (1.5, self._change(mistyped="HTTPRoute" not in self._source, pries=self._pries)),
             (1, self._change(tier=one("public", "test"))),
             (1, step("teams.delete_namespace", one(*NAMESPACES), records_first=one(False, True))),
             (0.7, step("teams.delete_record_sets", self._name)),
@@ -119,8 +120,6 @@ class RoutingAuthor(SourcesAuthor):
 
     def _opening(self) -> Iterator[Step]:
         self._roles = self.one(("primary", "secondary"), ("heavy", "idle"), ("heavy", "idle"), ("default", "local"))
-        if "primary" in self._roles:  # failover aliases to CloudFront need spec.compatibility
-            self.BALANCERS = tuple(each for each in self.BALANCERS if each != "cdn")
         for host in ("www", "api"):
             for member, role in zip(("blue", "green"), self._roles, strict=True):
                 source, balancer = (

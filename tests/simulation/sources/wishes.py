@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from tests.simulation.judge.objects import Document
 from tests.simulation.judge.resolver import EVERYWHERE, FAMILIES, is_within
-from tests.simulation.sources.manifests import MISTYPED, RESOURCES, type_of
+from tests.simulation.sources.manifests import MISTYPED, PRYING, RESOURCES, type_of
 from tests.simulation.world.records import Routing
 
 GRACE = 300
@@ -147,7 +147,8 @@ class Wishes:
         notes = {name.partition("/")[2]: value for name, value in metadata["annotations"].items()}
         routing = tuple((option, read(notes[name])) for name, (option, read) in _OPTIONS.items() if name in notes)
         is_selected = all(_selects(each["spec"], metadata) for each in pipelines)
-        is_mistyped, member = notes.get("target") == MISTYPED, notes.get("set-identifier", "")
+        is_mistyped = notes.get("target") == MISTYPED or notes.get("target-from") == PRYING
+        member = notes.get("set-identifier", "")
         source = document["kind"], metadata["namespace"], metadata["name"]
         hosts, targets = self._names(document, notes)
         for host in dict.fromkeys(hosts):

@@ -176,24 +176,27 @@ def test_a_users_copy_of_an_inherited_record_set_does_not_make_the_original_a_sp
 
 def test_a_failover_member_can_be_an_alias_to_cloudfront() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
-        s.pipeline.apply(compatibility={"level": 1})
         s.teams.apply(WEB, member="main", role="primary")
         s.teams.apply(STANDBY, member="standby", role="secondary", balancer="cdn")
 
 
-def test_a_primary_at_cloudfront_keeps_serving_after_compatibility_is_removed() -> None:
+def test_a_primary_at_cloudfront_joins_its_standby() -> None:
     with SourcesSimulation("route53", pipeline="managed") as s:
         s.teams.apply(STANDBY, member="standby", role="secondary", balancer="elb")
         s.time.wait(60)
-        s.pipeline.apply(compatibility={"level": 1})
         s.teams.apply(WEB, member="main", role="primary", balancer="cdn")
         s.time.wait(60)
-        both = s.answer("www")
-        assert len(both) == 2
-        s.pipeline.apply(compatibility=None)
-        s.machine.kill("sources")
+        assert len(s.answer("www")) == 2
+
+
+@pytest.mark.parametrize("pipeline", ["managed", "cluster", "tenant"])
+def test_a_team_reads_no_hidden_field_of_another_namespace(pipeline: str) -> None:
+    with SourcesSimulation("route53", pipeline=pipeline) as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.teams.apply(WEB, mistyped=True, pries=True)
         s.time.wait(400)
-        assert s.answer("www") == both
+        assert s.answer("www") == ONE
 
 
 def test_a_name_keeps_its_address_while_a_text_keeps_its_cname_out() -> None:

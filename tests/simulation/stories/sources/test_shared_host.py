@@ -6,7 +6,6 @@ from contextlib import contextmanager
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns._compatibility import LATEST_LEVEL
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from tests.simulation.sources.judge import ZoneLog
@@ -31,7 +30,7 @@ def shared(balancer: str = "one", *, protected: bool = False, pause: float = 60)
     s = SourcesSimulation("route53", pipeline="cluster", protected=protected)
     try:
         zones = {"refs": [{"namespace": HOME, "name": DOMAIN}]}
-        s.pipeline.apply(type="dns-api", zones=zones, config=None, compatibility={"level": LATEST_LEVEL})
+        s.pipeline.apply(type="dns-api", zones=zones, config=None)
         s.time.wait(30)
         s.teams.apply(OWNER, balancer=balancer)
         s.time.wait(pause)
