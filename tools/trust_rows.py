@@ -248,16 +248,15 @@ _OF_SOURCE_OBJECTS = (
         _prefix(EXTERNAL_DNS, "provider cluster-provider aws-hosted-zone-id"),
         Writer.TEAM,
         "They choose among the pipelines and Zones that serve the namespace anyway.",
-        "A team can choose the one with the weakest `policy` or `compatibility`.",
+        "A team can choose the one with the weakest `policy`.",
     ),
     TrustRow(
         (SOURCE_OBJECT,),
         Form.ANNOTATION,
         _prefix(EXTERNAL_DNS, "target-from ingress"),
         Writer.TEAM,
-        "At [level 3](sources.md#compatibility), they see only the name and addresses of another namespace's object, "
+        "They see only the name and addresses of another namespace's object, "
         "unless the operator has granted its kind. Secrets are never read.",
-        "Through a pipeline of a lower level, a team reads every field of all Services, Ingresses, routes and nodes.",
     ),
     TrustRow(
         ("Order", "Challenge"),
@@ -275,7 +274,7 @@ _OF_THE_PLATFORM = (
         ("spec",),
         Writer.OWNER,
         _BY_RBAC_OF_ZONES,
-        "If you let a team write DNSProviders, it chooses their `policy` and `compatibility` itself.",
+        "If you let a team write DNSProviders, it chooses their `policy` itself.",
     ),
     TrustRow(
         ("Zone", *PIPELINES),

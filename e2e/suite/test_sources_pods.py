@@ -14,7 +14,7 @@ pytestmark = pytest.mark.usefixtures("sources", "zone")
 def test_a_pod_is_published_with_its_name_and_target(
     cluster: Cluster, applied: Applied, team: str, domain: str
 ) -> None:
-    pipeline = {"type": "aws", "zones": {"refs": [{"name": "zone"}]}, "compatibility": {"level": 2}}
+    pipeline = {"type": "aws", "zones": {"refs": [{"name": "zone"}]}}
     pod = {
         "hostname": "one",
         "containers": [{"name": "db", "image": "none"}],

@@ -129,7 +129,7 @@ def test_failover_from_cloudfront_to_a_load_balancer_is_admitted_and_published(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:
     """AWS forbids to evaluate the health of a CloudFront target."""
-    spec = {"config": {"aws-routing-policies": "true"}, "compatibility": {"level": 1}}
+    spec = {"config": {"aws-routing-policies": "true"}}
     cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", {"spec": spec})
     main = _ingress(team, f"a.{domain}", set_identifier="main", aws_failover="PRIMARY", target=CLOUDFRONT)
     spare = _ingress(team, f"a.{domain}", set_identifier="spare", aws_failover="SECONDARY", target=BALANCER)

@@ -164,7 +164,7 @@ def test_a_team_may_write_only_the_kinds_that_the_table_gives_it(tenant: Reader)
 @pytest.fixture
 def pipeline(cluster: Cluster, zone: Document, team: str) -> Iterator[None]:
     """Publish the team's Ingresses. Another namespace has an Ingress with a secret."""
-    spec = {"type": "dns-api", "compatibility": {"level": 3}, "namespaces": [team]}
+    spec = {"type": "dns-api", "namespaces": [team]}
     spec["zones"] = {"refs": [{"namespace": manifests.PLATFORM, "name": zone["metadata"]["name"]}]}
     made = {"apiVersion": EXTERNAL_DNS, "kind": "ClusterDNSProvider", "metadata": {"name": team}, "spec": spec}
     backend = {"defaultBackend": {"service": {"name": "api", "port": {"number": 80}}}}

@@ -26,6 +26,9 @@ TEAMS = everyday.Teams.name()
 ACTIVE = everyday.Active.name()
 PASSIVE = everyday.Passive.name()
 PUBLISHED = {EVERYDAY_AT_LEVEL_2: everyday.PUBLISHED_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3: everyday.PUBLISHED_AT_LEVEL_3}
+THE_MX = {"cloudflare": ["example"]}
+"""The one change after an upgrade from level 2: the MX that a DNSEndpoint asks for beside the CNAME of the apex."""
+SENT_AT_FIRST = {EVERYDAY_AT_LEVEL_2: THE_MX, EVERYDAY_AT_LEVEL_3: {}}
 
 at_level_2 = pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_2], first=[]))
 at_level_3 = pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_3])
@@ -81,6 +84,7 @@ async def cluster(scene: str, tmp_path: Path) -> AsyncIterator[Cluster]:
         await sources.stop()
 
 
+@at_level_3
 async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster, scene: str) -> None:
     kinds = (RECORD_SETS, *LEDGER_KINDS, CLUSTER_DNS_PROVIDERS)
     specs = cluster.read_specs(*kinds)
@@ -94,9 +98,19 @@ async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sen
     assert all(site.calls.calls["page"] >= 2 for site in cluster.world.sites.values())
     assert cluster.read_specs(*kinds) == specs
     assert cluster.read_verdicts() == verdicts
-    refuses_mx = ("DNSEndpoint/mail", "RecordTypesConflict") in cluster.sources.events()
-    assert refuses_mx is (scene == EVERYDAY_AT_LEVEL_2)
     assert not [plural for _, plural in cluster.world.api.writes() if plural == ZONE_INVENTORIES.plural]
+
+
+@at_level_2
+async def test_a_pipeline_of_level_2_adds_only_the_mx_beside_the_cname(cluster: Cluster) -> None:
+    records = cluster.sources.records()
+    assert everyday.PUBLISHED_AT_LEVEL_2.items() <= records.items()
+
+    await cluster.work_after()
+    await cluster.work_after(timedelta(minutes=21))
+
+    assert cluster.list_sent() == THE_MX
+    assert cluster.sources.records() == records | {"app/@ MX": everyday.PUBLISHED_AT_LEVEL_3["app/@ MX"]}
 
 
 @at_level_2
@@ -108,12 +122,12 @@ async def test_the_wildcard_of_a_certificate_still_follows_its_ingress(cluster: 
     )
     await cluster.work_after()
 
-    assert cluster.list_sent() == {"route53": ["*", "secure"]}
+    assert cluster.list_sent() == THE_MX | {"route53": ["*", "secure"]}
     assert cluster.sources.records()["app/* A"] == ["192.0.2.2"]
 
 
 @at_level_2
-async def test_a_stored_pipeline_still_publishes_the_wildcard_of_a_new_certificate(cluster: Cluster) -> None:
+async def test_a_stored_pipeline_publishes_no_wildcard_of_a_new_certificate(cluster: Cluster) -> None:
     await cluster.work_after()
 
     ingress = everyday.make_secure_ingress("eu.example.com")
@@ -121,8 +135,8 @@ async def test_a_stored_pipeline_still_publishes_the_wildcard_of_a_new_certifica
     cluster.sources.put(INGRESSES, ingress | {"status": balanced("192.0.2.3")})
     await cluster.work_after()
 
-    assert cluster.list_sent() == {"route53": ["*", "secure"]}
-    assert cluster.sources.records()["app/*.eu A"] == ["192.0.2.3"]
+    assert cluster.list_sent() == THE_MX | {"route53": ["secure"]}
+    assert "app/*.eu A" not in cluster.sources.records()
 
 
 @at_level_3
@@ -137,17 +151,17 @@ async def test_a_record_that_was_published_beside_a_strangers_still_takes_edits(
     assert cluster.read_verdicts()[key.name] == ("True/Accepted", everyday.LIVE)
 
 
-async def test_a_waiting_deletion_fills_the_quota_until_its_stored_deadline(cluster: Cluster) -> None:
+async def test_a_waiting_deletion_fills_the_quota_until_its_stored_deadline(cluster: Cluster, scene: str) -> None:
     await cluster.work_after(timedelta(hours=23))
-    assert cluster.world.changes() == {}
+    assert cluster.list_sent() == SENT_AT_FIRST[scene]
 
     await cluster.work_after(timedelta(hours=1))
     await cluster.work_after()
 
-    assert cluster.list_sent() == {TEAMS: [WAITING, "queued"]}
+    assert cluster.list_sent() == SENT_AT_FIRST[scene] | {TEAMS: [WAITING, "queued"]}
 
 
-async def test_records_that_the_release_marked_as_disposable_start_no_hold(cluster: Cluster) -> None:
+async def test_records_that_the_release_marked_as_disposable_start_no_hold(cluster: Cluster, scene: str) -> None:
     site = cluster.world.sites[TEAMS]
     site.settings = replace(site.settings, **GUARD)
     site.start()
@@ -158,20 +172,20 @@ async def test_records_that_the_release_marked_as_disposable_start_no_hold(clust
     await cluster.work_after()
     await cluster.work_after(timedelta(hours=24))
 
-    assert cluster.list_sent() == {TEAMS: [WAITING, *everyday.PREVIEWS]}
+    assert cluster.list_sent() == SENT_AT_FIRST[scene] | {TEAMS: [WAITING, *everyday.PREVIEWS]}
 
 
-async def test_only_the_active_zone_publishes_an_edit(cluster: Cluster) -> None:
+async def test_only_the_active_zone_publishes_an_edit(cluster: Cluster, scene: str) -> None:
     for site in (ACTIVE, PASSIVE):
         await cluster.world.edit(RECORD_SETS, ObjectKey("app", f"{site}-www"), {"spec": {"ttl": 120}})
     await cluster.work_after()
 
-    assert cluster.list_sent() == {ACTIVE: ["www"]}
+    assert cluster.list_sent() == SENT_AT_FIRST[scene] | {ACTIVE: ["www"]}
     assert cluster.world.zone_of(ACTIVE).status.active_passive.role == "Active"
     assert cluster.world.zone_of(PASSIVE).status.active_passive.role == "Passive"
 
 
-async def test_a_stored_inventory_loses_a_record_that_is_adopted(cluster: Cluster) -> None:
+async def test_a_stored_inventory_loses_a_record_that_is_adopted(cluster: Cluster, scene: str) -> None:
     def list_unmanaged() -> list[str]:
         pages = cluster.read_specs(ZONE_INVENTORIES).values()
         return [record["name"] for page in pages for record in page["recordSets"]]
@@ -192,17 +206,4 @@ async def test_a_stored_inventory_loses_a_record_that_is_adopted(cluster: Cluste
     await cluster.work_after()
 
     assert list_unmanaged() == others
-    assert cluster.world.changes() == {}
-
-
-@at_level_2
-async def test_level_3_adds_the_mx_beside_the_cname_and_keeps_the_published_wildcard(cluster: Cluster) -> None:
-    await cluster.work_after()
-
-    for key in cluster.world.api.keys(CLUSTER_DNS_PROVIDERS):
-        await cluster.world.api.merge_patch(CLUSTER_DNS_PROVIDERS, key, {"spec": {"compatibility": {"level": 3}}})
-    await cluster.work_after()
-    await cluster.work_after(timedelta(minutes=21))
-
-    assert cluster.list_sent() == {"cloudflare": ["example"]}
-    assert cluster.sources.records().keys() >= {*everyday.PUBLISHED_AT_LEVEL_2, "app/@ MX"}
+    assert cluster.list_sent() == SENT_AT_FIRST[scene]

@@ -47,8 +47,8 @@ def entries(host: str, values: dict[str, str]) -> Document:
     return {"metadata": {"name": "more", "namespace": "apps"}, "spec": {"endpoints": listed}}
 
 
-def set_level(world: World, level: int) -> None:
-    world.cluster_provider("main", "example-com", compatibility={"level": level})
+def add_pipeline(world: World) -> None:
+    world.cluster_provider("main", "example-com")
 
 
 def list_types(world: World) -> list[str]:
@@ -57,7 +57,7 @@ def list_types(world: World) -> list[str]:
 
 async def test_an_address_stays_until_its_host_name_can_be_published(world: World) -> None:
     name = OneName(world)
-    set_level(world, 3)
+    add_pipeline(world)
     world.put(INGRESSES, ingress("docs.example.com", "192.0.2.40"))
     world.put(DNS_ENDPOINTS, entries("docs.example.com", {"TXT": "verify=1"}))
     await name.run()
@@ -75,7 +75,7 @@ async def test_an_address_stays_until_its_host_name_can_be_published(world: Worl
 
 async def test_an_ipv4_address_stays_while_the_zone_refuses_its_ipv6_replacement(world: World) -> None:
     name = OneName(world, refused={"AAAA"})
-    set_level(world, 3)
+    add_pipeline(world)
     for address in ("192.0.2.40", "2001:db8::40"):
         world.put(INGRESSES, ingress("docs.example.com", address))
         await name.run()
@@ -86,32 +86,21 @@ async def test_an_ipv4_address_stays_while_the_zone_refuses_its_ipv6_replacement
     assert (name.answers, name.gaps) == ({"AAAA": ["2001:db8::40"]}, 0)
 
 
-@pytest.mark.parametrize(("is_mail_first", "at_level_2"), [(True, ["MX", "TXT"]), (False, ["CNAME"])])
-async def test_at_cloudflare_level_3_publishes_an_apex_beside_its_mail(
-    world: World, *, is_mail_first: bool, at_level_2: list[str]
-) -> None:
+@pytest.mark.parametrize("is_mail_first", [True, False])
+async def test_at_cloudflare_an_apex_is_published_beside_its_mail(world: World, *, is_mail_first: bool) -> None:
     world.zone("example.com", provider=CLOUDFLARE_PROVIDER)
-    set_level(world, 2)
+    add_pipeline(world)
     objects = [(INGRESSES, ingress("example.com", TUNNEL)), (DNS_ENDPOINTS, entries("example.com", MAIL))]
     for kind, document in reversed(objects) if is_mail_first else objects:
         world.put(kind, document)
         await world.settle()
-    assert list_types(world) == at_level_2
-    assert "spec.compatibility.level: 3" in world.notes()
-
-    set_level(world, 3)
-    await world.settle()
-    assert list_types(world) == ["CNAME", "MX", "TXT"]
-
-    set_level(world, 2)
-    await world.settle()
     assert list_types(world) == ["CNAME", "MX", "TXT"]
 
 
 @pytest.mark.parametrize(("proxied", "types"), [("true", ["CNAME", "TXT"]), ("false", ["A", "TXT"])])
 async def test_below_the_apex_only_a_proxied_cname_joins_a_text(world: World, proxied: str, types: list[str]) -> None:
     world.zone("example.com", provider=CLOUDFLARE_PROVIDER)
-    world.cluster_provider("main", "example-com", compatibility={"level": 3}, config={"cloudflare-proxied": proxied})
+    world.cluster_provider("main", "example-com", config={"cloudflare-proxied": proxied})
     world.put(DNS_ENDPOINTS, entries("docs.example.com", {"TXT": "verify=1"}))
     for target in ("192.0.2.40", TUNNEL):
         world.put(INGRESSES, ingress("docs.example.com", target))
@@ -120,8 +109,8 @@ async def test_below_the_apex_only_a_proxied_cname_joins_a_text(world: World, pr
     assert list_types(world) == types
 
 
-async def test_at_level_3_only_a_rule_starts_a_wildcard(world: World) -> None:
-    set_level(world, 3)
+async def test_only_a_rule_starts_a_wildcard(world: World) -> None:
+    add_pipeline(world)
     world.put(INGRESSES, ingress("blog.example.com", "192.0.2.40", tls="*.example.com"))
     await world.settle(11)
     assert list(world.records()) == ["apps/blog A"]
@@ -132,25 +121,24 @@ async def test_at_level_3_only_a_rule_starts_a_wildcard(world: World) -> None:
     assert list(world.records()) == ["apps/* A"]
 
 
-async def test_a_published_wildcard_of_a_certificate_follows_its_ingress_at_level_3(world: World) -> None:
-    set_level(world, 2)
-    world.put(INGRESSES, ingress("blog.example.com", "192.0.2.40", tls="*.example.com"))
+async def test_a_published_wildcard_of_a_certificate_follows_its_ingress(world: World) -> None:
+    add_pipeline(world)
+    world.put(INGRESSES, ingress("*.example.com", "192.0.2.40"))
     await world.settle()
 
-    set_level(world, 3)
     world.put(INGRESSES, ingress("blog.example.com", "lb.cloud.example", tls="*.example.com"))
     await world.settle()
 
     assert world.records() == {"apps/* CNAME": ["lb.cloud.example"], "apps/blog CNAME": ["lb.cloud.example"]}
 
 
-async def test_level_3_ends_the_refused_request_of_a_certificate(world: World) -> None:
-    set_level(world, 2)
-    world.put(INGRESSES, ingress("elsewhere.example.net", "192.0.2.40", tls="*.example.com"))
+async def test_a_refused_wildcard_ends_once_only_the_certificate_has_it(world: World) -> None:
+    add_pipeline(world)
+    world.put(INGRESSES, ingress("*.example.com", "192.0.2.40"))
     await OneName(world, refused={"A"}).run()
     assert list(world.records()) == ["apps/* A"]
 
-    set_level(world, 3)
+    world.put(INGRESSES, ingress("elsewhere.example.net", "192.0.2.40", tls="*.example.com"))
     await world.settle()
 
     assert world.api.keys(RECORD_SETS) == []
@@ -159,7 +147,7 @@ async def test_level_3_ends_the_refused_request_of_a_certificate(world: World) -
 @pytest.mark.parametrize("has_other_pipeline", [False, True])
 async def test_a_name_in_a_zone_without_a_pipeline_gets_an_event(world: World, *, has_other_pipeline: bool) -> None:
     if has_other_pipeline:
-        set_level(world, 3)
+        add_pipeline(world)
     world.put(INGRESSES, ingress("web.example.org", "192.0.2.40"))
     await world.settle(11)
     assert world.events() == []
@@ -175,7 +163,7 @@ async def test_a_name_in_a_zone_without_a_pipeline_gets_an_event(world: World, *
 async def test_a_gateway_is_told_that_its_hostname_publishes_nothing(
     world: World, route_host: str, *, is_reported: bool
 ) -> None:
-    set_level(world, 3)
+    add_pipeline(world)
     world.put(GATEWAYS, gateway(annotations={PREFIX + "hostname": "edge.example.com"}))
     world.put(HTTP_ROUTES, http_route(hosts=(route_host,)))
 

@@ -535,20 +535,13 @@ spec:
                         <= duration('168h')
                 type: object
               compatibility:
-                description: Follows ExternalDNS in more cases, which can add names and change answers. Set it in
-                  new pipelines.
+                description: Which addresses of nodes are published for Services.
                 properties:
                   level:
-                    description: '1: reads pods, and more properties, names and aliases. 2: also adjusts options
-                      that Cloudflare refuses.
-
-                      3: also publishes a CNAME beside other records where the provider allows it, and no new wildcard
-                      of `spec.tls`.
-
-                      It also hides all but the name and addresses of other namespaces'' objects from `target-from`.'
                     maximum: 3
                     minimum: 1
                     type: integer
+                    description: Has no effect. Stored pipelines and manifests may still have it.
                     format: int32
                   exposeInternalIPv6:
                     type: boolean
@@ -557,8 +550,6 @@ spec:
                   excludeUnschedulable:
                     type: boolean
                     description: 'False: NodePort Services also publish cordoned nodes. The default is true.'
-                required:
-                - level
                 type: object
               activePassive:
                 description: The spec.activePassive of the Zones that the controller makes. Not with spec.zones.

@@ -6,7 +6,6 @@ metadata:
   name: prod
 spec:
   type: aws
-  compatibility: {level: 3}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::111122223333:role/external-dns
@@ -24,7 +23,6 @@ metadata:
   name: internal
 spec:
   type: aws
-  compatibility: {level: 3}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::444455556666:role/external-dns
@@ -42,7 +40,6 @@ metadata:
   name: staging
 spec:
   type: aws
-  compatibility: {level: 3}
   protection: {}
   config:
     aws-assume-role: arn:aws:iam::777788889999:role/external-dns

@@ -23,7 +23,6 @@ metadata:
   name: shop
 spec:
   type: dns-api
-  compatibility: {level: 3}
   zones:
     refs:
       - {namespace: dns-platform, name: shop}

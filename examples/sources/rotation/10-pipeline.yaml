@@ -6,7 +6,6 @@ metadata:
   name: own-account
 spec:
   type: aws
-  compatibility: {level: 3}
   protection: {}
   config:
     aws-account-id: "222233334444"

@@ -6,7 +6,6 @@ metadata:
   name: outside
 spec:
   type: dns-api
-  compatibility: {level: 3}
   zones:
     refs:
       - {namespace: dns-platform, name: corp-outside}
@@ -22,7 +21,6 @@ metadata:
   name: inside
 spec:
   type: rfc2136
-  compatibility: {level: 3}
   zones:
     refs:
       - {namespace: dns-platform, name: corp-inside}

@@ -7,7 +7,6 @@ metadata:
   name: ours
 spec:
   type: dns-api
-  compatibility: {level: 3}
   zones:
     refs:
       - {namespace: dns-platform, name: team-a}

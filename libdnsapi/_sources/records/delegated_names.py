@@ -51,7 +51,7 @@ def _sends_on(parent: ZonePlacement, child: ZonePlacement) -> bool:
 
 
 def _summarise(requests: Sequence[SourceEndpoint]) -> set[tuple[object, ...]]:
-    """Return who asks for what. Pipelines of different levels read one object as different endpoints."""
+    """Return who asks for what. Pipelines with other options for nodes read one object as different endpoints."""
     return {(request.source, request.type, frozenset(request.values)) for request in requests}
 
 

@@ -16,13 +16,13 @@ from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi._sources.records.succession import Succession
 from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
+from libdnsapi.dns.exclusions import dns_excludes
 
 
 def find_objects_without_replacement(old: RecordSet, wanted: WantedIndex, succession: Succession) -> set[SourceKey]:
     """Return the objects for which a RecordSet must stay, although none asks for it any more."""
     # The name gets a new address, and the old record must not keep that out.
-    if any(new.type in TARGET_TYPES and _is_blocked_by(new, old) for new in wanted.list_competing(old)):
+    if any(new.type in TARGET_TYPES and new.competes_with(old) for new in wanted.list_competing(old)):
         return set()
 
     waiting = set()
@@ -33,11 +33,6 @@ def find_objects_without_replacement(old: RecordSet, wanted: WantedIndex, succes
         if not any(_can_follow(new, old, succession) for new in replacements):
             waiting.add(source)
     return waiting
-
-
-def _is_blocked_by(new: DesiredRecordSet, old: RecordSet) -> bool:
-    """Only the provider's rule counts here. A pair that was published together stays if the level is lowered."""
-    return new.competes_with(old) and not allows_beside_cname(old.spec.provider.name, new.type, old.spec.type)
 
 
 def _find_replacements(

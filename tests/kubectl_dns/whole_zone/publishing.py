@@ -10,7 +10,6 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.externaldns._compatibility import LATEST_LEVEL
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
@@ -24,7 +23,7 @@ from tests.simulation.world.process import Process
 from tests.sources_controller.world import INGRESSES, PREFIX
 
 SETTINGS = SourcesSettings(_cli_parse_args=[], source=("ingress", "service"))
-PIPELINE = {"type": "dns-api", "zones": {"refs": [ZONE._asdict()]}, "compatibility": {"level": LATEST_LEVEL}}
+PIPELINE = {"type": "dns-api", "zones": {"refs": [ZONE._asdict()]}}
 
 
 class Publishing(Running):

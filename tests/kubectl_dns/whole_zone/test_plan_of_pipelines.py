@@ -1,7 +1,7 @@
 """A plan says what a new, changed or deleted pipeline does to the cluster's objects. The controllers then do it."""
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
@@ -18,7 +18,7 @@ from tests.kubectl_dns.connection.rights import ADMIN, Right
 from tests.kubectl_dns.whole_zone.pipeline_preview import DOMAIN, BeforeFirstApply
 from tests.kubectl_dns.whole_zone.publishing import PIPELINE, Publishing, ingress
 from tests.kubectl_dns.whole_zone.running import NEW, OLD, ZONE, read_json, record_set, stranger
-from tests.sources_controller.world import INGRESSES, PREFIX, SERVICES
+from tests.sources_controller.world import INGRESSES
 
 Publish = Callable[..., Publishing]
 Records = dict[tuple[str, str], tuple[int, list[str]]]
@@ -166,35 +166,6 @@ def test_the_end_of_a_preview_lists_new_records(publish: Publish) -> None:
     running.put(ingress("team-a", "shop", OLD))
 
     assert plan_and_edit(running, preview=False) == {"shop": "create"}
-
-
-def make_borrowers() -> Iterator[Document]:
-    """Yield Ingresses whose templates read fields that level 3 hides."""
-    first_address = "{{ (index .status.loadBalancer.ingress 0).ip }}"
-    templates = {
-        "iftype": '{{ if eq .spec.type "LoadBalancer" }}' + first_address + "{{ else }}{{ .spec.clusterIP }}{{ end }}",
-        "with": '{{ with index .spec "loadBalancerIP" }}{{ . }}{{ else }}192.0.2.99{{ end }}',
-        "field": "{{ .spec.loadBalancerIP }}",
-        "address": first_address,
-    }
-    for name, template in templates.items():
-        document = ingress("team-a", name)
-        document["metadata"]["annotations"] = {f"{PREFIX}target-from": f"services/team-b/lb#{template}"}
-        yield document
-
-
-def test_another_level_lists_what_templates_lose(publish: Publish) -> None:
-    running = publish(protection={})
-    service = {
-        "metadata": {"namespace": "team-b", "name": "lb"},
-        "spec": {"type": "LoadBalancer", "loadBalancerIP": "192.0.2.50", "ports": [{"port": 80}]},
-        "status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.50"}]}},
-    }
-    running.api.seed(SERVICES, service)
-    running.start_sources(compatibility={"level": 2})
-    running.put(*make_borrowers())
-
-    assert plan_and_edit(running, compatibility={"level": 3}) == {"iftype": "delete", "with": "change", "field": "none"}
 
 
 def test_a_deleted_pipeline_leaves_its_records(published: Publishing, tmp_path: Path) -> None:

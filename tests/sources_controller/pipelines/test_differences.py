@@ -14,7 +14,7 @@ from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from tests.libdnsapi._sources.kinds.service.pods import members
+from tests.libdnsapi._sources.kinds.service.pods import PODS, members
 from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, OLDER, POLICIES, node
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
@@ -35,6 +35,7 @@ Objects = list[tuple[ResourceType, Document]]
 NEW, CHANGED, LEFT = Result.CREATED, Result.OVERWRITTEN, Result.UNMANAGED
 HEADLESS, NODE_PORT = {"clusterIP": "None"}, {"type": "NodePort", "clusterIP": "10.0.0.1"}
 NODE = (NODES, node("one", "10.0.0.9", "fd00::1", external="192.0.2.1"))
+POD = (PODS, {"metadata": {"namespace": "apps", "name": "db-0"}, "spec": {"nodeName": "one"}})
 WILDCARD = gateway()["spec"]["listeners"][0] | {"hostname": "*.example.com"}
 SOLVER = service(named())
 SOLVER["metadata"]["labels"] = {"acme.cert-manager.io/http01-solver": "true"}
@@ -56,17 +57,6 @@ def route(*hosts: str, **annotations: str) -> Objects:
 
 
 CASES: list[tuple[str, Objects, str, Result]] = [
-    ("pod-records", [*svc(HEADLESS), (ENDPOINT_SLICES, members())], "db-0.a A", LEFT),
-    ("unusual-names", crd(dnsName="a_b.example.com"), "a_b A", LEFT),
-    ("unusual-names", crd(dnsName="_b.example.com"), "_b A", LEFT),
-    ("unusual-names", svc(target="a_b.example.net"), "a CNAME", LEFT),
-    (
-        "property-prefix",
-        crd(providerSpecific=[{"name": PREFIX + "cloudflare-proxied", "value": "false"}]),
-        "a A",
-        CHANGED,
-    ),
-    ("unusual-aliases", svc(set_identifier="p", aws_failover="primary", target=CLOUDFRONT), "a A", LEFT),
     ("either-prefix", [(SERVICES, service({OLDER + "hostname": "a.example.com"}))], "a A", NEW),
     ("mixed-prefixes", svc(**{OLDER + "target": "lb.example.net"}), "a A", LEFT),
     ("shared-name", svc() + route("a.example.com"), "a A", CHANGED),
@@ -75,7 +65,12 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("alias-false", svc(target=ELB, alias="false"), "a A", LEFT),
     ("alias-to-address", svc(alias="true"), "a A", NEW),
     ("cloudfront-health", svc(target=CLOUDFRONT), "a A", CHANGED),
-    ("host-ip-families", [*svc(HEADLESS, endpoints_type="HostIP"), (ENDPOINT_SLICES, members()), NODE], "a AAAA", NEW),
+    (
+        "host-ip-families",
+        [*svc(HEADLESS, endpoints_type="HostIP"), (ENDPOINT_SLICES, members()), POD, NODE],
+        "a AAAA",
+        NEW,
+    ),
     ("cluster-ip-families", svc({"clusterIPs": ["10.0.0.1", "fd00::1"]}, **INTERNAL), "b AAAA", NEW),
     ("endpoints-without-pods", [*svc(HEADLESS), (ENDPOINT_SLICES, members(kind=""))], "a A", NEW),
     ("node-port-srv", [*svc(NODE_PORT), NODE], "_svc._tcp.a SRV", LEFT),
@@ -90,7 +85,6 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("unusable-targets", svc(target="a.example.com"), "a CNAME", LEFT),
     ("unusable-targets", [(SERVICES, service(named(), {"hostname": "x.svc.cluster.local"}))], "a CNAME", LEFT),
     ("invalid-values", svc(HEADLESS, endpoints_type="Node"), "a A", LEFT),
-    ("short-booleans", svc(cloudflare_proxied="0"), "a A", CHANGED),
     ("final-dots", crd("NS", "ns.example.net."), "a NS", NEW),
     ("geoproximity", svc(set_identifier="p", aws_geoproximity_region="us-east-1"), "a A", LEFT),
     ("mixed-prefixes", svc(**{OLDER + "controller": "other"}), "a A", LEFT),
@@ -160,7 +154,9 @@ async def test_a_name_that_is_refused_has_its_object_and_the_reason_of_its_event
 
 
 async def test_the_notes_of_a_preview_go_at_the_switch(world: World) -> None:
-    await previewed(world, svc(hostname="a.example.com,a_b.example.com", alias="true"), "a A", NEW)
+    await previewed(
+        world, svc(hostname="a.example.com,example.com", target="lb.example.net", alias="true"), "a CNAME", NEW
+    )
     assert pipeline(world)["status"]["omitted"]
 
     world.cluster_provider("main", "example-com")

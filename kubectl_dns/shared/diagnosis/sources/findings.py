@@ -15,7 +15,6 @@ _FOR_THE_OPERATOR = {
     "FQDNTemplateFailed",
     "LeftOutByFilter",
     "ListenerSetsNotRead",
-    "NeedsCompatibility",
     "NoPipeline",
     "NotSelected",
     "NotUpdatedInPreview",

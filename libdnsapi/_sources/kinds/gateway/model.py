@@ -13,7 +13,7 @@ HTTP_ROUTE, GRPC_ROUTE, TLS_ROUTE, TCP_ROUTE, UDP_ROUTE = "HTTPRoute", "GRPCRout
 PROTOCOLS = {
     GRPC_ROUTE: frozenset({"HTTP", "HTTPS"}),
     HTTP_ROUTE: frozenset({"HTTP", "HTTPS"}),
-    TCP_ROUTE: frozenset({"TCP"}),
+    TCP_ROUTE: frozenset({"TCP", "TLS"}),  # a TLS listener can terminate TLS for it
     TLS_ROUTE: frozenset({"TLS"}),
     UDP_ROUTE: frozenset({"UDP"}),
 }

@@ -215,11 +215,11 @@ def test_the_manual_names_the_field_for_an_account_that_a_second_call_cannot_add
     assert "--cloudflare-account-id" in init(CLOUDFLARE).err
 
 
-def test_the_pipeline_is_compatible_and_reads_the_kinds_that_the_chart_enables() -> None:
+def test_the_pipeline_reads_the_kinds_that_the_chart_enables() -> None:
     spec = printed(f"{AWS} --pipeline")["ClusterDNSProvider"]["spec"]
     chart = yaml.safe_load((ROOT / "charts/dnsapi/charts/sources/values.yaml").read_text())
 
-    assert (spec["type"], spec["compatibility"]) == ("dns-api", {"level": 3})
+    assert (spec["type"], spec.get("compatibility")) == ("dns-api", None)
     assert {*spec["sources"]} == {*chart["settings"]["source"], "crd"}
 
 

@@ -154,7 +154,7 @@ RULES = [
         "records": [{"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}],
     }
 ]
-MAIN, AT_LEVEL_1 = pipeline(), pipeline(compatibility={"level": 1})
+MAIN = pipeline()
 ROUTING = {"aws-routing-policies": "true"}
 EARLIER = ingress(HOST, OTHER_ADDRESS)
 FOR_MAIN = ingress(HOST, **{"cluster-provider": "main"})
@@ -242,15 +242,6 @@ OF_PIPELINES = {
         "Correct the id",
         [ingress(HOST, **{"aws-hosted-zone-id": "Z000000000001"})],
     ),
-    "a pod's target needs a level": Story(
-        "NeedsCompatibility",
-        [pod(target=OTHER_ADDRESS), endpoint_slice(is_ready=True), HEADLESS],
-        "spec.compatibility.level: 1",
-        [AT_LEVEL_1],
-        "service",
-        OTHER_ADDRESS,
-        is_problem=False,
-    ),
     "the pipeline selects another class": Story(
         "NotSelected",
         [pipeline(ingressClassNames=["public"]), changed(APP, "spec.ingressClassName", "nginx")],
@@ -317,7 +308,7 @@ OF_THE_CLUSTER = {
     ),
     "the sources may not list pods": Story(
         "PodsNotRead",
-        [*forbid(PODS), AT_LEVEL_1, pod(), endpoint_slice(is_ready=True), HEADLESS],
+        [*forbid(PODS), pod(), endpoint_slice(is_ready=True), HEADLESS],
         "list and watch pods",
         [end_refusals],
         "service",

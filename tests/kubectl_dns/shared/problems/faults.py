@@ -15,7 +15,6 @@ from tests.kubectl_dns.shared.problems.installation import (
     route,
     service,
 )
-from tests.kubectl_dns.shared.problems.other_zones import AtCloudflare
 from tests.kubectl_dns.whole_zone.running import ZONE
 from tests.sources_controller.world import PREFIX
 
@@ -113,26 +112,10 @@ COMMON = {
         [ingress(HOST, "new.example.net", target=CDN)],
         (CDN,),
     ),
-    "Cloudflare allows a text beside a CNAME": Fault(
-        "RecordTypesConflict",
-        [named(PROXIED_TO_CDN, "other"), TEXT],
-        "spec.compatibility.level: 3",
-        [pipeline(compatibility={"level": 3})],
-        ('"verify"', CDN),
-        at=AtCloudflare,
-    ),
 }
 
 
 RARE = {
-    "Cloudflare allows a CNAME beside a text": Fault(
-        "RecordTypesConflict",
-        [TEXT, PROXIED_TO_CDN],
-        "spec.compatibility.level: 3",
-        [pipeline(compatibility={"level": 3})],
-        ('"verify"', CDN),
-        at=AtCloudflare,
-    ),
     "a CNAME beside a text gets an address": Fault(
         "RecordTypesConflict", [TEXT, ingress(HOST, CDN)], "give an IP address", [ingress(HOST, CDN, target=ADDRESS)]
     ),

@@ -175,9 +175,8 @@ def test_an_unmanaged_record_with_the_same_value_is_no_problem_for_who_can_see_i
         assert explain("ingress/app", f"--name-server={server}").status == 0
 
 
-@pytest.mark.parametrize("level", [2, 3])
-def test_a_wildcard_of_a_certificate_is_no_alarm(level: int, cluster: Installation) -> None:
-    cluster.add_pipeline(compatibility={"level": level})
+def test_a_wildcard_of_a_certificate_is_no_alarm(cluster: Installation) -> None:
+    cluster.add_pipeline()
     cluster.put(ingress(HOST, tls="*.example.com"))
 
     for cluster.tenant in ("", TEAM):

@@ -48,7 +48,6 @@ TOLD_AS = {
 NOT_REPEATED = {
     "KeptForSuccessor": "It ends with the grace time.",
     "LeftOutByFilter": "The operator has chosen that the sources do not read this.",
-    "NeedsCompatibility": "The name is published.",
 }
 WITHOUT_HOST = {
     "AddressesNotRead": "The sources cannot evaluate the object, so they know only the hosts that it has published.",

@@ -106,7 +106,7 @@ def test_the_earlier_address_answers_after_the_step_of_undo(install: Callable[..
 def test_a_wildcard_of_a_certificate_answers_once_a_rule_has_it(install: Callable[..., Installation]) -> None:
     cluster = install()
     cluster.run_sources(["ingress"])
-    cluster.put(pipeline(compatibility={"level": 3}), WITH_WILDCARD)
+    cluster.put(pipeline(), WITH_WILDCARD)
     assert cluster.answer(WILDCARD) == []
     assert "If you want its record, add it to spec.rules." in explain(WILDCARD).out
 

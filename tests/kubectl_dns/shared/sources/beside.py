@@ -8,7 +8,6 @@ from kubectl_dns.client.cluster import Document
 from libdnsapi._sources.kinds.table import KINDS as SOURCE_FLAGS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns._compatibility import LATEST_LEVEL
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey, ResourceType
@@ -36,7 +35,7 @@ SERVED = (
     *(*CUSTOM, kinds.GATEWAYS, kinds.INGRESSES, kinds.SERVICES, NAMESPACES),
     *(ZONES, GRANTS, RECORD_SETS, DNS_PROVIDERS, CLUSTER_DNS_PROVIDERS),
 )
-AS_INIT_WRITES = {"rdataTypes": ["SRV", "PTR", "TLSA"], "compatibility": {"level": LATEST_LEVEL}}
+AS_INIT_WRITES = {"rdataTypes": ["SRV", "PTR", "TLSA"]}
 TARGET = {"target": "192.0.2.1"}
 
 

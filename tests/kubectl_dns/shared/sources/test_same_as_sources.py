@@ -123,7 +123,7 @@ def test_every_kind_is_generated() -> None:
 
 PIPELINES = (
     {},
-    {"compatibility": None, "rdataTypes": []},
+    {"rdataTypes": []},
     {"defaults": {"ttl": 120}, "config": {"aws-routing-policies": "true"}},
     {"policy": "upsert-only"},
 )

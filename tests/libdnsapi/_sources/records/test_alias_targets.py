@@ -83,7 +83,7 @@ WITHIN = [
     ("kubernetes-sigs/external-dns#1175", "www", "lb.example.com", {}, {"CNAME"}, []),
     ("kubernetes-sigs/external-dns#1175", "www", "x.in.example.com", {"alias": True}, {"CNAME"}, ["AliasZoneUnknown"]),
     ("kubernetes-sigs/external-dns#1175", "www", "notexample.com", {"alias": True}, {"CNAME"}, ["AliasZoneUnknown"]),
-    ("kubernetes-sigs/external-dns#5649", "www", "_x.example.com", {"alias": True}, {"CNAME"}, ["AliasZoneUnknown"]),
+    ("kubernetes-sigs/external-dns#5649", "www", "_x.example.com", {"alias": True}, {"A"}, []),
     (
         "kubernetes-sigs/external-dns#5815",
         "www",

@@ -165,7 +165,7 @@ def test_the_health_of_a_target_is_evaluated_as_the_object_then_the_pipeline_say
 
 @pytest.mark.spec("SRC-EP-028")
 def test_a_name_that_the_api_would_refuse_is_told() -> None:
-    assert merged(endpoint("A", "192.0.2.1"), name="_x") == ({}, ["InvalidRecord"])
+    assert merged(endpoint("A", "192.0.2.1"), name="0/26") == ({}, ["InvalidRecord"])
     assert set(merged(endpoint("CNAME", "_x2.acm-validations.example"), name="_x1")[0]) == {"CNAME"}
     assert set(merged(endpoint("TXT", "x"), name="_acme-challenge")[0]) == {"TXT"}
 

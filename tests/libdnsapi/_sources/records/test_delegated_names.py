@@ -61,7 +61,7 @@ async def test_a_public_and_a_private_zone_both_get_the_name(world: World) -> No
 @pytest.mark.parametrize(
     ("parent", "zones"),
     [
-        ({"compatibility": {"level": 3}}, [CHILD]),
+        ({"compatibility": {"exposeInternalIPv6": True}}, [CHILD]),
         ({"defaults": {"targets": ["192.0.2.99"], "forceTargets": True}}, BOTH),
     ],
 )

@@ -145,16 +145,16 @@ def test_the_reason_decides_result_and_exit_status(world: World, reason: str, re
     assert LIST not in world.annotations
 
 
-def test_a_name_that_needs_a_field_has_its_object_and_that_field(world: World) -> None:
+def test_an_omitted_name_has_its_object_and_the_remedy(world: World) -> None:
     world.markers |= OLD
     world.pipeline["status"]["omitted"] = [
-        {"name": "old.example.com", "source": "DNSEndpoint/app/old", "cause": "unusual-names"}
+        {"name": "old.example.com", "source": "DNSEndpoint/app/old", "cause": "invalid-values"}
     ]
     ended = migrate("status")
 
-    assert "for DNSEndpoint/app/old. It stays as it is. (possible cause: unusual-names)" in ended.out
-    assert "spec.compatibility.level: 1" in ended.err
-    assert json.loads(migrate("status", "-o=json").out)["items"][0]["differences"] == ["unusual-names"]
+    assert "for DNSEndpoint/app/old. It stays as it is. (possible cause: invalid-values)" in ended.out
+    assert "Correct or remove the value" in ended.err
+    assert json.loads(migrate("status", "-o=json").out)["items"][0]["differences"] == ["invalid-values"]
 
 
 def test_the_list_has_differences_unmanaged_records_and_the_next_step(world: World) -> None:

@@ -21,7 +21,7 @@ def endpoint(*entries: object) -> Document:
 
 async def started(world: World, *entries: object) -> None:
     world.install(DNS_ENDPOINTS)
-    world.cluster_provider("main", "example-com", rdataTypes=["SRV"], compatibility={"level": 2})
+    world.cluster_provider("main", "example-com", rdataTypes=["SRV"])
     world.put(DNS_ENDPOINTS, endpoint(*entries))
     await world.start()
 

@@ -161,7 +161,7 @@ TARGET_REPORTS: list[tuple[str, Puts, dict[str, list[str]], set[str]]] = [
     ("linode/linode-cloud-controller-manager#358", [(SERVICES, service(named(),
         {"hostname": "192-0-2-7.ip.example.net", "ip": "192.0.2.7"}))], {"apps/a A": ["192.0.2.7"]}, set()),
     (f"{ED}#3599", [(SERVICES, service({"hostname": "my_app.example.com"})), (SERVICES, other(service(named())))],
-        {"apps/a A": ["192.0.2.7"]}, {"InvalidHostname"}),
+        {"apps/a A": ["192.0.2.7"], "apps/my_app A": ["192.0.2.7"]}, set()),
     (f"{ED}#1872", [(INGRESSES, ingress("foo", "a.example.com", ttl="60"))], {"apps/a A": ["192.0.2.7"]},
         {"NoPipeline"}),
     (f"{ED}#6192", [(INGRESSES, ingress("a.example.com", hostname="b.example.com")),
