@@ -9,7 +9,7 @@ from core_controller.payloads import Payloads
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
 from core_controller.zoneunit.gather_followers import add_leader, add_originals, find_unaddressed_servers
-from core_controller.zoneunit.indexes.acme_copies import repeats_own_wildcard
+from core_controller.zoneunit.indexes.acme_copies import compare_with_wildcard
 from core_controller.zoneunit.indexes.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
 from core_controller.zoneunit.indexes.delegations import find_serving_partners, parent_claims, parent_zones, same_domain
 from core_controller.zoneunit.indexes.entries import LedgerEntries
@@ -262,7 +262,7 @@ class CoreGatherer:
             namespace_deleted_at=namespace.metadata.deletion_timestamp if namespace is not None else None,
             child=self._child(claim, zone),
             has_lost_zone=view is not None and view.has_lost_zone(claim),
-            repeats_own_wildcard=view is not None and repeats_own_wildcard(claim, view),
+            wildcard_copy=None if view is None else compare_with_wildcard(claim, view),
             has_wrong_ds=view is not None and view.has_wrong_ds(claim),
             is_disposable=None if zone is None or labels is None else is_disposable(zone, claim.key.namespace, labels),
             comes_back=claim.key.namespace in waiting_namespaces,

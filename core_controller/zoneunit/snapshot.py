@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import Enum, IntEnum
+from enum import Enum, IntEnum, auto
 from functools import cached_property
 from typing import NamedTuple
 
@@ -26,6 +26,13 @@ from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.visibility import Visibility
+
+
+class WildcardCopy(Enum):
+    """How the content of a wildcard's copy compares with the wildcard's."""
+
+    EQUAL = auto()
+    DIFFERENT = auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,8 +139,8 @@ class ClaimFacts:
     is_disposable: bool | None = None
     """Whether its namespace is disposable now, or for a copy its original. None if that or the Zone is missing."""
     namespace_deleted_at: datetime | None = None
-    repeats_own_wildcard: bool = False
-    """The claim has the label of a wildcard's copy, and is one."""
+    wildcard_copy: WildcardCopy | None = None
+    """None unless the claim has the label of a wildcard's copy, and a wildcard that it may copy."""
 
     @property
     def own_places(self) -> tuple[PlacedItem, ...]:

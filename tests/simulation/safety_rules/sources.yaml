@@ -182,3 +182,9 @@
   new: 'False'
   provider: challenges-wildcard
   story: test_copies_stay_where_they_are_when_the_rules_change
+- rule: A new copy of a wildcard waits until it has the wildcard's content
+  function: core.plan.ownership.acme_copies:copy_verdict
+  old: facts.wildcard_copy is WildcardCopy.DIFFERENT
+  new: 'False'
+  provider: challenges-wildcard
+  story: test_an_edit_of_the_wildcard_while_its_copies_are_created_leaves_no_gap

@@ -5,7 +5,7 @@ from typing import Any
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values
-from core_controller.zoneunit.snapshot import ClaimFacts
+from core_controller.zoneunit.snapshot import ClaimFacts, WildcardCopy
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
@@ -75,7 +75,7 @@ def _has_only_had_tokens(facts: ClaimFacts, wanted: RecordSetItem) -> bool:
     has_tokens = spec.txt is not None and is_token_set(labels, spec.txt.values)
     # A copy follows its wildcard a moment later, and outlives it. So it is compared only when its content is new.
     is_unchanged = any(place.item and has_same_content(place.item, wanted) for place in facts.own_places)
-    is_copy = facts.repeats_own_wildcard or (is_wildcard_copy(labels) and is_unchanged)
+    is_copy = facts.wildcard_copy is WildcardCopy.EQUAL or (is_wildcard_copy(labels) and is_unchanged)
     if spec.adoption is not None or not (has_tokens or is_copy):
         return False
     return all(place.item and place.item.acme_tokens for place in facts.own_places)

@@ -87,7 +87,7 @@ NEWCOMER_CHECKS: tuple[Callable[[NameState, ClaimFacts], Verdict | None], ...] =
     _check_acceptance,
     # It keeps the Provider's rules, even if it was stored while no webhook ran.
     _check_provider_rules,
-    # The copy of a wildcard takes the place of no other record.
+    # The copy of a wildcard has its content, and takes the place of no other record.
     copy_verdict,
     # A follower's override removes no record that it cannot replace.
     removal_verdict,

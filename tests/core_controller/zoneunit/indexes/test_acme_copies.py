@@ -36,7 +36,6 @@ async def add_labelled(world: World, name: str, team: str = "a", **spec: object)
     [
         ("shop.apps", "a", {}, True),
         ("*.x.shop.apps", "a", {}, True),
-        ("shop.apps", "a", OTHER_ADDRESS, False),
         ("shop", "a", {}, False),
         ("shop.apps", "b", {}, False),
     ],
@@ -47,6 +46,12 @@ async def test_a_copy_repeats_its_namespaces_wildcard(
     key = await add_labelled(full, name, team, **spec)
 
     assert words(full, key) == (PROGRAMMED if passes else REFUSED)
+
+
+async def test_a_new_copy_with_other_content_than_its_wildcard_waits(full: World) -> None:
+    copy = await add_labelled(full, "shop.apps", **OTHER_ADDRESS)
+
+    assert words(full, copy)["Accepted"] == ("Unknown", "Reconciling")
 
 
 async def test_a_copy_may_follow_its_wildcard_late_but_may_not_go_its_own_way(full: World) -> None:

@@ -126,6 +126,16 @@ def test_a_copy_needs_only_the_permission_of_its_wildcard(provider: str) -> None
         assert {one.key.name for one in s.world.zone.records.values() if "shop" in one.key.name} == set()
 
 
+def test_an_edit_of_the_wildcard_while_its_copies_are_created_leaves_no_gap() -> None:
+    with ChallengeSimulation("route53", teams=TEAMS, protected=True) as s:
+        s.wildcard.create("team-a", "A")
+        s.cert_manager.begin("team-a/c0", TOKEN)
+        s.time.wait(0.03)
+        s.wildcard.edit(2)
+        s.time.wait(120)
+        assert address(s, "api.shop") == ["192.0.2.1"]
+
+
 def change_rules_during_a_challenge(before: str, after: str) -> set[str]:
     with ChallengeSimulation("rfc2136", teams=TEAMS) as s:
         s.owner.allow(before)
