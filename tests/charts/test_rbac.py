@@ -32,9 +32,6 @@ from tests.charts.rights import (
 from tests.charts.values import VALUES, arguments, named, of_kind, switched
 from tools.kinds import KINDS
 
-OTHER_PIPELINES = [row for row in PIPELINE_PROVIDERS.values() if row.group != ROUTE53]
-
-
 SOURCES: set[Right] = {
     (EXTERNALDNS, "dnsproviders", FOLLOW),
     (EXTERNALDNS, "clusterdnsproviders", FOLLOW),
@@ -42,8 +39,7 @@ SOURCES: set[Right] = {
     (EXTERNALDNS, "clusterdnsproviders/status", "patch"),
     (DNS, "zones", FOLLOW),
     (DNS, "zoneclasses", "get"),
-    (ROUTE53, "route53identities", READ),
-    *((row.group, row.identity_plural, FOLLOW) for row in OTHER_PIPELINES),
+    *((row.group, row.identity_plural, FOLLOW) for row in PIPELINE_PROVIDERS.values()),
     ("", "namespaces", FOLLOW),
     ("apiextensions.k8s.io", "customresourcedefinitions", FOLLOW),
     (DNS, "recordsets", "create delete get list patch watch"),
@@ -137,8 +133,7 @@ def test_managed_pipelines_take_rights_of_their_own(render: Render) -> None:
         (DNS, "zoneclasses", "create patch"),
         (DNS, "zones", "get"),
         (DNS, "zones", "create patch"),
-        (ROUTE53, "route53identities", "create patch"),
-        *((row.group, row.identity_plural, "create get patch") for row in OTHER_PIPELINES),
+        *((row.group, row.identity_plural, "create get patch") for row in PIPELINE_PROVIDERS.values()),
     }
 
 

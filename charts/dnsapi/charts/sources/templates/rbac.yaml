@@ -22,8 +22,6 @@ traefik-proxy:
   {{- end }}
 {{- end }}
 {{- define "sources.rules" -}}
-{{- /* The verb get comes with managed pipelines. For Route 53, released charts always granted it. */ -}}
-{{- $alwaysGet := list "route53" -}}
 # Where records may go: pipelines, Zones and what they admit.
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
@@ -41,7 +39,7 @@ traefik-proxy:
 {{- if .pipelineType }}
 - apiGroups: [{{ .group }}]
   resources: [{{ .identities }}]
-  verbs: [{{ if has .name $alwaysGet }}get, {{ end }}list, watch]
+  verbs: [list, watch]
 {{- end }}
 {{- end }}
 - apiGroups: [""]
@@ -88,7 +86,7 @@ traefik-proxy:
 {{- if .pipelineType }}
 - apiGroups: [{{ .group }}]
   resources: [{{ .identities }}]
-  verbs: [{{ if not (has .name $alwaysGet) }}get, {{ end }}create, patch]
+  verbs: [get, create, patch]
 {{- end }}
 {{- end }}
 {{- end }}
