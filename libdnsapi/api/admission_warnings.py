@@ -12,11 +12,7 @@ ZONE_MISSING = "does not exist, so nothing is published until it does."
 RECORD_STAYS = "is protected: the record stays"
 """In the warning at the deletion of a RecordSet, this text follows its Zone."""
 
-REFUSALS = (NOT_ACCEPTED_NOW,)
-"""The beginnings that any release of the webhook has used. Add a new one here, and never remove an old one."""
-
 
 def refusal(warning: str) -> str | None:
     """Return the reason if a warning says that a RecordSet will not be accepted."""
-    beginning = next((refusal for refusal in REFUSALS if warning.startswith(refusal)), None)
-    return None if beginning is None else warning.removeprefix(beginning)
+    return warning.removeprefix(NOT_ACCEPTED_NOW) if warning.startswith(NOT_ACCEPTED_NOW) else None

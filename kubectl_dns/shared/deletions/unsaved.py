@@ -15,8 +15,8 @@ def warning(record_sets: Sequence[RecordSet], zone: Zone, action: str) -> list[s
         return []
     text = (
         f"Warning: {action} may delete the records of these RecordSets in spite of their deletion policy. A label "
-        "or a misspelt key stops no deletion. A misspelt or unpermitted value stops it once core (0.4.0 or "
-        "later) has seen it. To keep their records, they need "
+        "or a misspelt key stops no deletion. A misspelt or unpermitted value stops it once core has seen it. "
+        "To keep their records, they need "
         f"the annotation {DELETION_POLICY_ANNOTATION}=Retain, and for other namespaces the Zone needs "
         f"{ALLOW_RETAIN_ANNOTATION}=true:"
     )

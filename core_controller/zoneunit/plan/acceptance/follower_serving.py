@@ -100,7 +100,7 @@ def _is_ready(partner: ServingPartner, leader: ServingPartner) -> bool:
 
 
 def _is_signing_unread(partner: ServingPartner) -> bool:
-    """Return True until it is reported. A controller of an earlier release reports none, and only guards itself."""
+    """Return True until it is reported."""
     if partner.unit is None or not partner.unit.spec.zone.is_compared:
         return True
     if partner.report.answers is None:

@@ -110,7 +110,7 @@ async def _send(call: SigningCall, service: Service) -> str:
 
 
 async def _read(observed: ObservedSigning, service: Service) -> ObservedSigning:
-    if not hasattr(service, "signing"):  # an older provider that does not inherit from Service
+    if not hasattr(service, "signing"):  # a provider need not inherit from Service
         return observed
     zone_id = observed.call.zone_id
     try:
