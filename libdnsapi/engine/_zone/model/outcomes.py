@@ -168,23 +168,13 @@ def says_nothing_new(item: Item, result: RecordOutcome) -> bool:
         and (result.programmed is None or (facts.programmed is not None and facts.programmed.says(result.programmed)))
         and is_same_mark(facts.mark, result.mark)
         and facts.rejected == result.rejected
-        and _is_offer_stored(facts.adoptable, result.adoptable)
+        # A missing offer alone is no reason for a write: it comes with the condition whose message names it.
+        and facts.adoptable in (None, result.adoptable)
         and result.data in (None, facts.data)
         and result.warnings in (None, facts.warnings)
         and facts.deletion_completed == result.deletion_completed
         and facts.observed_generation == item.generation
     )
-
-
-def _is_offer_stored(stored: Adoptable | None, offer: Adoptable | None) -> bool:
-    """Return True if the status has an offer. An older CRD drops fields, which must cause no loop."""
-    if stored is None or stored == offer:
-        return True
-    if offer is None:
-        return False
-    without_digest = offer.model_copy(update={"values_digest": None})
-    without_other_types = without_digest.model_copy(update={"other_types": None})
-    return stored in (without_digest, without_other_types)
 
 
 def is_same_mark(one: Mark | None, other: Mark | None) -> bool:

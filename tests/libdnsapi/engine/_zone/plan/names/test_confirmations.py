@@ -6,7 +6,6 @@ import pytest
 
 from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.engine._zone.model.decisions import Refuse
-from libdnsapi.engine._zone.model.outcomes import _is_offer_stored
 from libdnsapi.engine._zone.plan.names.decision import decide_staying
 from libdnsapi.engine.adapter import RecordSet
 from tests.libdnsapi.engine._zone.plan.cases import NEW, OLD, THEIRS, UNMARKED, Case
@@ -38,11 +37,3 @@ def test_the_same_values_share_a_digest(found: RecordSet, wanted: RecordSet, *, 
 
 def test_a_ttl_that_changes_gives_no_digest() -> None:
     assert offer(replace(THEIRS, ttl=1), NEW).values_digest is None
-
-
-def test_an_offer_is_not_written_again_only_because_its_digest_was_dropped() -> None:
-    whole = offer(THEIRS, NEW)
-    stored = whole.model_copy(update={"values_digest": None})
-
-    assert _is_offer_stored(stored, whole)
-    assert not _is_offer_stored(stored, offer(OLD, NEW))
