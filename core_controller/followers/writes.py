@@ -55,7 +55,7 @@ def put(
     labels = {
         COPY_LABEL: history_label(follower.name),
         ACME_CHALLENGE_LABEL: "true" if item.acme_tokens else None,
-        WILDCARD_COPY_LABEL: None,  # an earlier release copied these too
+        WILDCARD_COPY_LABEL: None,  # Older format: 0.5.0 copied this label too.
     }
     annotations = {ORIGINAL_ANNOTATION: str(owner_of(item)), DELETION_POLICY_ANNOTATION: RETAIN if retains else None}
     annotations[ALIAS_TYPE_ANNOTATION] = None if item.type is spec.type else item.type.value

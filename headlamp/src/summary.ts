@@ -31,7 +31,7 @@ function ofConditions({ metadata, status }: Claim): Summary {
   return { state: "Live", reason: "", message: "" };
 }
 
-/** Releases up to 0.3.0 wrote no `waitsFor`. */
+/** Older format: releases up to 0.3.0 wrote no `waitsFor`. */
 function releasedWait({ reason, message }: Condition): Wait | undefined {
   return table.releasedWaits.find((one) => one.reason === reason && message?.startsWith(one.beginning));
 }

@@ -31,7 +31,8 @@ def identify_deletion(key: Iterable[str], origin: datetime | str) -> str:
 
 
 def identify_kept_origin(record_set_uid: str | None) -> str:
-    """Return the `origin` of a kept record. Earlier releases stored no uid, but one that is kept again has it."""
+    """Return the `origin` of a kept record."""
+    # Older format: a record kept up to 0.5.0 has no uid, until it is kept again.
     return record_set_uid or "kept"
 
 

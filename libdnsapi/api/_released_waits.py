@@ -6,6 +6,7 @@ No other code may decide by the words of a condition. These texts are frozen: th
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
 
+# Older format: the messages of releases up to 0.3.0.
 _BEGINNINGS: dict[str, dict[str, WaitCause]] = {
     Reason.PROVIDER_CHANGE_DEFERRED: {
         "The deletion is held, for unusually many": WaitCause.CONFIRMATION,

@@ -121,6 +121,7 @@ def _add_wait(summary: Summary, programmed: Mapping[str, Any], waits_for: Mappin
     if waits_for:
         cause, needs_person = waits_for["cause"], waits_for["needsPerson"]
     elif released := released_cause(programmed.get("reason", ""), programmed.get("message", "")):
+        # Older format: a status up to 0.3.0 has no `waitsFor`, so its message tells the cause.
         cause, needs_person = released.value, WAITS[released].needs_person
     else:
         return summary

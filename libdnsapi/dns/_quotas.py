@@ -86,5 +86,6 @@ def add_stored_totals(limits: tuple[Limit, ...], totals: Iterable[Limit], item: 
 
 def describe_full_limit(limit: Limit, zone: str) -> str:
     """Return the message of a refused RecordSet. It tells nothing about other namespaces."""
-    entry = f'entry "{limit.entry}", ' if limit.entry else ""  # the ZoneGrants of 0.6.0 name none
+    # Older format: the ZoneGrants of 0.6.0 name no entry.
+    entry = f'entry "{limit.entry}", ' if limit.entry else ""
     return _MESSAGES[limit.kind].format(zone=zone, name=limit.name, most=limit.most, entry=entry) + _EFFECT

@@ -55,7 +55,8 @@ def _was_created_by_others(ledger: ZoneUnit | ZoneUnitSlice) -> bool:
         return False
     if isinstance(ledger, ZoneUnitSlice):
         return ZONE_UNIT_LABEL in ledger.metadata.labels and not ledger.owner_uid
-    is_served = bool(ledger.status.record_sets and ledger.status.observed_generation)  # an earlier release took it on
+    # Older format: releases up to 0.3.0 served a restored ledger without marking it.
+    is_served = bool(ledger.status.record_sets and ledger.status.observed_generation)
     return not is_served and any(name != ZONEUNIT_FINALIZER for name in ledger.metadata.finalizers)
 
 

@@ -61,6 +61,7 @@ class Renewal:
 
     def _outdated(self, key: ObjectKey) -> RecordSet | None:
         """Return a claim if it has a settled status of an earlier release."""
+        # Older format: a status up to 0.4.0 lacks the short values, and one of 0.1.0 also the full name.
         raw = self._caches.record_sets.raw(key)
         if raw is None or all(field in raw for field in WRITTEN):
             return None

@@ -19,8 +19,8 @@ from libdnsapi.dns._rdata import body_field
 
 KIND = "RecordList"
 _MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)
+# Older format: exports up to 0.3.0 have an alias like this, without its hosted zone.
 _OLD_ALIAS = re.compile(r"^[;#] (\S+) (\w+) \S+ \(an alias of the provider", re.MULTILINE)
-"""Earlier releases wrote an alias like this, without its hosted zone."""
 _INVALID = re.compile(rf"^[;#] Left out: (\S+) (\w+).*, because {re.escape(INVALID)}", re.MULTILINE)
 _UNKNOWN_TYPE = re.compile(rf"^[;#] Left out: (\S+) ([\w-]+).*, because {re.escape(UNKNOWN_TYPE)}", re.MULTILINE)
 _WITHOUT_VALUES = (

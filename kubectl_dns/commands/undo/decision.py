@@ -309,6 +309,7 @@ def _remark_on_content(goal: _Goal, content: Document) -> Iterator[Note]:
         if foreign:
             yield Note(foreign, goal.title)
         was_found_at_provider = foreign is not None or goal.reversal.earlier is None
+        # Older format: a history of 0.3.0 has the strings of a TXT value joined.
         if "txt" in content and was_found_at_provider and "text" not in (goal.write.old or ()):
             yield Note(Remark.STRINGS, goal.title)
     yield from _remark_on_delegation(goal.record, content)

@@ -49,7 +49,8 @@ def list_edits(record_sets: Iterable[RecordSet], now: datetime, since: datetime 
         status = claim.status
         if claim.metadata.deleting or status.observed_generation is None:
             continue
-        # It was never edited, even if core has yet to see it, or if 0.6.0 has stored its creation as `lastEdit`.
+        # It was never edited, even if core has yet to see it.
+        # Older format: 0.6.0 stored a RecordSet's creation as `lastEdit`.
         if claim.metadata.generation == 1:
             continue
         if status.observed_generation != claim.metadata.generation:

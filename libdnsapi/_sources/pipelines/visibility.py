@@ -47,7 +47,7 @@ def reported_visibility(zone: Zone) -> Visibility | None:
     A public Zone reports none. Where a provider has private zones, a Zone is public only once its status has data.
     """
     data = (zone.status.provider.data if zone.status.provider is not None else None) or {}
-    # An older core copies the provider's data, but not the visibility.
+    # Older format: a core up to 0.2.0 copied the provider's data, but not the visibility.
     if zone.status.visibility is not None or data.get("vpcs"):
         return Visibility.PRIVATE
     if zone.spec.provider.name in _WITH_PRIVATE_ZONES and not data:

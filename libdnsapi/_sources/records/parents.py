@@ -104,6 +104,7 @@ def _has_lost_in(parents: Sequence[TargetZone], child: ZonePlacement, existing: 
 def needs_delegation(child: ZonePlacement, existing: Sequence[RecordSet]) -> bool:
     """Return True if a child Zone's RecordSets get the annotation that lets the parent Zone publish their name too."""
     if own := standing_in(child.pipeline.key, child.zone.key, existing):
+        # Older format: RecordSets up to 0.3.0 lack the annotation, and their names stay out of the parent.
         return any(NEEDS_DELEGATION_ANNOTATION in record_set.metadata.annotations for record_set in own)
     return child.pipeline.is_starting or bool(_above(child))
 

@@ -86,11 +86,12 @@ def _entry(write: Write, domain: str, dialect: Dialect) -> JsonObject:
 
 
 def _compare(note: Note, found: Found, newest: Page | None, added: Addition, settings: HistorySettings) -> None:
-    """Add a gap if the ledger tells of a batch that the history lacks, or if an earlier release dropped its stamp."""
+    """Add a gap if the ledger tells of a batch that the history lacks, or if it has lost its stamp."""
     stamp = found.stamp
     if note.is_covered_by(added.last_batch):
         return
     if stamp is None:
+        # Older format: a rollback to 0.2.0 has dropped the stamp of a ledger that has pages.
         if newest is None or newest.ledger != note.ledger.uid:
             return
         since = newest.until

@@ -45,7 +45,8 @@ def find_last_edit(snapshot: UnitSnapshot, facts: ClaimFacts) -> LastEdit | None
 
 
 def _read_true_edit(status: RecordSetStatus) -> LastEdit | None:
-    """Return `lastEdit`, but not the one that 0.6.0 gave to each new RecordSet."""
+    """Return `lastEdit`, unless the RecordSet was never edited."""
+    # Older format: 0.6.0 gave a `lastEdit` to each new RecordSet.
     return None if status.observed_generation == 1 else status.last_edit
 
 

@@ -307,7 +307,8 @@ class LedgerObject:
             mark = item.facts.mark
             if mark is None or item.acme_tokens or item.zones_own:
                 continue
-            # A mark of an earlier release may have no digest. It covers the declared content once that is programmed.
+            # Older format: a mark up to 0.3.0 may have no digest. It covers the declared content once that is
+            # programmed.
             digest = mark.digest or (item.digest if item.is_settled else "")
             if digest:
                 key = RecordKey(mark.record_name, mark.record_type, mark.set_identifier)

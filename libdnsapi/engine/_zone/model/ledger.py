@@ -168,6 +168,7 @@ def fact(
 
 @lru_cache(maxsize=256)
 def _shared_fact(status: str, reason: str, message: str, generation: int, cause: str) -> ConditionValue:
+    # Older format: a status up to 0.3.0 has no `waitsFor`, so its message tells the cause.
     known = WaitCause(cause) if cause in WAITS else released_cause(reason, message)
     return ConditionValue(status, reason, message, generation, known)
 

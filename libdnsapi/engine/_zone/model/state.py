@@ -1,7 +1,6 @@
 """The content of `ZoneUnit.status.provider.state`: what the controller must remember after a crash. Pure.
 
-A change of record sets identifies its items by hashes, so that ten thousand of them fit. The lists of names that
-earlier releases stored are still read, and so is `pendingRecordSetChange` of other implementations.
+A change of record sets identifies its items by hashes, so that ten thousand of them fit.
 """
 
 from base64 import b64decode, b64encode
@@ -167,7 +166,8 @@ class PendingChange(WireModel):
     @model_validator(mode="before")
     @classmethod
     def _from_names(cls, stored: object) -> object:
-        """Read the lists of names and digests that earlier releases stored. Other implementations stored only names."""
+        """Read a change that lists its items by name."""
+        # Older format: 0.1.0 stored lists of names and digests. Other implementations store only names.
         if not isinstance(stored, dict) or not isinstance(stored.get("affectedRecordSets"), list):
             return stored
         named = [entry for entry in stored["affectedRecordSets"] if isinstance(entry, dict)]
@@ -313,6 +313,7 @@ class UnitState(WireModel):
         document = dict(stored or {})
         if not str(document.get("account", "")).startswith(ACCOUNT_FORM):
             document.pop("account", None)
+        # Older format: other implementations store one pending change, and no list.
         single = document.pop("pendingRecordSetChange", None)
         if isinstance(single, dict) and "pendingRecordSetChanges" not in document:
             document["pendingRecordSetChanges"] = [single]

@@ -189,7 +189,7 @@ def _plan_in_zone(
     """Plan the changes of tags, record sets and networks in the unit's own zone."""
     if not work.state.account:
         work.state = work.state.model_copy(update={"account": own_account(snapshot)})
-    if work.state.private != zone.private:  # an earlier release drops the field
+    if work.state.private != zone.private:  # Older format: a rollback to 0.2.0 has dropped the field.
         work.state = work.state.model_copy(update={"private": zone.private})
 
     serving = acceptance.service is Extent.FULL

@@ -70,7 +70,7 @@
   resources: [zonehistories]
   verbs: [list]
 {{- end }}
-{{- /* `helm upgrade --reuse-values` can leave the value out, so only false switches it off. */}}
+{{- /* Older format: stored values up to 0.4.0 lack this one, and `--reuse-values` keeps it so. Only false switches it off. */}}
 {{- if ne (toString (.Values.followers).enabled) "false" }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-followers" "rules" (include "core.followerRules" .)) }}

@@ -434,7 +434,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
-{{/* What is wrong where keys and a role are given. An upgrade is only told: earlier releases took both. */}}
+{{/* What is wrong where keys and a role are given. Older format: values of 0.1.0 may have both, so an upgrade is only told. */}}
 {{- define "dnsapi.keysAndRole" -}}
 {{- if and (.Values.aws | default dict).secretName (contains "eks.amazonaws.com/role-arn" (include "dnsapi.accountAnnotations" .)) }}
 route53.aws.secretName and a role of the service account (route53.aws.roleARN) are both set: the keys are used and the role is not. Remove one of them

@@ -142,7 +142,7 @@ def stored(change: PendingChange, item: Item, digest: str, dialect: Dialect) -> 
     """Return an item's fingerprints in a change. `digest` is of what the change writes, or "" if it deletes."""
     prints = change.fingerprints_of(item.hash)
     if not prints:
-        # Earlier releases stored none, so the item's content is used instead.
+        # Older format: intents up to 0.5.0 may have none, so the item's content is used instead.
         if not digest:
             return frozenset({replaced(item.digest)})
         if item.desired is not None and digest == item.digest:

@@ -76,6 +76,7 @@ class Progress:
         """Return the item's write within a stored change. Reads can confirm only the item's last write."""
         stored = change.contents[self.item.hash]
         dialect = self.snapshot.dialect
+        # Older format: UNKNOWN stands for a change that was stored with names only, as other implementations do.
         content = {NOTHING: "", UNKNOWN: self.item.digest}.get(stored, stored.hex())
         if change.ref not in self.observation.settled:
             return Write(change, content, self._until_over(change, content))

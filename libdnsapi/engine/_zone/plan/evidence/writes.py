@@ -109,8 +109,7 @@ def read_evidence(snapshot: ZoneSnapshot, observation: Observation, items: Itera
 
 
 def _is_of_another(item: Item, written: str) -> bool:
-    """Return True if a stored write must come from an earlier RecordSet: this one is unedited and has other content.
-
-    Releases up to 0.3.0 let a change outlive its item's entry. A new RecordSet of that name may have another DNS name.
-    """
+    """Return True if a stored write must come from an earlier RecordSet: this one is unedited and has other content."""
+    # Older format: up to 0.3.0, a change could outlive its item's entry. A new RecordSet of that name may have another
+    # DNS name.
     return item.generation == 1 and item.facts.mark is None and written not in ("", item.digest)

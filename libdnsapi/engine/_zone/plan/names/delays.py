@@ -28,7 +28,7 @@ def waiting_outcome(state: RecordState, duplicate_items: Iterable[RecordState] =
         if original is not None and original.evidence.last is None:
             return replace(result, mark=original.item.facts.mark, data=original.item.facts.data)
     elif not mark.digest:
-        # A waiting item owns only the content that it published, but a mark of an earlier release names none.
+        # Older format: a mark up to 0.3.0 names no content, but a waiting item owns only what it published.
         own = own_records(state)
         if own is not None:
             return replace(result, mark=replace(mark, digest=state.dialect.digest(own)))

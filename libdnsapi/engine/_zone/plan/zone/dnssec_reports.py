@@ -71,7 +71,8 @@ def _track_moves(name: Delegation) -> ChildReport:
 
     # After a move, resolvers ask the former servers until the old NS expires. Then they still have their answers.
     former_until = old.former_until
-    ends = [(old.dnssec or old).moved_until or now]  # earlier releases have this deadline only in `dnssec`
+    # Older format: 0.5.0 has this deadline only in `dnssec`.
+    ends = [(old.dnssec or old).moved_until or now]
     dropped = set(old.name_servers or ()).difference(name.new.name_servers or ())
     if dropped or name.has_unknown_past:
         former_zones = []
@@ -94,9 +95,10 @@ def _track_moves(name: Delegation) -> ChildReport:
 
 
 def _find_old_ns_ttl(name: Delegation) -> int:
-    """Return the NS record's TTL in the stored report. Earlier releases have it only as a part of `delegationTTL`."""
+    """Return the NS record's TTL in the stored report."""
     if name.old.ttl:
         return name.old.ttl
+    # Older format: 0.5.0 has it only as a part of `delegationTTL`.
     delegation_ttl = (name.old.dnssec or DSReport()).delegation_ttl or 0
     return delegation_ttl - name.largest_ttl(delegated=True)
 
