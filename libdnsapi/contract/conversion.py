@@ -87,9 +87,6 @@ class WebhookCall(ConversionCall):
     """The payload fields that were present."""
 
 
-WebhookAnswer = ConversionAnswer
-
-
 class ConversionClient(Protocol):
     """Makes the calls to conversion webhooks."""
 
@@ -234,7 +231,7 @@ def _digest(parts: list[JsonValue]) -> str:
     return "-".join((text[:8], text[8:12], text[12:16], text[16:20], text[20:32]))
 
 
-def read_answer(call: WebhookCall, answer: WebhookAnswer) -> ConversionOutcome:
+def read_answer(call: WebhookCall, answer: ConversionAnswer) -> ConversionOutcome:
     """Read the webhook's answer and complete the conversion."""
     where = f"Conversion service {call.namespace}/{call.service}"
     if answer.failure:

@@ -3,12 +3,13 @@
 import orjson
 from pydantic import JsonValue
 
+from libdnsapi.api.dns.conversion import ConversionAnswer
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
-from libdnsapi.contract.conversion import WebhookAnswer, WebhookCall
+from libdnsapi.contract.conversion import WebhookCall
 
 PROVIDER = "example.dns.appthrust.io"
 ZONE = ObjectKey("platform", "example-com")
@@ -151,7 +152,7 @@ def conversion_webhook() -> JsonObject:
     return {"webhook": {"clientConfig": {"service": service, "caBundle": "Y2E="}, "timeoutSeconds": 1}}
 
 
-def converted(call: WebhookCall) -> WebhookAnswer:
+def converted(call: WebhookCall) -> ConversionAnswer:
     """Answer a conversion with the payload as it came."""
     request = call.body["request"]
     assert isinstance(request, dict)
@@ -161,9 +162,9 @@ def converted(call: WebhookCall) -> WebhookAnswer:
         "kind": "ProviderConversionReview",
         "response": response,
     }
-    return WebhookAnswer(200, orjson.dumps(review))
+    return ConversionAnswer(200, orjson.dumps(review))
 
 
-def unavailable(_: WebhookCall) -> WebhookAnswer:
+def unavailable(_: WebhookCall) -> ConversionAnswer:
     """Answer a conversion as a service does that is down."""
-    return WebhookAnswer(failure="the connection failed")
+    return ConversionAnswer(failure="the connection failed")

@@ -28,7 +28,7 @@ from core_controller.zoneunit.snapshot import LedgerLimits
 from core_controller.zoneunit.writers.status_backfill import Renewal
 from core_controller.zoneunit.writers.statuses import ClaimStatuses
 from libdnsapi.api.conditions import Condition, find_condition
-from libdnsapi.api.dns.conversion import ConversionCall
+from libdnsapi.api.dns.conversion import ConversionAnswer, ConversionCall
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -37,7 +37,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
-from libdnsapi.contract.conversion import WebhookAnswer, WebhookCall
+from libdnsapi.contract.conversion import WebhookCall
 from libdnsapi.runtime.errors import KubernetesError
 from libdnsapi.runtime.events import PATIENCE, Event, EventRecorder
 from libdnsapi.runtime.manager import Manager
@@ -48,7 +48,7 @@ from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.core_controller.zoneunit.provider import FakeProvider
 
 ROUNDS = 200
-Answering = Callable[[WebhookCall], WebhookAnswer]
+Answering = Callable[[WebhookCall], ConversionAnswer]
 
 T = TypeVar("T", bound=KubernetesObject)
 
@@ -79,11 +79,11 @@ class NoConversions:
     def __init__(self) -> None:
         self.answer: Answering | None = None
 
-    async def post(self, call: WebhookCall) -> WebhookAnswer:
+    async def post(self, call: WebhookCall) -> ConversionAnswer:
         assert self.answer is not None, "no conversion was expected"
         return self.answer(call)
 
-    def known(self, call: ConversionCall) -> WebhookAnswer | None:
+    def known(self, call: ConversionCall) -> ConversionAnswer | None:
         return None
 
     def forget(self, call: ConversionCall) -> None:

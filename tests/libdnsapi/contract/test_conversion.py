@@ -5,7 +5,7 @@ from typing import Any
 import orjson
 import pytest
 
-from libdnsapi.api.dns.conversion import ConversionCall
+from libdnsapi.api.dns.conversion import ConversionAnswer, ConversionCall
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract.conversion import (
     ConversionFailed,
@@ -14,7 +14,6 @@ from libdnsapi.contract.conversion import (
     Converted,
     InvalidPayload,
     StorageNotResolved,
-    WebhookAnswer,
     WebhookCall,
     converted,
     plan_conversion,
@@ -202,7 +201,7 @@ def test_equal_calls_of_one_generation_have_one_key_and_others_have_their_own() 
     assert len({record_call().key, record_call("other").key, record_call(provider=edited).key}) == 3
 
 
-def answered(call: WebhookCall, payload: object = None, **change: Any) -> WebhookAnswer:  # noqa: ANN401 — any JSON value
+def answered(call: WebhookCall, payload: object = None, **change: Any) -> ConversionAnswer:  # noqa: ANN401 — any JSON value
     response: dict[str, Any] = {"uid": call.uid, "result": {"status": "Success"}, "payload": payload}
     review = {
         "apiVersion": "dns.appthrust.io/v1alpha1",
@@ -210,7 +209,7 @@ def answered(call: WebhookCall, payload: object = None, **change: Any) -> Webhoo
         "response": {**response, **change.pop("response", {})},
         **change,
     }
-    return WebhookAnswer(200, orjson.dumps(review))
+    return ConversionAnswer(200, orjson.dumps(review))
 
 
 def failed(**result: Any) -> dict[str, Any]:  # noqa: ANN401 — any JSON value
@@ -230,14 +229,18 @@ def test_a_good_answer_is_the_payload_in_the_storage_version() -> None:
 @pytest.mark.parametrize(
     ("answer", "kind", "part"),
     [
-        (WebhookAnswer(failure="no answer within 10 s"), ConversionUnavailable, "cannot be reached: no answer within"),
-        (WebhookAnswer(503, b"busy"), ConversionUnavailable, "answered HTTP 503"),
-        (WebhookAnswer(429, b"busy"), ConversionUnavailable, "answered HTTP 429"),
-        (WebhookAnswer(408, b""), ConversionUnavailable, "answered HTTP 408"),
-        (WebhookAnswer(404, b""), ConversionFailed, "answered HTTP 404"),
-        (WebhookAnswer(302, b""), ConversionFailed, "answered HTTP 302"),
-        (WebhookAnswer(200, b"not json"), ConversionFailed, "malformed response"),
-        (WebhookAnswer(200, b"[]"), ConversionFailed, "malformed response"),
+        (
+            ConversionAnswer(failure="no answer within 10 s"),
+            ConversionUnavailable,
+            "cannot be reached: no answer within",
+        ),
+        (ConversionAnswer(503, b"busy"), ConversionUnavailable, "answered HTTP 503"),
+        (ConversionAnswer(429, b"busy"), ConversionUnavailable, "answered HTTP 429"),
+        (ConversionAnswer(408, b""), ConversionUnavailable, "answered HTTP 408"),
+        (ConversionAnswer(404, b""), ConversionFailed, "answered HTTP 404"),
+        (ConversionAnswer(302, b""), ConversionFailed, "answered HTTP 302"),
+        (ConversionAnswer(200, b"not json"), ConversionFailed, "malformed response"),
+        (ConversionAnswer(200, b"[]"), ConversionFailed, "malformed response"),
         (answered(record_call(), GOOD, kind="Other"), ConversionFailed, "malformed response"),
         (answered(record_call(), GOOD, response={"uid": "else"}), ConversionFailed, "malformed response"),
         (
@@ -258,7 +261,7 @@ def test_a_good_answer_is_the_payload_in_the_storage_version() -> None:
     ],
 )
 def test_what_goes_wrong_at_the_webhook_is_told_apart(
-    answer: WebhookAnswer, kind: type[ConversionOutcome], part: str
+    answer: ConversionAnswer, kind: type[ConversionOutcome], part: str
 ) -> None:
     found = read_answer(record_call(), answer)
 
@@ -269,16 +272,16 @@ def test_what_goes_wrong_at_the_webhook_is_told_apart(
 class Keeping:
     """A client that keeps every answer."""
 
-    def __init__(self, *answers: WebhookAnswer) -> None:
+    def __init__(self, *answers: ConversionAnswer) -> None:
         self.answers = list(answers)
-        self.kept: dict[str, WebhookAnswer] = {}
+        self.kept: dict[str, ConversionAnswer] = {}
 
-    async def post(self, call: ConversionCall) -> WebhookAnswer:
+    async def post(self, call: ConversionCall) -> ConversionAnswer:
         if call.key not in self.kept:
             self.kept[call.key] = self.answers[0]
         return self.kept[call.key]
 
-    def known(self, call: ConversionCall) -> WebhookAnswer | None:
+    def known(self, call: ConversionCall) -> ConversionAnswer | None:
         return self.kept.get(call.key)
 
     def forget(self, call: ConversionCall) -> None:
