@@ -69,6 +69,8 @@ def _lines(name: str, command: click.Command, context: click.Context) -> Iterato
     position = 0
     for parameter in command.get_params(context):
         if isinstance(parameter, click.Option):
+            if parameter.hidden:
+                continue
             values = "" if parameter.is_flag or parameter.count else _values(parameter.type)
             for word in (*parameter.opts, *parameter.secondary_opts):
                 yield f"{name}|{word}|{values}|{parameter.help or ''}"

@@ -78,6 +78,21 @@ Objects that the files lack are read from the cluster. With a cluster, the comma
 dnsapi has finished, and lets the API server check the pipeline. With `--offline` or without a cluster, it says what it
 could not check.
 
+## Names with an underscore
+
+Names such as `_acme-challenge.shop`, `_dmarc` and `k1._domainkey` decide about certificates and mail. So the pattern in the
+pipeline's `allowedRecords` admits hosts, wildcards and the apex, but no name with a label that begins with `_`. It spells
+out the exceptions: those that the selected objects ask for today, in the cluster or in your files. A pipeline has one rule,
+so every admitted namespace may ask for these, in each of its Zones. To admit a new one, add it to the pattern.
+
+A name that the pattern lacks is listed as refused by `migrate status`. Its record stays, and gets no updates.
+
+| the report says | do this |
+| --- | --- |
+| objects are not known here | Run the command with the right to list them, or pass them with `--filename`. |
+| it assumes the zones | A pattern has names without their zone's domain. If a name is refused, run the command again while the preview exists. |
+| the pattern has no room | A pattern has at most 1,024 characters. Write Zones with [a rule for each team](../how-to/rules.md), and add `--zone`. |
+
 ## What is missing
 
 The report ends with a command that adds all missing options. Replace each `<BLANK>` in it. An option of yours that

@@ -96,7 +96,7 @@ EXAMPLES = {
     },
     "migrate external-dns": {
         "Translate the ExternalDNS that runs in the cluster": (
-            "kubectl dns migrate external-dns --protect \\\n  --values-file migrate-values.yaml > pipeline.yaml"
+            "kubectl dns migrate external-dns \\\n  --values-file migrate-values.yaml > pipeline.yaml"
         ),
         "Translate its Helm values, without a cluster": (
             "kubectl dns migrate external-dns -f values.yaml --offline > pipeline.yaml"

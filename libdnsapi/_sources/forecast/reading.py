@@ -1,7 +1,8 @@
 """Evaluates source objects for a command, which reads only what it needs and may be refused."""
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from itertools import chain
 from typing import Any, Generic, Protocol, TypeVar
 
 from pydantic import ValidationError
@@ -165,9 +166,9 @@ class SourceObjects:
             self._stores[kind.group, kind.plural] = ReadObjects(kind, self._reader, self._edits, self._refusals.add)
         return self._stores[kind.group, kind.plural]
 
-    def evaluate(self, namespace: str) -> None:
-        """Evaluate the source objects of a namespace, or of all for "", unless that is done."""
-        for adapter in self._all_adapters():
+    def evaluate(self, namespace: str, sources: Iterable[str] = KINDS) -> None:
+        """Evaluate the objects of a namespace, or of all for "", unless that is done. `sources` are as in --source."""
+        for adapter in chain.from_iterable(self.adapters[source] for source in sources):
             if (adapter.kind, namespace) in self._evaluated or self._has_all(adapter.kind):
                 continue
             self._evaluated.add((adapter.kind, namespace))

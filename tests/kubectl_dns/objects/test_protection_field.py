@@ -15,14 +15,14 @@ from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster
 from tests.kubectl_dns.protected import PROTECTED, SINCE
 
 
-@pytest.mark.parametrize(("options", "fields"), [("", [None, None]), ("--protect", [{}, None])])
-def test_migrate_protects_the_pipeline_that_makes_the_zones(options: str, fields: list) -> None:
+@pytest.mark.parametrize("options", ["", "--protect"])
+def test_migrate_protects_the_pipeline_that_makes_the_zones(options: str) -> None:
     made = translated(*SAMPLES["shared zones"], options=options)
-    assert [one["spec"].get("protection") for one in made.pipelines] == fields
+    assert [one["spec"].get("protection") for one in made.pipelines] == [{}, None]
 
 
 def test_migrate_says_how_to_protect_existing_zones() -> None:
-    made = translated(deployment(*AWS), options="--protect --zone dns/public")
+    made = translated(deployment(*AWS), options="--zone dns/public")
     assert "protection" not in made.spec
     assert """dns public --type=merge --patch '{"spec":{"protection":{}}}'""" in made.report
 

@@ -69,7 +69,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     help="For a webhook provider: a zone, and a record in it that you manage yourself. dnsapi trusts only lists of "
     "records that include it. Can be given several times.",
 )
-@click.option("--protect", is_flag=True, help="Set spec.protection, so that deletions wait and can be undone.")
+@click.option("--protect", is_flag=True, hidden=True, expose_value=False)  # Scripts have it. It is always on.
 @click.option("--create-zones", is_flag=True, help="Create Zones even if Zones for the same domains exist.")
 @click.option(
     "--pipeline-namespace",
@@ -86,6 +86,9 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
     """Print a ClusterDNSProvider for each ExternalDNS, as a preview that changes no record.
 
     It reads running Deployments: those that you name, or all that it finds. With --filename it reads files instead.
+
+    The pipeline's Zones are protected. Of the names with a label that begins with _, such as _acme-challenge.shop, they
+    admit only those that objects in the cluster or in the files ask for today.
 
     A report on standard error says how each flag was translated, and names the chart values, the missing permissions
     and the next steps. No secret is printed.

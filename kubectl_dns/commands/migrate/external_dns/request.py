@@ -28,7 +28,6 @@ class Request:
     pipeline_namespace: str = ""
     values_file: str | None = None
     offline: bool = False
-    protect: bool = False
 
     def variable(self, name: str) -> str | None:
         """Return the value that `--var` gives a variable."""

@@ -7,11 +7,12 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.commands.migrate.external_dns import chart_values, next_call, report, target
+from kubectl_dns.commands.migrate.external_dns import chart_values, next_call, report, target, underscore_names
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted, printed
 from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading import parsing, search
+from kubectl_dns.commands.migrate.external_dns.reading.source_objects import SourceFinder
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION, manifest
@@ -49,6 +50,7 @@ def run(connection: ConnectionOptions, request: Request) -> int:
 def _read_and_translate(connection: ConnectionOptions, request: Request) -> tuple[list[Draft], Target]:
     """Return a draft for each installation of ExternalDNS, and what is known about dnsapi's installation."""
     placed = parsing.read(request.files)
+    documents = [document for _, document in placed]
     with ExitStack() as stack:
         cluster = _cluster(stack, connection, request)
         if cluster is None:
@@ -59,10 +61,10 @@ def _read_and_translate(connection: ConnectionOptions, request: Request) -> tupl
         if cluster is not None and not request.files:
             found = search.find_in_cluster(cluster, request, namespace_of(connection))
         else:
-            documents = [document for _, document in placed]
             found = search.find_in_files(documents, cluster, request, [path for path, _ in placed])
 
         drafts = drafted(found, request, installed)
+        underscore_names.admit_published(printed(drafts), installed, SourceFinder(cluster, documents).find_requests)
         if cluster is not None and installed.is_installed:
             for draft in drafts:
                 _try(draft, cluster, installed)

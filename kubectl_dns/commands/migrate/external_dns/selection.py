@@ -8,6 +8,8 @@ from libdnsapi.api._selector_text import parse_selector, selector_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
 
+WITHOUT_UNDERSCORE_LABELS = r"[^_.][^.]*(\.[^_.][^.]*)*"
+"""Matches each record name in which no label begins with an underscore, also the apex and wildcards."""
 _GATEWAYS = ("gateway-name", "gateway-namespace", "gateway-label-filter")
 _NETWORKS = {"target-net-filter": "include", "exclude-target-net": "exclude"}
 
@@ -24,7 +26,14 @@ def translate(draft: Draft) -> None:
     chosen = {"operator": "In", "values": [*namespaces]} if namespaces else {"operator": "Exists"}
     types = _types(draft)
     draft.put("spec.allowedNamespaces.selector.matchExpressions", [{"key": "kubernetes.io/metadata.name", **chosen}])
-    draft.put("spec.allowedRecords", {"name": {"pattern": ".*"}, "types": types})
+    draft.put("spec.allowedRecords", {"name": {"pattern": WITHOUT_UNDERSCORE_LABELS}, "types": types})
+    delegating = [type_ for type_ in types if type_ in ("NS", "DS")]
+    if delegating and not draft.request.zones:
+        words = (
+            f"as with ExternalDNS, every admitted namespace may write {' and '.join(delegating)} at any unused name. "
+            "To give each team only its own delegations, write Zones with a rule for each, and add --zone"
+        )
+        draft.note(SettingOutcome.REMARK, "spec.allowedRecords.types", words)
 
 
 def sources(draft: Draft) -> None:

@@ -16,13 +16,12 @@ from kubectl_dns.commands.migrate.external_dns.zones import (
     domains_of,
     finds_parents,
     is_in_any,
-    label_of,
     list_id_ends,
     reach_of,
+    select_zones_of,
     use,
 )
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
 from libdnsapi.dns.names import is_subdomain
 
@@ -40,7 +39,7 @@ def share_zones(draft: Draft, earlier: Sequence[Draft]) -> None:
 
     # This comes first, because `use` removes the draft's own rules.
     _admit_records(first, draft)
-    use(draft, {"selector": {"matchLabels": {PIPELINE_LABEL: label_of(first)}}})
+    use(draft, select_zones_of(first))
 
     # The Zones have the first pipeline's identity, so this one needs no credentials.
     draft.steps = []

@@ -96,7 +96,7 @@ def _list_zone_steps(
 
     if annotations:
         yield Step("Allow other namespaces to take over this deployment's records in the Zones:", tuple(annotations))
-    if draft.request.protect and patches:
+    if patches:
         yield Step("Protect the Zones, also in their manifests or in the pipeline that made them:", tuple(patches))
 
 
@@ -137,16 +137,21 @@ def label_of(draft: Draft) -> str:
     return hashed(pipeline_name(draft.key))
 
 
+def select_zones_of(draft: Draft) -> Document:
+    """Return the `spec.zones` with which another pipeline uses the Zones of a managed one."""
+    return {"selector": {"matchLabels": {PIPELINE_LABEL: label_of(draft)}}}
+
+
 def _is_of_provider(zone: Zone, draft: Draft) -> bool:
     return zone.spec.provider.name == PIPELINE_PROVIDERS[draft.spec["type"]].group
 
 
 def domains_of(draft: Draft) -> list[str]:
     """Return the domains at or below which a managed pipeline has zones; [""] stands for all."""
-    return _named_domains(draft) or texts(draft.spec, "domainFilter.include") or [""]
+    return list_named_domains(draft) or texts(draft.spec, "domainFilter.include") or [""]
 
 
-def _named_domains(draft: Draft) -> list[str]:
+def list_named_domains(draft: Draft) -> list[str]:
     """Return the zones of a provider that cannot list them."""
     config = draft.spec.get("config", {})
     return zones_of(config) or [zone.domain for zone in bridged_zones(config)]
@@ -176,7 +181,7 @@ def _would_find(draft: Draft, zone: Zone) -> bool:
     domain = zone.spec.domain_name
     if zone_types.type_of(zone) not in zone_types.types_of(draft):
         return False
-    if named := _named_domains(draft):
+    if named := list_named_domains(draft):
         return domain in named
     if id_ends := list_id_ends(draft):
         # Providers have their own fields for the id, so any text of these payloads may end with it.

@@ -11,7 +11,7 @@ _NOT_NEEDED = SettingOutcome.NOT_NEEDED
 _SETTINGS = "sources.settings"
 WITHOUT_MARKERS = (
     "To take over equal records instead, regardless of who created them, add --set {}, and replace takeOver by "
-    "`adoption: Matching` in the result"
+    "`adoption: Matching` in the result. Its Zones then need the annotation allow-adoption"
 )
 
 NAMES = (

@@ -18,7 +18,7 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import BASES,
 
 REQUEST = Request(witnesses=["example.com=_dnsapi/TXT", "example.org=_dnsapi/TXT"])
 TRANSLATED = [name for name, row in FLAGS.items() if row.outcome is SettingOutcome.TRANSLATED and name != "provider"]
-OF_ZONES = {"zones", "config", "credentialsRef", "allowedNamespaces", "allowedRecords"}
+OF_ZONES = {"zones", "config", "credentialsRef", "allowedNamespaces", "allowedRecords", "protection"}
 READ_BY = {"traefik": "traefik-proxy", "openshift": "openshift-route"}
 CONFLICTS = {"Zones", "--fqdn-template", "--combine-fqdn-annotation", "--ignore-hostname-annotation"}
 CONFLICTS |= {"--openshift-router-name", "--traefik-enable-legacy", "--traefik-disable-new"}
