@@ -80,18 +80,18 @@ could not check.
 
 ## Names with an underscore
 
-Names such as `_acme-challenge.shop`, `_dmarc` and `k1._domainkey` decide about certificates and mail. So the pattern in the
-pipeline's `allowedRecords` admits hosts, wildcards and the apex, but no name with a label that begins with `_`. It spells
-out the exceptions: those that the selected objects ask for today, in the cluster or in your files. A pipeline has one rule,
-so every admitted namespace may ask for these, in each of its Zones. To admit a new one, add it to the pattern.
+Names such as `_acme-challenge.shop`, `_dmarc` and `k1._domainkey` decide about certificates and mail. So the pattern in
+the pipeline's `allowedRecords` admits hosts, wildcards and the apex, but no name with a label that begins with `_`. It
+spells out the exceptions: those that the selected objects ask for today, in the cluster or in your files. A pipeline
+has one rule, so every admitted namespace may ask for these, in each of its Zones. Add new ones to the pattern.
 
-A name that the pattern lacks is listed as refused by `migrate status`. Its record stays, and gets no updates.
+`migrate status` lists a name that the pattern lacks as refused. Its record stays, and gets no updates. The report warns
+of three causes:
 
-| the report says | do this |
-| --- | --- |
-| objects are not known here | Run the command with the right to list them, or pass them with `--filename`. |
-| it assumes the zones | A pattern has names without their zone's domain. If a name is refused, run the command again while the preview exists. |
-| the pattern has no room | A pattern has at most 1,024 characters. Write Zones with [a rule for each team](../how-to/rules.md), and add `--zone`. |
+- The objects are not known. Run the command with the right to list them, or pass them with `--filename`.
+- It has assumed the wrong zone, whose domain a pattern leaves out. Run the command again while the preview exists.
+- The pattern, of at most 1,024 characters, has no room. Write Zones with [a rule for each team](../how-to/rules.md),
+  and add `--zone`.
 
 ## What is missing
 

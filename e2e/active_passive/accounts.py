@@ -192,7 +192,7 @@ def _read_platform(provider: str, credentials: Mapping[str, str], **identity_fie
     first = {document["kind"]: document for document in reversed(demo.documents(ROOT / "examples" / provider))}
     identity = first[f"{provider.title()}Identity"]
     identity["spec"] |= identity_fields
-    return [first["Secret"] | {"stringData": credentials}, identity, first["ZoneClass"]]
+    return [first["Secret"] | {"stringData": credentials}, identity, demo.open_to_all(first["ZoneClass"])]
 
 
 def _read_port(addresses: Mapping[str, str]) -> int:

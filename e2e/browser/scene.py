@@ -75,7 +75,7 @@ def await_text(kube: Kube, kind: str, namespace: str, text: str) -> None:
 
 def _publish(kube: Kube) -> None:
     identity, zone_class = (one for one in demo.documents() if one["kind"] in {"Route53Identity", "ZoneClass"})
-    zone_class["spec"]["allowedZones"] = {"namespaces": {"from": "All"}}
+    zone_class = demo.open_to_all(zone_class)
     in_class = {"zoneClassRef": {"namespace": PLATFORM, "name": zone_class["metadata"]["name"]}}
     zones = [
         _claim("Zone", key, spec | in_class | {"domainName": key.split("/")[1]})

@@ -55,8 +55,9 @@ def has_address(zone_id: str) -> bool:
 def test_the_steps_delete_the_records_and_leave_nothing_in_the_cluster(layout: Layout, kube: Kube) -> None:
     zone_id = publish(kube, "deleted")
     switch_off = f"helm upgrade dnsapi charts/dnsapi -n {SYSTEM} --reset-then-reuse-values --set acme.enabled=false"
+    steps = (*commands("Delete the records"), *commands("Remove the CRDs"))
 
-    for line in (*commands("Switch off certificates"), switch_off, *commands("Uninstall")):
+    for line in (*commands("Switch off certificates"), switch_off, *steps):
         release.typed(layout, line)
 
     kinds = "crd,apiservice,validatingwebhookconfiguration,clusterrole,deployment"

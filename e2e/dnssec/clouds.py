@@ -38,5 +38,7 @@ def _emulator(site: Site, provider: str, *options: str) -> tuple[str, int]:
 
 def _publish(site: Site, port: int, example: Path, data: Document, **account: str) -> Document:
     secret, identity, zone_class, *_ = (one for one in demo.documents(example) if one["kind"] != "Namespace")
-    site.apply(secret | {"stringData": data}, identity | {"spec": identity["spec"] | account}, zone_class)
+    site.apply(
+        secret | {"stringData": data}, identity | {"spec": identity["spec"] | account}, demo.open_to_all(zone_class)
+    )
     return site.publish(zone_in(zone_class, site.name, site.domain, UNSIGNED), port, TTL)

@@ -18,7 +18,7 @@ def cloudflare_class(site: Site) -> Document:
     url = processes.start_emulator(site.stack, cloudflare.NAME, "--token", cloudflare.TOKEN)["http"]
     _start(site, cloudflare.NAME, cloudflare.NAMESPACES, {"--api-url": url})
     secret, identity, zone_class, *_ = (one for one in demo.documents(cloudflare.EXAMPLE) if one["kind"] != "Namespace")
-    return site.apply(secret | {"stringData": {"token": cloudflare.TOKEN}}, identity, zone_class)[-1]
+    return site.apply(secret | {"stringData": {"token": cloudflare.TOKEN}}, identity, demo.open_to_all(zone_class))[-1]
 
 
 def start_google(site: Site, secret_namespaces: Sequence[str]) -> int:

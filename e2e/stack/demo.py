@@ -47,9 +47,24 @@ class DemoError(RuntimeError):
     """An example or a demo went wrong. The message says how."""
 
 
-def documents(folder: Path = QUICKSTART) -> list[Document]:
+def read_as_written(folder: Path = QUICKSTART) -> list[Document]:
     """Return the example's manifests in the order of their files."""
     return [one for file in sorted(folder.glob("*.yaml")) for one in load_documents(file.read_text())]
+
+
+def documents(folder: Path = QUICKSTART) -> list[Document]:
+    """Return the example's manifests, with Delete where a class says Retain, because tests share their emulators."""
+    manifests = read_as_written(folder)
+    for manifest in manifests:
+        parameters = manifest["spec"]["parameters"] if manifest["kind"] == "ZoneClass" else {}
+        if "zoneDeletionPolicy" in parameters:
+            parameters["zoneDeletionPolicy"] = "Delete"
+    return manifests
+
+
+def open_to_all(zone_class: Document) -> Document:
+    """Return an example's class for Zones of any namespace, since tests make their own."""
+    return zone_class | {"spec": zone_class["spec"] | {"allowedZones": {"namespaces": {"from": "All"}}}}
 
 
 def publish(kube: Kube, manifests: list[Document], read: Callable[[Document], Answer | None]) -> Result:

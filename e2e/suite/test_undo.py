@@ -177,11 +177,12 @@ def at_route53(cluster: Cluster, _stack: Stack, started: ExitStack, _folder: Pat
 def at_cloudflare(cluster: Cluster, stack: Stack, started: ExitStack, _folder: Path) -> Provided:
     emulator = started.enter_context(cloudflare_demo.running(stack, cluster.kube, [manifests.PLATFORM]))
     kinds = {"Secret", "CloudflareIdentity", "ZoneClass"}
-    secret, *platform = (one for one in demo.documents(cloudflare_demo.EXAMPLE) if one["kind"] in kinds)
+    secret, identity, zone_class = (one for one in demo.documents(cloudflare_demo.EXAMPLE) if one["kind"] in kinds)
     secret["stringData"] = {"token": cloudflare_demo.TOKEN}
-    for one in (secret, *platform):
+    platform = [secret, identity, demo.open_to_all(zone_class)]
+    for one in platform:
         one["metadata"]["namespace"] = manifests.PLATFORM
-    zone = _with_platform(cluster, started, [secret, *platform])
+    zone = _with_platform(cluster, started, platform)
     outside = CloudflareZone("example.com", emulator, emulator.zones()[0]["id"])
 
     def fix(address: str) -> None:

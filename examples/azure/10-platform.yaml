@@ -37,7 +37,7 @@ spec:
   credentials:
     secretRef: {name: azure, key: clientSecret}
 ---
-# Delete, so that the example leaves nothing behind. At work, use Retain.
+# With Retain, the provider keeps a zone when its Zone is deleted.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata: {namespace: azure-platform, name: azure-public}
@@ -45,9 +45,12 @@ spec:
   provider: {name: azure.dns.appthrust.io, version: v1alpha1}
   controllerName: azure.dns.appthrust.io/controller
   identityRef: {name: public}
-  parameters: {zoneDeletionPolicy: Delete}
+  parameters: {zoneDeletionPolicy: Retain}
   allowedZones:
-    namespaces: {from: All}
+    namespaces:
+      from: Selector
+      selector:
+        matchLabels: {kubernetes.io/metadata.name: azure-app}
 ---
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
@@ -58,7 +61,10 @@ spec:
   identityRef: {name: private}
   parameters: {zoneType: Private}
   allowedZones:
-    namespaces: {from: All}
+    namespaces:
+      from: Selector
+      selector:
+        matchLabels: {kubernetes.io/metadata.name: azure-app}
     domainNames: [internal.example]
 ---
 apiVersion: dns.appthrust.io/v1alpha1

@@ -26,7 +26,7 @@ spec:
   accessToken:
     secretRef: {name: cloudflare-token, key: token}
 ---
-# What zones of this class get. Delete, so that the example leaves nothing behind; Retain is what one would use at work.
+# What zones of this class get. With Retain, the provider keeps a zone when its Zone is deleted.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata:
@@ -38,10 +38,12 @@ spec:
   identityRef: {name: main-account}
   parameters:
     zoneCreationPolicy: Create
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
   allowedZones:
     namespaces:
-      from: All
+      from: Selector
+      selector:
+        matchLabels: {kubernetes.io/metadata.name: tenant-a-app}
 ---
 apiVersion: dns.appthrust.io/v1alpha1
 kind: Zone

@@ -29,7 +29,7 @@ spec:
   credentials:
     secretRef: {name: dns-key, key: key.json}
 ---
-# Delete, so that the example leaves nothing behind. In production, use Retain.
+# With Retain, the provider keeps a zone when its Zone is deleted.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata:
@@ -41,10 +41,12 @@ spec:
   identityRef: {name: prod}
   parameters:
     zoneCreationPolicy: Create
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
   allowedZones:
     namespaces:
-      from: All
+      from: Selector
+      selector:
+        matchLabels: {kubernetes.io/metadata.name: google-app}
 ---
 apiVersion: dns.appthrust.io/v1alpha1
 kind: Zone

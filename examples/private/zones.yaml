@@ -15,7 +15,6 @@ spec:
     # route53.settings.runtimeIdentityNamespaces.
     runtime: {}
 ---
-# Both classes say Delete, so that the example leaves nothing behind.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata: {namespace: dns-split, name: public}
@@ -24,7 +23,7 @@ spec:
   controllerName: route53.dns.appthrust.io/controller
   identityRef: {name: main-account}
   parameters:
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
   allowedZones:
     namespaces: {from: Same}
 ---
@@ -36,7 +35,7 @@ spec:
   controllerName: route53.dns.appthrust.io/controller
   identityRef: {name: main-account}
   parameters:
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
     zoneType: Private
     vpcs:
       - {id: vpc-0a1b2c3d, region: eu-central-1}

@@ -16,7 +16,7 @@ spec:
   provider: {name: zonefiles.example.com, version: v1alpha1}
   controllerName: zonefiles.example.com/controller
   identityRef: {name: public}
-  parameters: {deleteFiles: true}
+  parameters: {deleteFiles: false}
   allowedZones: {namespaces: {from: Same}}
 ---
 apiVersion: dns.appthrust.io/v1alpha1

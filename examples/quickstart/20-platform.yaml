@@ -11,7 +11,7 @@ spec:
   credentials:
     runtime: {}
 ---
-# What zones of this class get. Delete, so that the example leaves nothing behind; Retain is what one would use at work.
+# What zones of this class get. With Retain, the provider keeps a zone when its Zone is deleted.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata:
@@ -22,7 +22,7 @@ spec:
   controllerName: route53.dns.appthrust.io/controller
   identityRef: {name: main-account}
   parameters:
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
     tags:
       example: quickstart
   allowedZones:
@@ -42,10 +42,21 @@ spec:
   zoneClassRef: {name: public}
   provider: {name: route53.dns.appthrust.io, version: v1alpha1}
   allowedRecordSets:
+    # Each labelled namespace may take unused host names.
     - namespaces:
         selector:
           matchLabels:
             dns.example.com/publishes: "true"
       records:
-        - name: {pattern: ".+"}
-          types: [A, AAAA, TXT, CNAME, MX, CAA, NS]
+        - name: {pattern: "[a-z0-9-]+"}
+          types: [A, AAAA, CNAME]
+    # The apex decides about mail and certificates, and NS about all names below it. So these go to one team, by name.
+    - namespaces:
+        selector:
+          matchLabels:
+            kubernetes.io/metadata.name: team-a
+      records:
+        - name: {pattern: "@"}
+          types: [A, TXT, MX, CAA]
+        - name: {pattern: labs}
+          types: [NS]

@@ -31,7 +31,6 @@ README = ROOT / "README.md"
 PAGES = (
     "docs/how-to/components.md",
     "docs/how-to/upgrade.md",
-    "docs/how-to/uninstall.md",
 )
 REGISTRY = "localhost:5000/dns"
 EXTENSIONS = "apiextensions.k8s.io/v1"
@@ -47,7 +46,6 @@ INSTALLED_BEFORE = {
         for line in commands(ROOT / "docs/how-to/upgrade.md")
         if line.startswith("helm upgrade")
     ],
-    "docs/how-to/uninstall.md": RELEASE,
 }
 """What a page takes for granted."""
 
@@ -196,6 +194,18 @@ def test_the_commands_of_the_page_do_what_it_says(page: str, plane: ControlPlane
         typed(line, plane, desk)
 
     assert wanted
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("way", ["Keep everything at the provider", "Delete the records"])
+def test_each_way_of_the_uninstall_page_removes_the_crds(way: str, plane: ControlPlane, desk: Path) -> None:
+    page = ROOT / "docs/how-to/uninstall.md"
+    lines = [*commands(page, way), *commands(page, "Remove the CRDs"), *inline(page)]
+
+    for line in [*RELEASE, *filter(runs_on_an_api_server, dict.fromkeys(lines))]:
+        typed(line, plane, desk)
+
+    assert typed("kubectl get crd --selector app.kubernetes.io/part-of=dnsapi", plane, desk) == ""
 
 
 @pytest.mark.repetition

@@ -23,8 +23,9 @@ def moto(kube: Kube, kubeconfig: Path) -> Iterator[str]:
         yield url
 
 
-def test_the_quick_start_is_published_and_deleted(kube: Kube, moto: str) -> None:
-    manifests = demo.documents()
+@pytest.mark.parametrize("keeps_zone", [True, False], ids=["as written", "with Delete"])
+def test_the_quick_start_is_published_and_deleted(kube: Kube, moto: str, keeps_zone: bool) -> None:
+    manifests = demo.read_as_written() if keeps_zone else demo.documents()
     demo.apply_and_wait(kube, manifests)
 
     with closing(Route53Reader(moto)) as route53:
@@ -35,4 +36,5 @@ def test_the_quick_start_is_published_and_deleted(kube: Kube, moto: str) -> None
         assert route53.tags(zone_id)["example"] == "quickstart"
 
         demo.remove(kube, [each for each in manifests if each["kind"] != "Namespace"], print)
-        assert route53.zones() == {}
+        left = {kept: set(route53.records(kept)) for kept in route53.zones()}
+        assert left == ({zone_id: {(ZONE, "NS"), (ZONE, "SOA")}} if keeps_zone else {})

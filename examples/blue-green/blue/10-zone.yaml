@@ -17,7 +17,6 @@ spec:
     # route53.settings.runtimeIdentityNamespaces.
     runtime: {}
 ---
-# Delete shows that a shared hosted zone stays all the same. In production, use Retain.
 apiVersion: dns.appthrust.io/v1alpha1
 kind: ZoneClass
 metadata:
@@ -28,7 +27,7 @@ spec:
   controllerName: route53.dns.appthrust.io/controller
   identityRef: {name: main-account}
   parameters:
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
   allowedZones:
     namespaces:
       from: Same

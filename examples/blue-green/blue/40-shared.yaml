@@ -9,7 +9,7 @@ spec:
   controllerName: route53.dns.appthrust.io/controller
   identityRef: {name: main-account}
   parameters:
-    zoneDeletionPolicy: Delete
+    zoneDeletionPolicy: Retain
     tags:
       appthrust.io/shared: "true"
   allowedZones:

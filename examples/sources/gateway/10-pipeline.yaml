@@ -14,7 +14,8 @@ spec:
         selector:
           matchLabels: {dns.example.com/publishes: "true"}
       records:
-        - name: {pattern: ".+"}
+        # The apex, wildcards and hosts, but no name with an underscore, such as _acme-challenge.
+        - name: {pattern: "[@*a-z0-9.-]+"}
           types: [A, AAAA, CNAME]
 ---
 apiVersion: externaldns.k8s.io/v1alpha1

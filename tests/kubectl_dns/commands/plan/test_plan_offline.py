@@ -123,7 +123,7 @@ def test_what_applying_would_accept_is_accepted(new: list[Document], old: list[D
     assert planned(tmp_path, new, old).status == 0
 
 
-@pytest.mark.parametrize("example", ["bridge", "cloudflare", "delegation", "rfc2136"])
+@pytest.mark.parametrize("example", ["azure", "bridge", "cloudflare", "delegation", "google", "quickstart", "rfc2136"])
 def test_our_examples_are_accepted(example: str) -> None:
     assert called("plan", "--offline", "-f", EXAMPLES / example).status == 0
 
