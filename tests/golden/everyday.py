@@ -1,8 +1,8 @@
 """A cluster as most people have it, and the Zones with quotas and roles that 0.6.0 added.
 
 - `route53` and `cloudflare` are exactly what the release's `init --pipeline` prints. The pipelines of 0.6.0 have
-  level 2 and list no Services. Those of 0.7.0 have level 3 and list them.
-- Route 53 has a stranger's record, which the Zone's inventory lists. Since 0.7.0 it has a second one, `by-hand`, beside
+  level 2 and list no Services. Those of 0.7.0 and 0.8.0 have level 3 and list them.
+- Route 53 has a stranger's record, which the Zone's inventory lists. In 0.7.0 it has a second one, `by-hand`, beside
   which the release has published a team's AAAA.
 - One Ingress has a wildcard only in `spec.tls`, which only level 2 publishes. A Service asks for a name.
 - At Cloudflare, the apex is the CNAME of an Ingress. Only level 3 publishes the MX of a DNSEndpoint beside it.
@@ -10,8 +10,6 @@
 - This cluster is active for `route53-active`, and passive for `route53-passive`.
 """
 
-import subprocess
-import sys
 from collections.abc import Sequence
 from contextlib import closing
 from typing import ClassVar
@@ -28,6 +26,7 @@ from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from tests.golden.backends import TOKEN, Backend, Cloudflare, Route53, route53_client
 from tests.golden.cluster import INVENTORIES, await_word, claim
+from tests.golden.printed import run_command
 from tests.golden.scenes import WAITING
 from tests.golden.sites import NamedSite, create_zones
 
@@ -100,16 +99,16 @@ PREVIEWS = ("pr-1", "pr-2", "pr-3")
 """With the record of `WAITING`, they fill the quota."""
 
 
-def _make_ingress(name: str, host: str, **annotations: str) -> Document:
+def make_ingress(name: str, host: str, **annotations: str) -> Document:
     return document(NETWORKING, "Ingress", "app", name, {"rules": [{"host": host}]}, **annotations)
 
 
-APEX_INGRESS = _make_ingress("root", "example.org", target="0a1b.cfargotunnel.com", cloudflare_proxied="true")
+APEX_INGRESS = make_ingress("root", "example.org", target="0a1b.cfargotunnel.com", cloudflare_proxied="true")
 
 
 def make_secure_ingress(domain: str) -> Document:
     """Return an Ingress for one host, with a certificate for the whole domain."""
-    ingress = _make_ingress("secure", f"secure.{domain}")
+    ingress = make_ingress("secure", f"secure.{domain}")
     ingress["spec"]["tls"] = [{"hosts": [f"*.{domain}"], "secretName": "wildcard"}]
     return ingress
 
@@ -118,7 +117,6 @@ def settle(stack: Stack, kube: Kube, sites: Sequence[NamedSite]) -> None:
     """Bring about the whole cluster."""
     route53, cloudflare, teams, active, passive = sites
     _publish_ingresses(stack, kube, route53, cloudflare)
-    _publish_beside_stranger(kube, route53)
     _fill_quota(kube, teams)
     create_zones(kube, [active])
     await_word(kube, kube.apply(active.own(claim("www"))), LIVE)
@@ -136,13 +134,13 @@ def _publish_ingresses(stack: Stack, kube: Kube, route53: NamedSite, cloudflare:
     install_dns_endpoints(stack, kube)
     metadata = {"namespace": "dns", "name": "token"}
     kube.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": {"token": TOKEN}})
-    _apply_init(stack, kube, route53, f"--aws-account-id={ACCOUNT_ID}")
-    _apply_init(stack, kube, cloudflare, "--secret=token")
+    apply_init(stack, kube, route53, f"--aws-account-id={ACCOUNT_ID}")
+    apply_init(stack, kube, cloudflare, "--secret=token")
     _leave_unmanaged_record(kube, route53, "legacy")
     releases.start_services(releases.with_services(stack, {releases.SOURCES: {}}))
 
-    balanced = _make_ingress("balanced", "balanced.example.com")
-    shop = _make_ingress("shop", "shop.example.com")
+    balanced = make_ingress("balanced", "balanced.example.com")
+    shop = make_ingress("shop", "shop.example.com")
     for ingress in kube.apply_all([shop, make_secure_ingress("example.com"), APEX_INGRESS]):
         Implementer(kube).implement(ingress)
     Implementer(kube, ("lb-1.us-east-1.elb.amazonaws.com",)).implement(kube.apply(balanced))
@@ -157,18 +155,11 @@ def _publish_ingresses(stack: Stack, kube: Kube, route53: NamedSite, cloudflare:
     eventually(lambda: _count_live(kube) == len(PUBLISHED_AT_LEVEL_3), what="the records of the pipelines")
 
 
-def _publish_beside_stranger(kube: Kube, site: NamedSite) -> None:
-    _leave_unmanaged_record(kube, site, BESIDE_STRANGER)
-    record_set = site.own(claim(BESIDE_STRANGER, "AAAA", aaaa={"addresses": ["2001:db8::1"]}))
-    await_word(kube, kube.apply(record_set), LIVE)
-
-
-def _apply_init(stack: Stack, kube: Kube, site: NamedSite, account: str) -> None:
+def apply_init(stack: Stack, kube: Kube, site: NamedSite, options: str) -> None:
     """Apply the output of the release's `init`, and wait for its Zone."""
-    command = [sys.executable, "-m", "dnsapi", "init", site.backend.domain, f"--provider={site.name}", account]
-    command += ["--namespace=dns", f"--name={site.name}", "--owner=app=*", "--pipeline"]
-    printed = subprocess.run(command, cwd=stack.runner.source, check=True, capture_output=True, text=True)  # noqa: S603 — the release's command
-    kube.apply_all(load_documents(printed.stdout))
+    line = f"init {site.backend.domain} --provider={site.backend.service.component} {options}"
+    line += f" --namespace=dns --name={site.name} --owner=app=* --pipeline"
+    kube.apply_all(load_documents(run_command(stack.runner.source, line)))
     await_word(kube, site.zone, LIVE)
 
 

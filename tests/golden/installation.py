@@ -19,7 +19,7 @@ from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.engine._history.writer import ALL
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
@@ -69,10 +69,10 @@ class Installation(World):
     def stores(self) -> list[tuple[ResourceType, Store]]:
         return [*super().stores(), (ZONE_GRANTS, self.stored_grants)]
 
-    def add(self, name: str, site: TakenOver) -> None:
+    def add(self, zone: ObjectKey, site: TakenOver) -> None:
         """Move a provider's controller to this API server and clock."""
         site.kubernetes, site.clock, site.stores = self.api, self.clock, new_stores(site.identities)
-        site.unit_key, self.sites[name] = ObjectKey("dns", name), site
+        site.unit_key, self.sites[zone.name] = zone, site
         site.settings = ZoneUnitSettings(site.settings.controller_name, site.settings.provider_name)  # without `GUARD`
         site.start()
 
@@ -101,30 +101,37 @@ class Installation(World):
         return {name: calls for name, calls in found.items() if calls}
 
     def zone_of(self, site: str) -> Zone:
-        return self.zone(ObjectKey("dns", site))
+        return self.zone(self.sites[site].unit_key)
 
 
 @asynccontextmanager
 async def installation(name: str, folder: Path, sites: Collection[str]) -> AsyncIterator[Installation]:
-    """Take over a moment of `RELATED` or `EVERYDAY`. Of the providers' controllers, only those of these sites run."""
+    """Take over a moment of `RELATED`, `EVERYDAY` or `DEFAULTS`. Only the controllers of these sites run."""
     scenes = related_scenes(name)
     found = Installation(next(iter(scenes.values())))
     async with AsyncExitStack() as running:
         for site in filter(sites.__contains__, scenes):
-            found.add(site, await running.enter_async_context(world_of(site)(_account(scenes[site], site), folder)))
+            zone = _find(scenes[site], ZONES.kind, site)
+            start_provider = world_of(zone["spec"]["provider"]["name"].partition(".")[0])
+            controller = await running.enter_async_context(start_provider(_account(scenes[site], zone), folder))
+            found.add(ObjectKey(zone["metadata"]["namespace"], site), controller)
         for site in found.sites.values():
             site.sync()
             await site.writer.reconcile(ALL)
         yield found
 
 
-def _account(recorded: Scene, site: str) -> Scene:
-    """Return a scene whose only objects are the class and the identity of a site. The two have the same name."""
-    (zone,) = (found for kind, found in recorded.objects if kind is ZONES and found["metadata"]["name"] == site)
-    class_name = zone["spec"]["zoneClassRef"]["name"]
-    account = []
+def _find(recorded: Scene, kind: str, name: str) -> JsonObject:
+    (found,) = (one for _, one in recorded.objects if (one["kind"], one["metadata"]["name"]) == (kind, name))
+    return found
+
+
+def _account(recorded: Scene, zone: JsonObject) -> Scene:
+    """Return a scene whose only objects are the class and the identity of a Zone."""
+    zone_class = _find(recorded, ZONE_CLASSES.kind, zone["spec"]["zoneClassRef"]["name"])
+    identity_name = zone_class["spec"]["identityRef"]["name"]
+    account = [(ZONE_CLASSES, zone_class)]
     for kind, found in recorded.objects:
-        is_class_or_identity = kind is ZONE_CLASSES or kind.kind.endswith("Identity")
-        if is_class_or_identity and found["metadata"]["name"] == class_name:
+        if kind.kind.endswith("Identity") and found["metadata"]["name"] == identity_name:
             account.append((kind, found))
     return replace(recorded, objects=account)

@@ -152,16 +152,17 @@ def settle(kube: Kube, sites: Sequence[Site]) -> None:
     """Have everything decided and, where it can be, programmed."""
     create_zones(kube, sites)
     wanted = [(one, "True/Programmed") for site in sites for one in site.wanted()]
-    _request(kube, sites, "1")  # else a release may refuse the adoption from an old list, until the next comparison
+    # Else a release may refuse the adoption from an old list, until the next comparison.
+    request_comparison(kube, sites, "1")
     refused = [(site.own(one), word) for site in sites for one, word in record.REFUSED]
     for claims in (wanted, refused):
         kube.apply_all(one for one, _ in claims)
         for one, word in claims:
             await_word(kube, one, word)
-    _request(kube, sites, None)
+    request_comparison(kube, sites, None)
 
 
-def _request(kube: Kube, sites: Sequence[Site], value: str | None) -> None:
+def request_comparison(kube: Kube, sites: Sequence[Site], value: str | None) -> None:
     """Set or remove the request to compare each Zone with its provider."""
     patch = {"metadata": {"annotations": {RECONCILE_REQUEST_ANNOTATION: value}}}
     for site in sites:

@@ -1,95 +1,61 @@
 """All controllers take over the cluster of `everyday.py`: the output of `init`, a quota, both roles and inventories."""
 
 from collections.abc import AsyncIterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
-from e2e.claims import verdict
 from e2e.repetitions import repeated
 from e2e.suite.sources import balanced
 from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.api.meta import ObjectKey
 from tests.golden import everyday
-from tests.golden.installation import Installation, installation
-from tests.golden.scenes import EVERYDAY, EVERYDAY_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3, GUARD, LEDGER_KINDS, WAITING
-from tests.sources_controller.world import DNS_ENDPOINTS, INGRESSES
-from tests.sources_controller.world import World as Sources
+from tests.golden.scenes import (
+    EVERYDAY,
+    EVERYDAY_AT_LEVEL_2,
+    EVERYDAY_AT_LEVEL_3,
+    GUARD,
+    LAST_EVERYDAY,
+    LEDGER_KINDS,
+    WAITING,
+)
+from tests.golden.whole_cluster import Cluster, open_cluster
+from tests.sources_controller.world import INGRESSES
 
 pytestmark = pytest.mark.slow
 
 TEAMS = everyday.Teams.name()
 ACTIVE = everyday.Active.name()
 PASSIVE = everyday.Passive.name()
-PUBLISHED = {EVERYDAY_AT_LEVEL_2: everyday.PUBLISHED_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3: everyday.PUBLISHED_AT_LEVEL_3}
 THE_MX = {"cloudflare": ["example"]}
 """The one change after an upgrade from level 2: the MX that a DNSEndpoint asks for beside the CNAME of the apex."""
-SENT_AT_FIRST = {EVERYDAY_AT_LEVEL_2: THE_MX, EVERYDAY_AT_LEVEL_3: {}}
+SENT_AT_FIRST = {EVERYDAY_AT_LEVEL_2: THE_MX, EVERYDAY_AT_LEVEL_3: {}, LAST_EVERYDAY: {}}
 
 at_level_2 = pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_2], first=[]))
 at_level_3 = pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_3])
 
 
-@dataclass(frozen=True)
-class Cluster:
-    """Core and the providers' controllers, and the sources on the same API server."""
-
-    world: Installation
-    sources: Sources
-
-    async def work_after(self, pause: timedelta = timedelta()) -> None:
-        self.world.clock.jump(pause)
-        await self.sources.settle()
-        await self.world.work()
-        await self.sources.settle()
-
-    def read_specs(self, *kinds: ResourceType) -> dict[tuple[str, ObjectKey], JsonObject]:
-        """Return the spec of each object that is not being deleted."""
-        specs = {}
-        for kind in kinds:
-            for key in self.world.api.keys(kind):
-                stored = self.world.api.read(kind, key)
-                if "deletionTimestamp" not in stored["metadata"]:
-                    specs[kind.kind, key] = stored["spec"]
-        return specs
-
-    def read_verdicts(self) -> dict[str, tuple[str, str]]:
-        stored = {key.name: self.world.api.read(RECORD_SETS, key) for key in self.world.api.keys(RECORD_SETS)}
-        return {name: (verdict(found, "Accepted"), verdict(found, "Programmed")) for name, found in stored.items()}
-
-    def list_sent(self) -> dict[str, list[str]]:
-        """Return the first labels of the names that were changed, by site."""
-        return {name: sorted(site.sent) for name, site in self.world.sites.items() if site.sent}
-
-
-@pytest.fixture(params=repeated(EVERYDAY, first=[EVERYDAY_AT_LEVEL_3]))
+@pytest.fixture(params=repeated(EVERYDAY, first=[LAST_EVERYDAY]))
 def scene(request: pytest.FixtureRequest) -> str:
     return request.param
 
 
 @pytest.fixture
 async def cluster(scene: str, tmp_path: Path) -> AsyncIterator[Cluster]:
-    """No controller has looked at anything yet."""
-    async with installation(scene, tmp_path, everyday.SPECS) as world:
-        sources = Sources(source="service,ingress,crd")
-        sources.api = world.api
-        sources.use(world.clock)
-        sources.install(CLUSTER_DNS_PROVIDERS, DNS_ENDPOINTS)
-        await sources.start(settled=False)
-        yield Cluster(world, sources)
-        await sources.stop()
+    async with open_cluster(scene, tmp_path, everyday.SPECS) as opened:
+        yield opened
 
 
-@at_level_3
-async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster, scene: str) -> None:
+@pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_3, LAST_EVERYDAY], first=[LAST_EVERYDAY]))
+async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster) -> None:
     kinds = (RECORD_SETS, *LEDGER_KINDS, CLUSTER_DNS_PROVIDERS)
     specs = cluster.read_specs(*kinds)
-    verdicts = cluster.read_verdicts()
-    assert PUBLISHED[scene].items() <= cluster.sources.records().items()
+    verdicts, marks = cluster.read_verdicts(), cluster.read_marks()
+    assert everyday.PUBLISHED_AT_LEVEL_3.items() <= cluster.sources.records().items()
 
     await cluster.work_after()
     await cluster.work_after(timedelta(minutes=21))  # longer than each grace time, and than the time to a comparison
@@ -98,18 +64,21 @@ async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sen
     assert all(site.calls.calls["page"] >= 2 for site in cluster.world.sites.values())
     assert cluster.read_specs(*kinds) == specs
     assert cluster.read_verdicts() == verdicts
+    assert cluster.read_marks() == marks
     assert not [plural for _, plural in cluster.world.api.writes() if plural == ZONE_INVENTORIES.plural]
 
 
-@at_level_2
+@pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_2])
 async def test_a_pipeline_of_level_2_adds_only_the_mx_beside_the_cname(cluster: Cluster) -> None:
-    records = cluster.sources.records()
+    records, marks = cluster.sources.records(), cluster.read_marks()
     assert everyday.PUBLISHED_AT_LEVEL_2.items() <= records.items()
 
     await cluster.work_after()
     await cluster.work_after(timedelta(minutes=21))
 
-    assert cluster.list_sent() == THE_MX
+    assert cluster.world.changes() == {"cloudflare": ["submit"]}
+    assert cluster.list_changes() == [("create", "example.org", "MX", ("10 mail.example.org",))]
+    assert cluster.read_marks().items() > marks.items()
     assert cluster.sources.records() == records | {"app/@ MX": everyday.PUBLISHED_AT_LEVEL_3["app/@ MX"]}
 
 
@@ -148,7 +117,7 @@ async def test_a_record_that_was_published_beside_a_strangers_still_takes_edits(
     await cluster.work_after()
 
     assert cluster.list_sent() == {"route53": [everyday.BESIDE_STRANGER]}
-    assert cluster.read_verdicts()[key.name] == ("True/Accepted", everyday.LIVE)
+    assert cluster.read_verdicts()[key] == ("True/Accepted", everyday.LIVE)
 
 
 async def test_a_waiting_deletion_fills_the_quota_until_its_stored_deadline(cluster: Cluster, scene: str) -> None:

@@ -1,4 +1,4 @@
-"""Today's CRDs accept what 0.5.0 and the last release stored, and today's models read all of it."""
+"""Today's CRDs accept what 0.5.0 and later releases stored, and today's models read all of it."""
 
 import json
 from functools import cache
@@ -7,11 +7,22 @@ import jsonschema_rs
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from tests.golden.scenes import EVERYDAY, LAST, RELATED, SCENES, WITH_PIPELINES, Scene, pipeline_scene, related_scenes
+from tests.golden.scenes import (
+    DEFAULTS,
+    EVERYDAY,
+    LAST,
+    RELATED,
+    SCENES,
+    WITH_PIPELINES,
+    Scene,
+    pipeline_scene,
+    related_scenes,
+)
 from tools.crds import definition
 from tools.kinds import KINDS
 
 BY_NAME = {kind.resource.kind: kind for kind in KINDS}
+WITH_SEVERAL_SITES = (*RELATED, *EVERYDAY, *DEFAULTS)
 
 
 def closed(schema: object) -> object:
@@ -33,7 +44,7 @@ def scenes_of(release: str) -> list[Scene]:
     return [
         *(pipeline_scene(name) for name in WITH_PIPELINES if name == release),
         *(read() for name, read in SCENES.items() if name.startswith(release)),
-        *(next(iter(related_scenes(name).values())) for name in (*RELATED, *EVERYDAY) if name.startswith(release)),
+        *(next(iter(related_scenes(name).values())) for name in WITH_SEVERAL_SITES if name.startswith(release)),
     ]
 
 
@@ -56,6 +67,6 @@ def test_no_field_of_the_last_release_is_refused_or_lost(kind: str, stored: list
 @pytest.fixture(scope="module")
 def stored() -> list[JsonObject]:
     """Each version of each object. Signed Zones, followers and most providers are recorded only from 0.5.0."""
-    scenes = [*scenes_of("dc81bcef"), *scenes_of("191826bc"), *scenes_of(LAST)]
+    scenes = [*scenes_of("dc81bcef"), *scenes_of("191826bc"), *scenes_of("35d221d0"), *scenes_of(LAST)]
     objects = (one for recorded in scenes for _, one in recorded.objects)
     return list({(one["metadata"]["uid"], one["metadata"]["resourceVersion"]): one for one in objects}.values())
