@@ -11,6 +11,7 @@ from libdnsapi.api._waits import UNMANAGED_CAUSES, WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.conditions import find_condition
+from libdnsapi.api.externaldns._private_names import is_adopt_only
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -21,6 +22,7 @@ from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
 MISLEADING = _problem_warnings.MISLEADING
 STRAY_COPY = "CopiedFromOtherNamespace"
 """The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
+PRIVATE_NAME = "the name belongs to a private Zone, so this Zone gets no new record for it"
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 NOT_AT_PROVIDER = {
@@ -76,6 +78,11 @@ def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     return is_generated and summary.reason in _OTHERS_RECORD and not claim.spec.set_identifier
 
 
+def is_idle_probe(claim: RecordSet, summary: Summary) -> bool:
+    """Return True if a RecordSet only looked for an earlier public record of a private name, and got none."""
+    return is_adopt_only(claim.metadata.annotations) and summary.state is not State.LIVE and _is_stuck(summary)
+
+
 def hides(reason: str, zone: Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set."""
     return _problem_warnings.hides_record(reason, in_private_zone=zone_facts.is_private(zone))
@@ -88,7 +95,7 @@ def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, z
     # Whether it is live or waits for the name, it will publish the values of the day on which it was copied.
     if origins.is_stray_copy(claim) and not claim.metadata.deleting:
         return STRAY_COPY
-    if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
+    if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING) or is_idle_probe(claim, summary):
         return ""
 
     is_answered = summary.state is State.LIVE or has_shared_answer(claim)

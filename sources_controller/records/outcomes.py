@@ -6,6 +6,7 @@ from dataclasses import replace
 from libdnsapi._sources.objects.annotations import SourceFinding, Subject
 from libdnsapi._sources.objects.endpoints import LIVE
 from libdnsapi._sources.pipelines.status import PASSING
+from libdnsapi._sources.records.probes import is_empty_probe
 from libdnsapi._sources.records.published import is_passive, set_key
 from libdnsapi.api import _problem_warnings
 from libdnsapi.api._comparisons import COMPARED_REASONS
@@ -39,6 +40,8 @@ def outcome_findings(
     old: RecordSet, new: RecordSet, *, hands_over: bool = False, is_problem: IsProblem = _is_problem_anywhere
 ) -> list[SourceFinding]:
     """Return the findings to report after a change of status: refused, failed at the provider, or live."""
+    if is_empty_probe(new):
+        return []
     findings = []
     for condition in _find_news(old, new):
         if condition.is_false:
@@ -59,7 +62,7 @@ def outcome_findings(
 
 def list_faults(record_set: RecordSet, *, hands_over: bool, is_problem: IsProblem) -> list[SourceFinding]:
     """Return what a RecordSet needs a person for. A finding that is no warning needs one only if it lasts."""
-    if record_set.metadata.deleting or is_passive(record_set):
+    if record_set.metadata.deleting or is_passive(record_set) or is_empty_probe(record_set):
         return []
     condition = _find_obstacle(record_set)
     if condition is not None:
@@ -207,6 +210,8 @@ def is_progress(finding: SourceFinding, old: RecordSet) -> bool:
 
 def is_refused(record_set: RecordSet) -> bool:
     """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
+    if is_empty_probe(record_set):
+        return False
     reasons = {condition.reason for condition in record_set.status.conditions if not condition.is_true}
     return bool(reasons - PASSING - COMPARED_REASONS) and not record_set.metadata.deleting
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.gaps import GapCause
+from kubectl_dns.commands.check import private_names
 from kubectl_dns.objects import active_passive, followers, problems, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import Zone
@@ -254,6 +255,7 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
         yield Finding("unowned", ExplanationResult.INFO, unowned)
     if left_over := active_passive.describe_left_overs(troubles.left_over):
         yield Finding("left-over", ExplanationResult.INFO, left_over)
+    yield from private_names.findings(view.pairs)
 
 
 def _find_problems(view: View, namespace: str, *, ask: bool) -> ProblemList:

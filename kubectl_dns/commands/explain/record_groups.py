@@ -42,7 +42,8 @@ def explain_group(
     first = next(iter(group.owners.values()))
     excuse = excuses.find_excuse(first, view, servers)
     # Who asks for the wildcard by its name wants to know why it does not answer.
-    if excuse is not None and (excuse.result is not Result.NOT_WANTED or subject.is_object):
+    excuses_unwanted = subject.is_object or excuse == excuses.PRIVATE_NAME
+    if excuse is not None and (excuse.result is not Result.NOT_WANTED or excuses_unwanted):
         own = [_with_excuse(explanation, excuse) for explanation in own]
         is_unmanaged = problems.meets_unmanaged_record(first.claim, first.record.summary)
         if excuse.result is not Result.OTHER_RECORD or is_unmanaged or excuse == excuses.IN_CHILD:

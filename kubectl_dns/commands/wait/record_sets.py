@@ -33,6 +33,8 @@ class RecordSetJudge:
             return Row(key, str(key), None, ABSENT)
         record = claims.describe_record(claim, {})
         row = _read_status(claim, record)
+        if problems.is_idle_probe(claim, record.summary) and poll.goal is not Goal.GONE:
+            return replace(row, state=State.LIVE, message=problems.PRIVATE_NAME, reason="", is_excused=True)
         may_be_excused = (
             row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim)
         )

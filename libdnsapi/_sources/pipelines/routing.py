@@ -69,6 +69,12 @@ def published_as(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceEn
     return (pipeline.selection.taken(endpoint) or endpoint,)
 
 
+def select_alike(endpoint: SourceEndpoint, first: Pipeline, second: Pipeline) -> bool:
+    """Return True if two pipelines both take an endpoint, and not each with addresses of its own."""
+    taken = [_taken(endpoint, first), _taken(endpoint, second)]
+    return _meet([set(selected.values) for selected in taken if selected is not None])
+
+
 def _pinned(endpoint: SourceEndpoint, found: Routing) -> Routing:
     """Narrow a routing to the pinned hosted zone. A pin never adds a Zone, so it cannot publish anything by itself."""
     pin = endpoint.options.pinned_zone_id

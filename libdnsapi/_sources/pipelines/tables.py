@@ -16,6 +16,7 @@ from libdnsapi._sources.pipelines.model import Labels, Pipeline, PipelineTable
 from libdnsapi._sources.pipelines.new_ids import replacements
 from libdnsapi._sources.pipelines.object_filter import RunningSources
 from libdnsapi._sources.pipelines.status import owner_conflicts, owner_problem
+from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi._sources.pipelines.zone_filter import admits_domain, is_listing, matching_zones
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import Zone
@@ -157,9 +158,14 @@ class PipelineTables:
         usable_keys = current_keys - duplicate_keys
 
         awaits_zones = is_listing(identity) or self._lacks_zones(source, pipeline, matching, zones)
+        usable = tuple(zone for zone in pipeline.zones if zone.key in usable_keys)
+        # The Zones are created one by one, and the public one must not get the private names in between.
+        discovered = {zone.domain for zone in matching if zone.visibility is Visibility.PRIVATE}
+        missing = discovered - {zone.domain for zone in usable if zone.visibility is Visibility.PRIVATE}
         return replace(
             pipeline,
-            zones=tuple(zone for zone in pipeline.zones if zone.key in usable_keys),
+            zones=usable,
+            closed_domains=pipeline.closed_domains | missing,
             duplicates=duplicate_keys,
             replaced=tuple(replacements(lost, matching)),
             is_starting=awaits_zones and self._can_make_zones(source, pipeline),

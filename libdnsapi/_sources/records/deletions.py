@@ -11,6 +11,7 @@ from libdnsapi._sources.records.keepers import Keepers, is_pinned
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.partial_reads import find_replaceable
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Orphan
+from libdnsapi._sources.records.probes import is_empty_probe
 from libdnsapi._sources.records.published import contributors_of, pipeline_key, set_key
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
 from libdnsapi._sources.records.succession import Succession
@@ -88,7 +89,7 @@ def _decide_unwanted(
         return (
             None if ORPHANED_LABEL in meta.labels or not snapshot.complete else Orphan(meta.key, meta.resource_version)
         )
-    if pipeline.policy != "sync":
+    if pipeline.policy != "sync" and not is_empty_probe(record_set):
         return None  # The owners of upsert-only and create-only pipelines rely on nothing being deleted.
     if is_pinned(record_set, keepers.waiting):
         return None  # A failed read, somebody else's slip or a lost address is no request to delete.
@@ -125,4 +126,4 @@ def _stays_for_successors(plan: HostPlan, old: RecordSet, snapshot: HostSnapshot
 
 def still_serves(pipeline: Pipeline, record_set: RecordSet, hostname: str) -> bool:
     """Whether a pipeline still covers the name and uses the RecordSet's Zone."""
-    return pipeline.covers(hostname) and record_set.zone_key in {zone.key for zone in pipeline.zones}
+    return pipeline.covers(hostname) and pipeline.uses(record_set.zone_key)

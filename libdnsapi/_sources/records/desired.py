@@ -18,6 +18,7 @@ from libdnsapi._sources.records.merged import Content
 from libdnsapi._sources.records.parents import Parents, choose_parents, head_start, is_taken_above
 from libdnsapi._sources.records.pins import outside_of_pins
 from libdnsapi._sources.records.precedence import rejoined
+from libdnsapi._sources.records.private_names import PrivateName
 from libdnsapi._sources.records.published import standing_in
 from libdnsapi._sources.records.recordsets import Desired, build_record_sets, without_refused_tags
 from libdnsapi.api._domains import relative_name
@@ -52,7 +53,8 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
     whose records still answer.
     """
     result = Desired()
-    for placement, requests in _group_by_placement(result, endpoints, table, existing, waited):
+    private = PrivateName(host, table, existing)
+    for placement, requests in _group_by_placement(result, endpoints, table, existing, waited, private=private):
         pipeline = placement.pipeline
         zone = placement.zone
         relative = relative_name(host.hostname, zone.domain)
@@ -72,6 +74,8 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         result.record_sets += build_record_sets(host, placement, contents, asked, existing, naming)
 
     result.record_sets = [without_refused_tags(result, host, new, existing) for new in result.record_sets]
+    result.record_sets = [private.mark(new, complete=complete) for new in result.record_sets]
+    result.findings += private.list_findings()
     _keep_outside_of_pins(result, existing)
     return result
 
@@ -82,9 +86,11 @@ def _group_by_placement(
     table: PipelineTable,
     existing: Sequence[RecordSet],
     waited: frozenset[Wait],
+    *,
+    private: PrivateName,
 ) -> list[Placed]:
     """Return each pipeline and Zone that gets the name, with its endpoints. Note in `result` what cannot be routed."""
-    groups: dict[tuple[ObjectKey, ObjectKey], Placed] = {}
+    placed: list[tuple[SourceEndpoint, ZonePlacement]] = []
     other_readers: dict[SourceKey, frozenset[ObjectKey]] = {}
     ways: dict[tuple[ObjectKey, ObjectKey], _Way] = {}
     for endpoint in endpoints:
@@ -95,16 +101,19 @@ def _group_by_placement(
         if routing.held:
             result.unchanged_sources.add(source)
             continue
-        placements: list[ZonePlacement] = []
         for routed in routing.placements:
+            if not private.admits(endpoint, routed):
+                continue
             key = routed.pipeline.key, routed.zone.key
             if key not in ways:
                 ways[key] = _find_way(result, endpoint.name, routed, existing, waited)
-            placements += _with_parents(result, endpoint, routed, ways[key])
-        for placement in placements:
-            _, requests = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
-            requests.extend(published_as(endpoint, placement.pipeline))
-            result.published_in.add((source, placement.pipeline.key))
+            placed += [(endpoint, placement) for placement in _with_parents(result, endpoint, routed, ways[key])]
+
+    groups: dict[tuple[ObjectKey, ObjectKey], Placed] = {}
+    for endpoint, placement in (*placed, *private.list_probes()):
+        _, requests = groups.setdefault((placement.pipeline.key, placement.zone.key), (placement, []))
+        requests.extend(published_as(endpoint, placement.pipeline))
+        result.published_in.add((endpoint.source, placement.pipeline.key))
     _keep_in_former_pipelines(result, other_readers)
     return drop_delegating_parents([*groups.values()], existing)
 

@@ -25,7 +25,8 @@ from libdnsapi._sources.records.additions import with_additions
 from libdnsapi._sources.records.deletions import plan_deletions
 from libdnsapi._sources.records.keepers import Keepers, find_keepers, find_unreplaced_sources, is_pinned
 from libdnsapi._sources.records.missing_addresses import find_other_answers
-from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Update
+from libdnsapi._sources.records.plan import Create, HostPlan, HostSnapshot, Mark, Update
+from libdnsapi._sources.records.probes import is_empty_probe
 from libdnsapi._sources.records.published import SetKey, contributors_of, group_by_source, set_key
 from libdnsapi._sources.records.recordsets import Desired, DesiredRecordSet
 from libdnsapi._sources.records.refused_tags import REFUSED_TAGS_ANNOTATION
@@ -33,6 +34,7 @@ from libdnsapi._sources.records.wanted_index import WantedIndex
 from libdnsapi._sources.records.withholding import report_unpublished
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
+from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION
 from libdnsapi.api.externaldns.names import (
     DIFFERENCES_ANNOTATION,
     ENTRIES_ANNOTATION,
@@ -51,6 +53,7 @@ _OPTIONAL_ANNOTATIONS = (
     ENTRIES_ANNOTATION,
     REFUSED_TAGS_ANNOTATION,
     KEPT_WITHOUT_ADDRESS_ANNOTATION,
+    PRIVATE_NAME_ANNOTATION,
 )
 """An update removes these unless they are wanted."""
 
@@ -127,8 +130,13 @@ def _plan_update(
     """Add the update that gives a RecordSet its wanted state. One that must keep its values only gets more."""
     if old.metadata.deleting:
         return  # It is created again once it is gone.
-    if new.pipeline.policy == "create-only":
-        return  # This policy promises that a RecordSet stays as it is, also after a person has edited it.
+    if new.pipeline.policy == "create-only" and not is_empty_probe(old):
+        # This policy promises that a RecordSet's spec stays as it is, also after a person has edited it.
+        role = new.annotations.get(PRIVATE_NAME_ANNOTATION)
+        if role != old.metadata.annotations.get(PRIVATE_NAME_ANNOTATION):
+            annotations: JsonObject = {PRIVATE_NAME_ANNOTATION: role}
+            plan.actions.append(Mark(old.key, {"annotations": annotations}, old.metadata.resource_version))
+        return
     if new.incomplete and new.type not in ALIAS_TYPES:
         return  # The old values must stay, and an added value can do harm, such as a second SPF policy.
 

@@ -60,6 +60,13 @@ def has_record(record_set: RecordSet) -> bool:
     return RECORDSET_FINALIZER in record_set.metadata.finalizers
 
 
+def was_never_allowed(record_set: RecordSet) -> bool:
+    """Return True if the Zone refuses a RecordSet without a record. Any other may be on its way to replace a record."""
+    accepted = find_condition(record_set.status.conditions, ConditionType.ACCEPTED)
+    is_refused = accepted is not None and accepted.reason == Reason.NOT_ALLOWED_BY_ZONE
+    return is_refused and not has_record(record_set)
+
+
 def is_live(record_set: RecordSet) -> bool:
     """Whether the provider serves a RecordSet."""
     found = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)

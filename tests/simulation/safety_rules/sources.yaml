@@ -188,3 +188,23 @@
   new: 'False'
   provider: challenges-wildcard
   story: test_an_edit_of_the_wildcard_while_its_copies_are_created_leaves_no_gap
+
+# A private Zone below a public one
+- rule: A private name gets no new public record
+  function: source_rules.pipelines.private_domains:find_winning_domain
+  old: len(private.domain) > len(public.zone.domain)
+  new: 'False'
+  provider: sources
+  story: test_a_name_of_a_private_zone_never_reaches_the_public_one
+- rule: A probe for a private name creates no record
+  function: source_rules.records.probes:as_probe
+  old: adoption.pop("whenMissing", None)
+  new: pass
+  provider: sources
+  story: test_a_migration_takes_over_a_public_record_and_creates_none
+- rule: An earlier public record of a private name follows its object
+  function: source_rules.records.private_names:PrivateName.admits
+  old: old.zone_key in public and _must_follow(old, endpoint)
+  new: 'False'
+  provider: sources
+  story: test_an_earlier_public_record_follows_its_object_until_somebody_deletes_its_record_set

@@ -1,5 +1,6 @@
 """What the cluster's administrators do: with pipelines and Zones, and with Gateways and kinds."""
 
+import json
 from math import inf
 
 from pydantic import JsonValue
@@ -96,11 +97,21 @@ class Pipeline:
         """Give each hosted zone a Zone. A managed pipeline does that itself."""
         for zone in (self._world.zone, self._world.child):
             if zone.id and not self._is_managed:
-                spec = {"domainName": zone.domain, "zoneClassRef": {"name": "public"}, "provider": PROVIDER}
+                if zone.vpcs:
+                    self._add_class("private", zoneType="Private")
+                class_ref = {"name": "private" if zone.vpcs else "public"}
+                spec = {"domainName": zone.domain, "zoneClassRef": class_ref, "provider": PROVIDER}
                 spec |= {"allowedRecordSets": [allow()]}
                 spec |= {"adoption": {"hostedZoneId": zone.id}} if self._has_ids else {}
                 body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._zone_fields | self._quotas}
                 self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
+
+    def take_over(self, owner: str, *, preview: bool = False) -> None:
+        """Migrate from the ExternalDNS with this owner id."""
+        settings = {"txtOwnerId": owner}
+        for key in self._world.api.keys(ZONES):
+            self._world.annotate(ZONES, key, "allow-marker-adoption", json.dumps([settings]))
+        self.apply(takeOver=settings, preview=preview or None)
 
     def confirm(self) -> None:
         """Confirm the deletions that the Zones hold."""
@@ -108,17 +119,18 @@ class Pipeline:
             if held := (self._world.api.read(ZONES, key) or {}).get("status", {}).get("heldDeletions"):
                 self._world.annotate(ZONES, key, "confirm-deletions", held["token"])
 
-    def _add_class(self) -> None:
+    def _add_class(self, name: str = "public", **parameters: str) -> None:
+        creation = "Deny" if self._has_ids else "Create"
         identity = {"accountID": ACCOUNT, "region": "us-east-1", "credentials": {"runtime": {}}}
         zone_class = {
             "provider": PROVIDER,
             "controllerName": ROUTE53_CONTROLLER,
-            "identityRef": {"name": "public"},
-            "parameters": {"zoneCreationPolicy": "Deny" if self._has_ids else "Create", "zoneDeletionPolicy": "Retain"},
+            "identityRef": {"name": name},
+            "parameters": {"zoneCreationPolicy": creation, "zoneDeletionPolicy": "Retain", **parameters},
             "allowedZones": {"namespaces": {"from": "Same"}},
         }
         for resource, spec in ((ROUTE53_IDENTITY_KIND.resource, identity), (ZONE_CLASSES, zone_class)):
-            self._world.put(resource, ObjectKey(HOME, "public"), {"spec": spec})
+            self._world.put(resource, ObjectKey(HOME, name), {"spec": spec})
 
 
 class Platform:

@@ -1,6 +1,6 @@
 """What a story about the sources is written with."""
 
-from tests.simulation.actors.contents import key
+from tests.simulation.actors.contents import key, marker
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.recoveries import Recoveries
 from tests.simulation.actors.stranger import Stranger
@@ -26,6 +26,17 @@ class Neighbour(Stranger):
     def create_child(self) -> None:
         if not self._world.child.id:
             self._world.child.create()
+
+    def create_private_child(self) -> None:
+        self.create_child()
+        self._world.child.vpcs = ["vpc-0a1b2c3d"]
+
+    def write_as_external_dns(self, name: str, owner: str) -> None:
+        """Write an address and its marker. A migration may take the address over, so it is no stranger's."""
+        self.write("put", f"a-{name}", "TXT", value=marker(owner))
+        strangers = set(self._world.judge.strangers)
+        self.write("put", name, "A")
+        self._world.judge.strangers = strangers
 
     def write_unless_live(self, name: str) -> None:
         """Replace an address record, unless a RecordSet has it, for which that would be drift."""

@@ -13,6 +13,7 @@ from kubectl_dns.shared.takeovers.takeovers import Takeover
 from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
 from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.externaldns._private_names import is_adopt_only
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, Summary
@@ -106,7 +107,7 @@ def rows(
     reports: Mapping[ObjectKey, MarkerReport],
 ) -> list[Row]:
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
-    found = [_describe_claim(claim, domains, zones) for claim in record_sets]
+    found = [_describe_claim(claim, domains, zones) for claim in record_sets if not _has_nothing_to_take(claim)]
     asked = {row.key for row in found}
     # An AAAA alias gets its RecordSet only after its A alias was compared.
     asked |= {replace(row, type="AAAA").key for row in found if row.type == "A" and row.result in _UNDECIDED}
@@ -126,6 +127,12 @@ def with_unmarked(found: Iterable[Row], takeovers: Iterable[Takeover]) -> list[R
         else:
             changed.append(row)
     return changed
+
+
+def _has_nothing_to_take(claim: RecordSet) -> bool:
+    """Return True for a private name that ExternalDNS has not published in the public zone. Neither will dnsapi."""
+    is_missing = any(condition.reason == Reason.EXTERNAL_RESOURCE_NOT_FOUND for condition in claim.status.conditions)
+    return is_missing and is_adopt_only(claim.metadata.annotations)
 
 
 def _describe_unmanaged(record: MarkedRecord, zone: ObjectKey) -> Row:

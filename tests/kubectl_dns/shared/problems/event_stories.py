@@ -72,7 +72,7 @@ def end_refusals(cluster: Installation) -> None:
 
 
 def delete_named_record_set(cluster: Installation) -> None:
-    reasons = {"KeptByPolicy", "LeftInFormerZone", "RecordSetExists"}
+    reasons = {"KeptByPolicy", "LeftInFormerZone", "PrivateZoneNotUsable", "RecordSetExists"}
     (note,) = {event.note for event in cluster.events if event.reason in reasons}
     name = re.findall(r"RecordSet ([\w.-]+)", note)[0]
     cluster.run(cluster.api.delete(RECORD_SETS, ObjectKey(TEAM, name)), seconds=300)
@@ -133,6 +133,14 @@ def add_missing_class(cluster: Installation) -> None:
     stored = cluster.api.read(ZONE_CLASSES, ObjectKey(ZONE.namespace, "class"))
     cluster.api.seed(ZONE_CLASSES, stored | {"metadata": {"namespace": ZONE.namespace, "name": "new"}})
     cluster.run(seconds=120)
+
+
+def add_private_zone(cluster: Installation) -> None:
+    stored = cluster.api.read(ZONE_CLASSES, ObjectKey(ZONE.namespace, "class"))
+    parameters = {"zoneType": "Private", "vpcs": [{"id": "vpc-0123456789abcdef0", "region": "us-east-1"}]}
+    private_class = changed(stored, "spec.parameters", parameters)
+    cluster.api.seed(ZONE_CLASSES, private_class | {"metadata": {"namespace": ZONE.namespace, "name": "private"}})
+    cluster.put(changed(zone("second", HOST), "spec.zoneClassRef", {"name": "private"}))
 
 
 def pod(**annotations: str) -> Act:
@@ -229,6 +237,12 @@ OF_PIPELINES = {
         [EARLIER, delete(MAIN), pipeline(preview=True, adoption="Matching"), APP],
         "Remove `preview`",
         [MAIN],
+    ),
+    "the pipeline leaves a private Zone": Story(
+        "PrivateZoneNotUsable",
+        [add_private_zone, zones("zone", "second"), APP, MAIN],
+        "If the name may become public, delete RecordSet",
+        [delete_named_record_set],
     ),
     "the pipeline leaves a Zone": Story(
         "LeftInFormerZone",

@@ -36,8 +36,8 @@ async def selecting(world: World, zone_type: str | None, zones: str, *, also: st
     ("zone_type", "zones", "published", "told"),
     [
         (None, "public-parent private-parent", "public-parent private-parent", None),
-        ("any", "public-parent private-child", "public-parent private-child", None),
-        (None, "public-parent private-parent private-child", "public-parent private-child", None),
+        ("any", "public-parent private-child", "private-child", "PrivateName"),
+        (None, "public-parent private-parent private-child", "private-child", "PrivateName"),
         ("public", "public-parent private-child", "public-parent", None),
         ("private", "public-child private-parent", "private-parent", None),
         ("public", "public-parent old-child", "public-parent", None),

@@ -51,11 +51,10 @@ async def test_the_parent_gets_the_name_when_the_delegation_ends(world: World) -
     assert await zones_after(name) == BOTH
 
 
-async def test_a_public_and_a_private_zone_both_get_the_name(world: World) -> None:
+async def test_a_private_child_needs_no_delegation_to_get_the_name_alone(world: World) -> None:
     name = await start(world, visibility="Private")
-    delegate(world, SERVERS)
     await publish(name)
-    assert await zones_after(name) == BOTH
+    assert await zones_after(name) == [CHILD]
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,13 @@ AWS = (
     coded("aws-assume-role-external-id", "spec.config", only="aws"),
     coded("aws-prefer-cname", "spec.config", NOTHING, "aws"),
     Row("aws-evaluate-target-health", _TRANSLATED, "spec.config", NOTHING, "aws", idle=("true",)),
-    coded("aws-zone-type", "spec.config", only="aws", remark="without the flag it is any, as in ExternalDNS"),
+    coded(
+        "aws-zone-type",
+        "spec.config",
+        only="aws",
+        remark="without the flag it is any, as in ExternalDNS, but a private zone's names get no new record in a "
+        "public zone above it",
+    ),
     Row(
         "aws-zone-tags",
         SettingOutcome.WIDER,

@@ -1,0 +1,69 @@
+"""Probes: RecordSets that take over a record if the provider has one, and never create it. Pure.
+
+`private_names` decides when a name gets one.
+"""
+
+from dataclasses import replace
+
+from libdnsapi._sources.records.published import has_record
+from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi.api.conditions import ConditionType, find_condition, is_current
+from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole, is_adopt_only
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.reasons import Reason
+
+_NOT_TAKEN = frozenset(
+    {
+        Reason.EXTERNAL_RESOURCE_NOT_FOUND,
+        Reason.EXTERNAL_RESOURCE_NOT_MARKED,
+        Reason.EXTERNAL_RESOURCE_MISMATCH,
+        Reason.PROVIDER_CONFLICT,
+    }
+)
+
+
+def as_probe(new: DesiredRecordSet) -> DesiredRecordSet:
+    """Return a wanted RecordSet as a probe. Without `whenMissing`, no provider creates the record of an adoption."""
+    adoption = _read_adoption(new.spec)
+    adoption.pop("whenMissing", None)
+    annotations = {**new.annotations, PRIVATE_NAME_ANNOTATION: PrivateNameRole.ADOPT_ONLY.value}
+    return replace(new, spec={**new.spec, "adoption": adoption}, annotations=annotations)
+
+
+def _read_adoption(spec: JsonObject) -> JsonObject:
+    """Return a copy of a spec's adoption. A pipeline that adopts nothing needs one for a record with a receipt."""
+    adoption = spec.get("adoption")
+    return dict(adoption) if isinstance(adoption, dict) else {"enabled": True}
+
+
+def is_probe(record_set: RecordSet) -> bool:
+    """Return True for a probe. A live one stays so only until the next plan."""
+    return is_adopt_only(record_set.metadata.annotations)
+
+
+def may_take_record(record_set: RecordSet) -> bool:
+    """Return True for a probe that may own a record before its status says so. Deleting it would delete that record."""
+    if not is_probe(record_set) or is_preview(record_set.spec.adoption) or record_set.metadata.deleting:
+        return False
+    return has_record(record_set) and _read_refusal(record_set) not in _NOT_TAKEN
+
+
+def is_empty_probe(record_set: RecordSet) -> bool:
+    """Return True for a probe that is known to own no record. No policy keeps it, or keeps it unchanged."""
+    return is_probe(record_set) and not may_take_record(record_set)
+
+
+def has_found_nothing(record_set: RecordSet) -> bool:
+    """Return True if the provider has no record for a probe. During a preview, ExternalDNS may still create one."""
+    is_missing = _read_refusal(record_set) == Reason.EXTERNAL_RESOURCE_NOT_FOUND
+    return is_missing and not is_preview(record_set.spec.adoption)
+
+
+def _read_refusal(record_set: RecordSet) -> str:
+    """Return why the provider does not serve the present generation of a RecordSet, or ""."""
+    programmed = find_condition(record_set.status.conditions, ConditionType.PROGRAMMED)
+    if programmed is None or programmed.is_true or not is_current(programmed, record_set.metadata.generation):
+        return ""
+    return programmed.reason
