@@ -1,5 +1,6 @@
 """What the Zone's owner does."""
 
+import asyncio
 import json
 from contextlib import suppress
 from datetime import datetime
@@ -16,10 +17,12 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.meta import NAMESPACES, ObjectKey, ResourceType
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
+from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
+from tests.simulation.actors.tenants import NAMESPACE_GRACE
 from tests.simulation.judge.choices import note_choice
 from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.terminal import Terminal
@@ -84,15 +87,7 @@ class Owner:
         """Change the parameters of the class. It is accepted at once."""
         world = self._world
         world.patch(ZONE_CLASSES, world.class_key, {"spec": {"parameters": parameters}})
-        found = world.api.read(ZONE_CLASSES, world.class_key)
-        conditions = [
-            each | {"observedGeneration": found["metadata"]["generation"]} for each in found["status"]["conditions"]
-        ]
-        world.run(
-            world.api.merge_patch(
-                ZONE_CLASSES, world.class_key, {"status": {"conditions": conditions}}, subresource="status"
-            )
-        )
+        world.run(self._accept_again(ZONE_CLASSES))
 
     def retain_zone(self) -> None:
         """Let the class keep the zone. From now on, the judge forbids its deletion."""
@@ -109,6 +104,44 @@ class Owner:
         for resource in (ZONE_UNIT_SLICES, ZONE_UNITS) if with_ledger else ():
             for key in world.keys(resource):
                 world.delete(resource, key)
+
+    def delete_namespace(self, *, zone_after: float | None = 2, pace: float = 0.1) -> None:
+        """Delete the Zone's own namespace, which then stays in its last phase.
+
+        Kubernetes deletes one kind after another, in no fixed order. The Zone, its ledger, its class and its identity
+        follow the RecordSets after `zone_after` seconds. With None, they go first.
+        """
+        key = ObjectKey("", self._key.namespace)
+        self._world.patch(NAMESPACES, key, {"metadata": {"finalizers": ["kubernetes"]}})
+        self._world.delete(NAMESPACES, key)
+        self._world.clock.loop.create_task(self._empty_namespace(zone_after, pace))
+
+    async def _empty_namespace(self, zone_after: float | None, pace: float) -> None:
+        await asyncio.sleep(NAMESPACE_GRACE)
+        if zone_after is not None:
+            await self._delete_kind(RECORD_SETS, pace)
+            await asyncio.sleep(zone_after)
+        for resource in (ZONES, ZONE_UNIT_SLICES, ZONE_UNITS):
+            await self._delete_kind(resource, 0)
+        for resource in (ZONE_CLASSES, ACCOUNTS.resource):
+            await self._delete_kind(resource, 0)
+            await self._accept_again(resource)
+        await self._delete_kind(RECORD_SETS, pace)
+
+    async def _delete_kind(self, resource: ResourceType, pace: float) -> None:
+        api = self._world.api
+        for key in api.keys(resource):
+            if key.namespace == self._key.namespace and api.read(resource, key) is not None:
+                await api.delete(resource, key)
+                await asyncio.sleep(pace)
+
+    async def _accept_again(self, resource: ResourceType) -> None:
+        """Do as the controller of the class or identity does after an edit or a deletion has raised its generation."""
+        api, key = self._world.api, self._world.class_key
+        if found := api.read(resource, key):
+            generation = found["metadata"]["generation"]
+            conditions = [each | {"observedGeneration": generation} for each in found["status"]["conditions"]]
+            await api.merge_patch(resource, key, {"status": {"conditions": conditions}}, subresource="status")
 
     def allow(self, pattern: str) -> None:
         """Let other namespaces write these names."""

@@ -25,6 +25,7 @@ from tests.simulation.authors.room import RoomAuthor
 from tests.simulation.authors.rules import RulesAuthor
 from tests.simulation.authors.sharing import SharingAuthor
 from tests.simulation.authors.sight import BridgeSightAuthor, SightAuthor
+from tests.simulation.authors.zone_namespace import ZoneNamespaceAuthor
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.followers.authors import PAIR_AUTHORS
@@ -68,6 +69,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "gitops": (("google", "rfc2136", "cloudflare", "azure"), GitOpsAuthor),
     "route53-gitops": ("route53", GitOpsAuthor),
     "revocations": (("rfc2136", "cloudflare", "route53", "azure"), RevocationsAuthor),
+    "zone-namespace": (("route53", "rfc2136", "cloudflare", "google"), ZoneNamespaceAuthor),
     "expiry": (("route53", "cloudflare", "rfc2136", "google"), lists.ExpiryAuthor),
     "protected-expiry": (("route53", "rfc2136", "cloudflare"), lists.ProtectedExpiryAuthor),
     "sources-expiry": ("route53", lists.SourcesExpiryAuthor),
