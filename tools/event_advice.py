@@ -28,7 +28,8 @@ WARNINGS: dict[str, Advice] = {
         "To continue, remove the annotation `dns.appthrust.io/paused`.",
     ),
     WarningReason.DELETIONS_HELD: Advice(
-        "Deletions wait for confirmation: they are unusually many, follow a restore, or another cluster is active.",
+        "Deletions wait for confirmation: they are unusually many, follow a restore, the Zone's namespace is being "
+        "deleted, or another cluster is active.",
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     WarningReason.RESTORE_UNFINISHED: Advice(
@@ -194,7 +195,8 @@ ROUTE53: dict[str, Advice] = {
         "If nobody meant to switch, run `kubectl dns activate` in the cluster that should publish.",
     ),
     "Route53DeletionsHeld": Advice(
-        "Deletions wait for confirmation: they are unusually many, follow a restore, or another cluster is active.",
+        "Deletions wait for confirmation: they are unusually many, follow a restore, the Zone's namespace is being "
+        "deleted, or another cluster is active.",
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     "Route53StillInUse": Advice(

@@ -16,6 +16,7 @@ from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns._protection import Protection
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.notices import HeldDeletions
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
@@ -357,6 +358,13 @@ class UnitSnapshot:
                 return False
         target = self.unit.status.zone if self.unit is not None else None
         return target is not None and target.held_deletions is not None
+
+    @property
+    def namespace_hold(self) -> HeldDeletions | None:
+        """The held deletions, if the Zone's own namespace is being deleted."""
+        target = self.unit.status.zone if self.unit is not None else None
+        held = target.held_deletions if target is not None else None
+        return held if held is not None and held.with_namespace else None
 
     def ends_wait_of(self, item: RecordSetItem) -> bool:
         """Return True if the Zone's owner has ended an item's delay."""

@@ -147,7 +147,7 @@ def _describe_left_over(ledger: ledgers.Ledger, row: ledgers.Row, *, is_held: bo
     item = row.item
     document = ledger.make_claim_document(row)
     waits_for = WaitsFor.of(WaitCause.CONFIRMATION) if is_held else row.entry.waits_for
-    needs_confirmation = waits_for is not None and waits_for.cause == WaitCause.CONFIRMATION
+    needs_confirmation = waits_for is not None and waits_for.cause in {WaitCause.CONFIRMATION, WaitCause.ZONE_NAMESPACE}
 
     message = _UNWRITTEN
     deleted_at = ledger.unit.metadata.deletion_timestamp

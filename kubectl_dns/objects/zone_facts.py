@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from kubectl_dns.objects.models import RecordSet, Zone
+from libdnsapi.api._held_deletions import NAMESPACE_CAUSE
 from libdnsapi.api._waits import UNREAD_CAUSES, WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._child_report import server_names
@@ -146,6 +147,12 @@ def sum_up_hold(zone: Zone) -> str:
     named = [f"{namespace.name} ({namespace.count})" for namespace in held.namespaces or ()]
     more = (held.namespace_count or 0) - len(named)
     return ", ".join(named) + (f" and {more} more" if more > 0 else "")
+
+
+def why_held(zone: Zone) -> str:
+    """Return the words to append to "held" if the Zone's status names the cause of its hold, or ""."""
+    held = zone.status.held_deletions
+    return f" because {NAMESPACE_CAUSE}" if held is not None and held.with_namespace else ""
 
 
 def held_deletions(zone: Zone) -> int:

@@ -121,9 +121,10 @@ class UnitMappers:
             add_all((key for zone_class in classes for key in self._units_of(zone_class)), self._add)
 
     def on_namespace(self, change: Change[Namespace]) -> None:
-        """Enqueue the units of a namespace whose labels changed, because allowedZones can select by label."""
+        """Enqueue the units of a namespace that is being deleted, or whose labels changed: allowedZones reads them."""
         old, new = (namespace.metadata.labels if namespace else None for namespace in (change.old, change.new))
-        if old != new:
+        is_deleted = change.new is not None and change.new.metadata.deleting
+        if old != new or is_deleted:
             add_all(self._caches.units.store.by_index(BY_NAMESPACE, change.key.name), self._add)
 
     def on_zone(self, news: News[Claim]) -> None:

@@ -213,7 +213,7 @@ def _held(found: Sequence[Zone]) -> Finding | None:
     for zone in found:
         name = str(zone.key)
         if count := zone_facts.held_deletions(zone):
-            remarks.append(f"{name} holds {output.count(count, 'deletion')}")
+            remarks.append(f"{name} holds {output.count(count, 'deletion')}{zone_facts.why_held(zone)}")
         if zone_facts.is_paused(zone):
             remarks.append(f"{name} is paused")
         if _zone_summary(zone).waits_for == WaitCause.COMPARISON:

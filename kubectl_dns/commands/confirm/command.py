@@ -24,6 +24,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 
 SHOWN = 20
+_ONLY_HELD = {WaitCause.CONFIRMATION, WaitCause.ZONE_NAMESPACE}
 
 
 @click.command(cls=CommandWithExamples)
@@ -148,7 +149,7 @@ def _show(
 def _list_records(records: Sequence[ClaimedRecord], *, everything: bool) -> None:
     shown = records if everything else records[:SHOWN]
     for record in shown:
-        has_own_cause = record.due_at and record.summary.waits_for != WaitCause.CONFIRMATION
+        has_own_cause = record.due_at and record.summary.waits_for not in _ONLY_HELD
         why = f"  {record.summary.message}" if has_own_cause else ""
         output.line(f"  {record.name}  {record.title}  {', '.join(record.values)}  {record.owner}{why}".rstrip())
     if len(shown) < len(records):

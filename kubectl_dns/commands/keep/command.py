@@ -161,7 +161,8 @@ def _show(hold: Hold, only: tuple[str, ...], *, everything: bool) -> None:
     number = len(records) + hold.gone.unseen + hold.others
     verb = "delays" if hold.gone.count and not zone_facts.held_deletions(hold.zone) else "holds"
     whose = f" of {', '.join(only)}" if only else ""
-    output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}{whose}:")
+    why = zone_facts.why_held(hold.zone)
+    output.say(f"{zone_facts.title(hold.zone)} {verb} {output.count(number, 'deletion')}{whose}{why}:")
     shown = records if everything else records[:SHOWN]
     for record in shown:
         output.say(f"  {record.name}  {record.title}  {record.shown}  {record.owner}")

@@ -255,7 +255,8 @@ def _list_notices(zone: Zone) -> list[str]:
     found = [active_passive.sum_up_role(zone), _describe_following(zone)]
     if status.held_deletions:
         deletions = output.count(status.held_deletions.count, "deletion")
-        found.append(f"{deletions} held: {spell_dns('confirm', str(zone.key))}, or {spell_dns('keep', str(zone.key))}")
+        ways_out = f"{spell_dns('confirm', str(zone.key))}, or {spell_dns('keep', str(zone.key))}"
+        found.append(f"{deletions} held{zone_facts.why_held(zone)}: {ways_out}")
     elif status.waiting_deletions:
         found.append(f"{output.count(status.waiting_deletions.count, 'deletion')} waiting")
     found.append(zone_facts.why_full(zone).removesuffix("."))

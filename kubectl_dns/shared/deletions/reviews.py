@@ -108,6 +108,8 @@ def _advise_on_previews(going: Deletions, zone: Zone) -> Iterator[str]:
     other_causes = {WarningReason.RESTORE_UNFINISHED, WarningReason.OTHER_CLUSTER_ACTIVE}
     if not going.since or zone.metadata.deleting or not other_causes.isdisjoint(zone_facts.warnings(zone)):
         return
+    if zone_facts.why_held(zone):
+        return
     # A follower's copies are as disposable as their originals, and the records of a Zone's own namespace never are.
     if zone.leader_key is not None or count_namespaces(going.record_sets).keys() == {zone.key.namespace}:
         return
@@ -142,6 +144,9 @@ def _name_namespaces(going: Deletions, zone: Zone) -> Iterator[str]:
 
 
 def _list_notes(going: Deletions, zone: Zone) -> Iterator[str]:
+    if why := zone_facts.why_held(zone):
+        keep = spell_dns("keep", str(zone.key))
+        yield f"The deletions are held{why}. To keep the records, do not confirm, but run: {keep}"
     yield from _name_namespaces(going, zone)
     yield from going.notes
     if len(going.record_sets) > going.count:

@@ -56,3 +56,5 @@ class HeldDeletions(WireModel):
     """The 20 namespaces with the most held deletions, the largest first. `kubectl dns confirm` lists all."""
     namespace_count: int | None = Field(default=None, ge=1)
     """How many namespaces have held deletions."""
+    with_namespace: bool | None = None
+    """True if the Zone's own namespace is being deleted. It stays until this hold ends."""

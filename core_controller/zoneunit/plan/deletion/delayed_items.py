@@ -189,7 +189,7 @@ def _may_be_deleted(name: NameState, place: PlacedItem, item: RecordSetItem) -> 
 
     # A deletion that is held, or whose call got no answer, can still be stopped. Another namespace then gets the name
     # without a gap.
-    can_stop = place.cause in {WaitCause.CONFIRMATION, WaitCause.LOST_ANSWER}
+    can_stop = place.cause in {WaitCause.CONFIRMATION, WaitCause.ZONE_NAMESPACE, WaitCause.LOST_ANSWER}
     return not (can_stop and _is_awaited(name, place, item))
 
 

@@ -9,11 +9,11 @@ and costs less than the writes that follow.
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from itertools import chain
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.gather.stores import BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
@@ -23,6 +23,7 @@ from libdnsapi.engine._zone.model.marker_survey import is_marker
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.cleanup import waits_for_claims
 from libdnsapi.engine._zone.plan.sending.holds import items_of
+from libdnsapi.engine._zone.plan.sending.zone_namespace import would_begin_hold
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
 from libdnsapi.runtime._barrier import fetch_missing
@@ -53,6 +54,8 @@ class LiveChecks:
         """Return True if the live ledger still has the items of a plan. If not, the caches are updated."""
         if snapshot.unit.metadata.deleting and not waits_for_claims(snapshot) and await self._finds_claims(snapshot):
             return False
+        if await self._finds_namespace_deleted(snapshot, plan):
+            return False
         rests_on = _rests_on(snapshot, plan, memory.ledger_cache.checked)
         slots = asyncio.Semaphore(CONCURRENT_LOOKS)
 
@@ -68,6 +71,16 @@ class LiveChecks:
         """Return True if a deleted ledger is about to be given up only because the cache lacks an item's RecordSet."""
         missing = {key for key, item in snapshot.items.items() if not item.leaving} - snapshot.live_claims
         return await fetch_missing(self._kubernetes, RECORD_SETS, self._stores.record_sets, missing)
+
+    async def _finds_namespace_deleted(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
+        """Return True if a record is about to be deleted only because the cache shows the Zone's namespace as live."""
+        if snapshot.namespace_deleting or not would_begin_hold(_find_deleted(snapshot, plan), snapshot):
+            return False
+        key = ObjectKey("", snapshot.zone_key.namespace)
+        for found in await self._kubernetes.named(NAMESPACES, key.name):
+            self._stores.namespaces.observe(found.raw)
+        namespace = self._stores.namespaces.get(key)
+        return namespace is not None and namespace.metadata.deleting
 
     def _apex_stands(self, snapshot: ZoneSnapshot, plan: Plan) -> bool:
         """Return False if the plan changes the apex NS, and the ZoneUnit now asks for something else."""
@@ -104,6 +117,14 @@ class LiveChecks:
             if item.key in keys
         }
         return known == {key: state for key, state in live.items() if key in keys}
+
+
+def _find_deleted(snapshot: ZoneSnapshot, plan: Plan) -> Iterator[Item]:
+    """Yield the items whose records a plan's batch deletes."""
+    for action in plan.actions:
+        if isinstance(action, SubmitChanges):
+            removals = (group for group in action.batch if group.gone)
+            yield from (item for item in items_of(removals, snapshot) if item.leaving)
 
 
 def _find_missing_successors(snapshot: ZoneSnapshot, plan: Plan) -> set[ObjectKey]:

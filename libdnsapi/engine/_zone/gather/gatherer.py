@@ -105,6 +105,7 @@ class Gatherer:
             namesake_zones=self._namesake_zones(unit, state),
             holder_marks=self._marks(holder) if holder else frozenset(),
             zone_deleting=zone is not None and zone.leaving,
+            namespace_deleting=self._is_terminating(unit.metadata.namespace),
             live_claims=self._live_claims(items) if unit.metadata.deleting else frozenset(),
             arrived_at=memory.ledger_cache.arrived_at,
             open_names=memory.content.attention.open_names(objects),
@@ -190,10 +191,11 @@ class Gatherer:
 
     def _terminating(self, items: dict[ObjectKey, Item]) -> frozenset[str]:
         names = {item.key.namespace for item in matching(items, is_leaving)}
-        found = (self._stores.namespaces.get(ObjectKey("", name)) for name in names)
-        return frozenset(
-            namespace.metadata.name for namespace in found if namespace is not None and namespace.metadata.deleting
-        )
+        return frozenset(filter(self._is_terminating, names))
+
+    def _is_terminating(self, name: str) -> bool:
+        namespace = self._stores.namespaces.get(ObjectKey("", name))
+        return namespace is not None and namespace.metadata.deleting
 
     def _doomed(self, items: dict[ObjectKey, Item], terminating: frozenset[str]) -> frozenset[ObjectKey]:
         claims = ((key, self._stores.record_sets.digest(key)) for key in items if key.namespace in terminating)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field, replace
 
-from libdnsapi.api._held_deletions import advise_choice, deleted_before
+from libdnsapi.api._held_deletions import advise_choice, deleted_before, explain_namespace_hold
 from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._active_passive import OtherActive
@@ -53,6 +53,8 @@ def held_message(held: HeldDeletions, *, protected: bool, other_active: OtherAct
             f"spec.activePassive.group to {other_active.group}. To delete them, run `kubectl dns confirm`, which "
             f"annotates the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
         )
+    if held.with_namespace:
+        return explain_namespace_hold(held.count) + deleted_before(held.already_deleted)
     if protected:
         return (
             f"{subject} held until a confirmation. To keep the records, apply their manifests "

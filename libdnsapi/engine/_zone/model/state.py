@@ -18,7 +18,7 @@ from libdnsapi.api.dns._active_passive import OtherActive
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.engine._zone.model.active_passive import StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
-from libdnsapi.ledger._zone_size import SizeHistory
+from libdnsapi.ledger._zone_size import Creations, SizeHistory
 
 ACCOUNT_FORM = "1:"
 """The prefix of an account's digest. A digest with another prefix was calculated differently and is ignored."""
@@ -242,11 +242,13 @@ class DeletionGuard(SizeHistory):
     told_at: datetime | None = None
     """When the Zone's owner was notified of the held deletions."""
     within_limits: bool = False
-    """True if only the Zone's protection causes the hold. Urgent deletions then pass it."""
+    """True if only the Zone's protection or the end of its namespace causes the hold. Urgent deletions then pass it."""
     used_token: str = ""
     """The last token that was used. Each token works once."""
     unanswered: tuple[UnansweredRemovals, ...] = ()
     """Further deletions in the counting period, which may have been applied."""
+    own_young: tuple[Creations, ...] = ()
+    """The young record sets of the Zone's own namespace. Unlike `young`, every Zone has them, from its first minute."""
 
 
 class Restore(WireModel):

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api._waits import HELD_CAUSES, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
@@ -103,6 +103,7 @@ def deferred(snapshot: ZoneSnapshot, message: str) -> dict[ObjectKey, RecordOutc
 def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, RecordOutcome]:
     """Return each ledger item's status before the zone was first listed. A status about the current content stays."""
     results, external = {}, external_keys(snapshot)
+    confirmed = frozenset(snapshot.state.deletion_guard.confirmed)
     for key, item in snapshot.items.items():
         condition = item.facts.programmed
         if item.leaving and key not in external:
@@ -110,6 +111,7 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
         elif (
             condition is not None
             and condition.generation == item.generation
+            and not _is_hold_over(item, condition, confirmed)
             and not item.revoked  # core would take the old result for the answer
             and not outcomes.may_follow_child(item, snapshot)
             and not (item.leaving and hold and condition.status == ConditionStatus.TRUE)
@@ -119,6 +121,10 @@ def unread(snapshot: ZoneSnapshot, hold: RetryAfter | None) -> dict[ObjectKey, R
             fact = outcomes.failed(item, hold.error) if hold else outcomes.reconciling(item)
             results[key] = outcome(item, fact, rejected=item.facts.rejected)
     return results
+
+
+def _is_hold_over(item: Item, condition: ConditionValue, confirmed: frozenset[str]) -> bool:
+    return condition.cause in HELD_CAUSES and item.short_hash in confirmed
 
 
 def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
