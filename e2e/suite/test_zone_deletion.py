@@ -6,9 +6,11 @@ import pytest
 from e2e.claims import DNS
 from e2e.kube import Document, KubeError
 from e2e.polling import eventually
+from e2e.repetitions import repeated
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
+from e2e.suite.users import dns
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
 
 
 def _published(cluster: Cluster, team: str, domain: str, **spec: Document) -> tuple[Document, Document]:
@@ -112,3 +114,34 @@ def test_the_namespace_of_a_protected_zone_goes_only_after_a_confirmation(
 
     eventually(lambda: cluster.is_gone(manifests.namespace(team)), within=WITHIN, what="the end of the namespace")
     assert not cluster.zone_ids(domain)
+
+
+@pytest.mark.parametrize("way_out", repeated(["keep", "confirm"], first=["keep"]))
+def test_an_adopted_record_outlasts_the_namespace_of_its_zone_class_and_identity(
+    cluster: Cluster, team: str, domain: str, way_out: str
+) -> None:
+    identity = manifests.identity(cluster.account_id)
+    zone_class = manifests.zone_class(manifests.RETAIN, "Retain")
+    zone = manifests.zone(team, "zone", domain, class_name=manifests.RETAIN)
+    for located in (identity["metadata"], zone_class["metadata"], zone["spec"]["zoneClassRef"]):
+        located["namespace"] = team
+    retained, adopting = manifests.a_record(team, "www", "zone"), manifests.a_record(team, "www", "zone")
+    retained["metadata"]["annotations"] = {DELETION_POLICY_ANNOTATION: "Retain"}
+    adopting["spec"]["adoption"] = {"enabled": True}
+    cluster.apply(identity, zone_class, zone, retained)
+    cluster.programmed(zone, retained)
+    cluster.delete(retained)
+    cluster.programmed(*cluster.apply(adopting))
+    zone_id = cluster.hosted_zone_id(zone)
+
+    cluster.kube.delete("v1", "Namespace", "", team)
+    cluster.wait([identity, zone_class, zone], lambda one: "deletionTimestamp" in one["metadata"], "deleted", WITHIN)
+    [held] = cluster.wait([zone], lambda one: "heldDeletions" in one["status"], "the hold", WITHIN)
+    assert held["status"]["heldDeletions"]["withNamespace"]
+    token = ["--held", held["status"]["heldDeletions"]["token"]] if way_out == "confirm" else []
+    ended = dns(way_out, f"{team}/zone", "--yes", *token)
+
+    assert ended.returncode == 0, ended.stderr
+    eventually(lambda: cluster.is_gone(manifests.namespace(team)), within=WITHIN, what="the end of the namespace")
+    assert ((f"www.{domain}.", "A") in cluster.route53.records(zone_id)) == (way_out == "keep")
+    cluster.emulator.delete_zone(zone_id)

@@ -204,6 +204,7 @@ def snapshot_of(items: Mapping[ObjectKey, Item], now: datetime, arrived_at: date
         namesake_zones={},
         holder_marks=frozenset(),
         zone_deleting=False,
+        namespace_deleting=False,
         live_claims=frozenset(),
         arrived_at=arrived_at,
         open_names=None,
