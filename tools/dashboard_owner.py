@@ -71,7 +71,7 @@ OWNER_ROWS: dict[str, list[Panel]] = {
         _total(
             "Zones to confirm",
             _of_zones("held_deletions"),
-            "Unusually many deletions are held in these Zones. `kubectl dns confirm` lists them, and asks you.",
+            "These Zones hold deletions. `kubectl dns confirm` lists them, and asks you.",
             "red",
         ),
         _total(

@@ -300,8 +300,9 @@ CASES: dict[str, Case] = {
         {f"route53_zone_held_deletions{{{_ZONE}}}": "0x10 1x90"},
         20,
         _IN_ZONE,
-        "Unusually many deletions in team/example wait for confirmation. "
-        "If they belong to several namespaces, use `kubectl dns confirm --only`.",
+        "Deletions in team/example are held, for example because they are unusually many or the Zone's namespace is "
+        "being deleted. To delete the records, run `kubectl dns confirm`, with `--only` for single namespaces. To keep "
+        "them, run `kubectl dns keep`.",
         {f"route53_zone_held_deletions{{{_ZONE}}}": "0x16 1x3 0x90"},
     ),
     "DnsapiDnssecBroken": Case(

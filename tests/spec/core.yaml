@@ -296,7 +296,8 @@ sections:
     CORE-DL-013: A provider controller has no right to write claims, their finalizers included
     CORE-DL-014: A unit without finalizer and cleanup of the provider goes without it
     CORE-DL-015: A claim that was never accepted has no finalizer and goes at once
-    CORE-DL-016: A namespace goes with everything in it in any order
+    CORE-DL-016: A namespace goes with everything in it in any order; if the class retains zones, a Zone's records
+      that are not young first need a confirmation
     CORE-DL-017:
       says: The API server's namespace controller gets rid of a namespace with everything in it, slices included
       tier: apiserver

@@ -196,7 +196,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Unusually many deletions in {{ $labels.zone }} wait for confirmation. If they belong to several namespaces, use `kubectl dns confirm --only`."
+          summary: >-
+            Deletions in {{ $labels.zone }} are held, for example because they are unusually many or the Zone's namespace
+            is being deleted. To delete the records, run `kubectl dns confirm`, with `--only` for single namespaces. To
+            keep them, run `kubectl dns keep`.
           runbook_url: TROUBLESHOOTING#dnsapideletionsheld
       - alert: DnsapiZonePaused
         # What a pod said last counts until its successor has looked at the zone: a rolling update does not begin anew.

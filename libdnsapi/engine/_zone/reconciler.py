@@ -247,7 +247,7 @@ class ZoneUnitReconciler:
         if snapshot.identity is None or accept(snapshot).service is Extent.NOTHING or not needs_provider(snapshot):
             return None
         try:
-            return self._services.service(snapshot.identity, cleanup=snapshot.unit.metadata.deleting)
+            return self._services.service(snapshot.identity, cleanup=snapshot.is_ending)
         except ServiceError as error:
             if not memory.backoffs.reading.rests(snapshot.now):
                 memory.backoffs.reading.note(error, snapshot.now, snapshot.settings)

@@ -121,7 +121,8 @@ class Owner:
         if zone_after is not None:
             await self._delete_kind(RECORD_SETS, pace)
             await asyncio.sleep(zone_after)
-        for resource in (ZONES, ZONE_UNIT_SLICES, ZONE_UNITS):
+        ledger = (ZONE_UNIT_SLICES, ZONE_UNITS) if self._protection is None else ()  # otherwise admission refuses it
+        for resource in (ZONES, *ledger):
             await self._delete_kind(resource, 0)
         for resource in (ZONE_CLASSES, ACCOUNTS.resource):
             await self._delete_kind(resource, 0)

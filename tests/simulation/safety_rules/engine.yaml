@@ -271,7 +271,7 @@
   provider: cloudflare
 - rule: A small protected Zone remembers its largest size
   story: test_a_slow_loss_is_held_across_restarts
-  function: engine.plan.sending.zone_size:with_batch_counted
+  function: engine.plan.sending.zone_size:_count_for_protection
   old: 'len(gone & before)'
   new: '0'
   provider: rfc2136

@@ -142,7 +142,10 @@ def needs_provider(snapshot: ZoneSnapshot) -> bool:
 def _towards_end(snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork) -> Plan:
     match zone_step(snapshot, observation.zone):
         case GetZone() | ListZones():
-            programmed = zone_failed(snapshot, observation.reading) if observation.reading else None
+            programmed = None
+            if observation.reading is not None:
+                work.items.update(unmanaged.unread(snapshot, observation.reading))
+                programmed = zone_failed(snapshot, observation.reading)
             return assemble(snapshot, observation, _outcome(snapshot, acceptance, programmed), work)
         case TakeZone(zone=zone):
             work.state = work.state.model_copy(update={"zone_id": zone.id, "private": zone.private})

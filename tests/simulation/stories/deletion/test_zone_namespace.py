@@ -8,6 +8,7 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.world import ACCOUNTS
@@ -19,6 +20,7 @@ from tests.simulation.world.accounts import Accounts
 from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import CLASS, ZONE
 
+WayOut = Callable[[Simulation], object]
 HOSTS = ("host0", "host1", "host2")
 CAUSE = "the Zone's namespace is being deleted"
 simulation = partial(Simulation, most_deletions=100)
@@ -75,6 +77,7 @@ def keep(s: Simulation) -> str:
     return ended.out
 
 
+@pytest.mark.spec("CORE-DL-016")
 @in_any_order
 def test_records_of_yesterday_outlast_the_zones_namespace_until_a_confirmation(zone_after: float | None) -> None:
     with simulation("route53") as s:
@@ -141,6 +144,54 @@ def test_a_record_that_was_retained_and_adopted_again_is_not_young() -> None:
         s.owner.delete_namespace()
         s.time.wait(200)
         assert (answers(s, "host0"), hold(s)["count"]) == (OURS, 1)
+
+
+def stored_guard(s: Simulation) -> JsonObject:
+    return s.world.api.read(ZONE_UNITS, ZONE)["status"]["provider"]["state"].get("deletionGuard", {})
+
+
+def test_records_without_stored_ages_are_not_young_and_cause_no_write() -> None:
+    with simulation("rfc2136") as s:
+        create(s, *HOSTS)
+        s.machine.kill("engine", down_for=5)
+        without_ages = {"status": {"provider": {"state": {"deletionGuard": None}}}}
+        s.world.run(s.world.api.merge_patch(ZONE_UNITS, ZONE, without_ages, subresource="status"))
+        version = s.world.api.version(ZONE_UNITS, ZONE)
+        s.time.wait(HOUR / 4)
+        assert s.world.api.version(ZONE_UNITS, ZONE) == version
+
+        s.owner.delete_namespace()
+        s.time.wait(200)
+        assert (published(s), hold(s)["count"]) == ([*HOSTS], 3)
+
+
+def test_the_stored_ages_are_limited_and_time_alone_causes_no_write(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("libdnsapi.ledger._zone_size.MOST_YOUNG", 2)
+    with simulation("rfc2136") as s:
+        create(s, "www", namespace="team-a")
+        assert not stored_guard(s)
+        create(s, *HOSTS)
+        (first_hour,) = stored_guard(s)["ownYoung"]
+        assert len(first_hour["recordSets"]) == 2
+
+        version = s.world.api.version(ZONE_UNITS, ZONE)
+        let_pass(s, 25)
+        assert s.world.api.version(ZONE_UNITS, ZONE) == version
+        s.tenants.edit("team-a/www-a", series=2)
+        s.time.wait(60)
+        assert not stored_guard(s)
+
+
+def test_the_limit_of_a_protected_zone_does_not_use_these_ages() -> None:
+    hosts = [f"host{number}" for number in range(5)]
+    with simulation("rfc2136") as s:
+        let_pass(s, 25)
+        create(s, *hosts)
+        s.owner.protect()
+        s.time.wait(20)
+        s.tenants.delete(*s.claims)
+        s.time.wait(60)
+        assert hold(s)["count"] == len(hosts)
 
 
 def test_an_old_cache_of_namespaces_costs_no_record() -> None:
@@ -244,12 +295,12 @@ class Secret:
         self._world.run(self._world.api.merge_patch(ACCOUNTS.resource, CLASS, update, subresource="status"))
 
 
-@pytest.mark.parametrize("secret_after", [1, 30])
+@pytest.mark.parametrize(("secret_after", "protected"), [(1, False), (30, False), (1, True)])
 @pytest.mark.parametrize(("way_out", "left"), [(confirm, []), (keep, [*HOSTS])])
 def test_both_ways_out_work_without_the_secret(
-    monkeypatch: pytest.MonkeyPatch, secret_after: float, way_out: Callable[[Simulation], object], left: list[str]
+    monkeypatch: pytest.MonkeyPatch, secret_after: float, protected: bool, way_out: WayOut, left: list[str]
 ) -> None:
-    with simulation("cloudflare") as s:
+    with simulation("cloudflare", protected=protected) as s:
         secret = Secret(s, monkeypatch)
         adopt(s, *HOSTS)
         s.owner.delete_namespace()
@@ -261,11 +312,25 @@ def test_both_ways_out_work_without_the_secret(
         assert (published(s), is_empty(s)) == (left, True)
 
 
-@pytest.mark.parametrize("restart_after", [1, 30])
-def test_the_records_can_be_kept_after_a_restart_has_lost_the_keys(
-    monkeypatch: pytest.MonkeyPatch, restart_after: float
-) -> None:
+def test_a_confirmation_needs_no_secret_before_the_ledger_is_deleted_either(monkeypatch: pytest.MonkeyPatch) -> None:
     with simulation("cloudflare") as s:
+        secret = Secret(s, monkeypatch)
+        adopt(s, "host0")
+        s.owner.delete_namespace(zone_after=400)
+        s.time.wait(1)
+        secret.delete()
+        s.time.wait(60)
+
+        confirm(s)
+        assert (published(s), s.claims) == ([], [])
+        s.time.wait(200)
+
+
+@pytest.mark.parametrize(("restart_after", "protected"), [(1, False), (30, False), (1, True)])
+def test_the_records_can_be_kept_after_a_restart_has_lost_the_keys(
+    monkeypatch: pytest.MonkeyPatch, restart_after: float, protected: bool
+) -> None:
+    with simulation("cloudflare", protected=protected) as s:
         secret = Secret(s, monkeypatch)
         adopt(s, *HOSTS)
         s.owner.delete_namespace()
@@ -273,7 +338,26 @@ def test_the_records_can_be_kept_after_a_restart_has_lost_the_keys(
         secret.delete()
         s.machine.kill("engine")
         s.time.wait(200)
-        assert CAUSE in status(s, "dns/host0-a")
+        assert hold(s)["withNamespace"]
 
         keep(s)
         assert (published(s), is_empty(s)) == ([*HOSTS], True)
+
+
+def test_a_confirmation_without_the_keys_says_what_it_waits_for_and_can_be_given_up(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    with simulation("cloudflare") as s:
+        secret = Secret(s, monkeypatch)
+        adopt(s, "host0")
+        s.owner.delete_namespace()
+        s.time.wait(30)
+        secret.delete()
+        s.machine.kill("engine")
+        s.time.wait(60)
+
+        confirm(s)
+        assert "the Secret is gone" in status(s, "dns/host0-a")
+        s.tenants.retain("dns/host0-a")
+        s.time.wait(200)
+        assert (published(s), is_empty(s)) == (["host0"], True)

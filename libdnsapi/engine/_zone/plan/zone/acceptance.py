@@ -166,7 +166,7 @@ def _outlives_secret(snapshot: ZoneSnapshot) -> bool:
     clean up by hand.
     """
     identity = snapshot.identity
-    if identity is None or not identity.secret_name or not snapshot.unit.metadata.deleting:
+    if identity is None or not identity.secret_name or not snapshot.is_ending:
         return False
     ready = find_condition(identity.status.conditions, ConditionType.READY)
     return ready is not None and ready.reason == Reason.CREDENTIAL_UNAVAILABLE
