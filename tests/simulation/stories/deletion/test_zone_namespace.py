@@ -357,7 +357,7 @@ def test_a_confirmation_without_the_keys_says_what_it_waits_for_and_can_be_given
         s.time.wait(60)
 
         confirm(s)
-        assert "the Secret is gone" in status(s, "dns/host0-a")
+        assert "The Secret is gone" in status(s, "dns/host0-a")
         s.tenants.retain("dns/host0-a")
         s.time.wait(200)
         assert (published(s), is_empty(s)) == (["host0"], True)
