@@ -207,4 +207,4 @@
   old: old.zone_key in public and _must_follow(old, endpoint)
   new: 'False'
   provider: sources
-  story: test_an_earlier_public_record_follows_its_object_until_somebody_deletes_its_record_set
+  story: test_a_new_private_zone_takes_no_public_answer_away

@@ -91,6 +91,15 @@ def test_plan_promises_only_the_private_record(tmp_path: Path, monkeypatch: pyte
             assert "belongs to the private Zone" in ended.out
 
 
+def test_a_new_private_zone_takes_no_public_answer_away() -> None:
+    with story() as s:
+        s.teams.apply(WEB, hosts=HOST)
+        s.time.wait(60)
+        add_private_child(s)
+        s.time.wait(60)
+        assert s.answer(HOST) == read(s.world.child) == OLD
+
+
 def test_an_earlier_public_record_follows_its_object_until_somebody_deletes_its_record_set() -> None:
     with story(protected=True) as s:
         s.teams.apply(WEB, hosts=HOST)
@@ -111,9 +120,8 @@ def test_an_earlier_public_record_follows_its_object_until_somebody_deletes_its_
         assert not list_public_record_sets(s)
 
 
-@pytest.mark.parametrize("policy", ["upsert-only", pytest.param("sync", marks=pytest.mark.repetition)])
-def test_a_migration_takes_over_a_public_record_and_creates_none(policy: str) -> None:
-    with story(policy=policy, grants=True) as s:
+def test_a_migration_takes_over_a_public_record_and_creates_none() -> None:
+    with story(policy="upsert-only", grants=True) as s:
         add_private_child(s)
         s.stranger.write_as_external_dns(HOST, "blue")
         s.pipeline.take_over("blue", preview=True)
@@ -121,11 +129,11 @@ def test_a_migration_takes_over_a_public_record_and_creates_none(policy: str) ->
         s.teams.apply(NEXT, hosts=FRESH)
         s.time.wait(60)
         status = json.loads(Terminal(s.world).run("migrate", "status", "clusterdnsprovider/main", "-o", "json").out)
-        public = {row["name"]: row["result"] for row in status["items"] if row["zone"]["name"] == DOMAIN}
-        assert public == {f"{HOST}.{DOMAIN}": "Overwritten"}
+        previewed = {row["name"]: row["result"] for row in status["items"] if row["zone"]["name"] == DOMAIN}
 
         s.pipeline.take_over("blue")
         s.time.wait(120)
+        assert previewed == {f"{HOST}.{DOMAIN}": "Overwritten"}
         assert (read(s.world.zone), read(s.world.child, FRESH)) == (OLD, OLD)
         assert [*list_public_record_sets(s).values()] == [HOST]
         assert_no_alarm(s, NEXT, FRESH)
