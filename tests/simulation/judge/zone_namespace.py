@@ -34,4 +34,11 @@ class ZoneNamespaceJudge:
             return False
         if claim.is_challenge or claim.may_pass_the_hold:
             return False
-        return self._created_at.get(claim.key, -inf) < claim.deleted_at - DAY
+        created_at = self._created_at.get(claim.key, -inf)
+        return created_at < claim.deleted_at - DAY or self._was_unmanaged(claim, created_at)
+
+    def _was_unmanaged(self, claim: Claim, since: float) -> bool:
+        """Return True if the record was retained after this time, well before the claim came to adopt it."""
+        objects = self._objects
+        retained = (old for old in objects.former if old.key == claim.key and old.may_be_retained and old.went_as_owner)
+        return any(since < old.gone_at and objects.noticed(old.gone_at, claim.real_since) for old in retained)
