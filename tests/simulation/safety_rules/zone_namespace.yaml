@@ -4,6 +4,7 @@
   old: zone_namespace.would_begin_hold(asked, snapshot)
   new: 'False'
   provider: zone-namespace
+  seed: 4
 - rule: A retained record of a Zone's namespace is not young when it is adopted again
   function: engine.plan.sending.zone_size:without_ended_ages
   old: if not own_young.keys() <= ours

@@ -27,6 +27,7 @@ from libdnsapi.engine._zone.model.work import (
 from libdnsapi.engine._zone.plan.cleanup import clean_up, deletes_now, deletes_zones, waits_for_claims
 from libdnsapi.engine._zone.plan.dnssec.calls import with_signing
 from libdnsapi.engine._zone.plan.sending.full_zone import report_full_zone
+from libdnsapi.engine._zone.plan.sending.holds import hold_without_provider
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
 from libdnsapi.engine._zone.plan.zone.active_passive import plan_role
@@ -70,6 +71,8 @@ def make_plan(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
     """Return the plan for this round."""
     acceptance = accept(snapshot)
     plan, is_served = _plan(snapshot, observation, acceptance), acceptance.service is not Extent.NOTHING
+    if plan.open_names is None:  # there was no decision about records, so the guard has not been asked
+        plan = hold_without_provider(snapshot, plan)
     return with_signing(snapshot, observation, plan, is_served=is_served, ends=deletes_now(snapshot, observation))
 
 

@@ -339,6 +339,9 @@ def test_the_records_can_be_kept_after_a_restart_has_lost_the_keys(
         s.machine.kill("engine")
         s.time.wait(200)
         assert hold(s)["withNamespace"]
+        version = s.world.api.version(ZONE_UNITS, ZONE)
+        s.time.wait(HOUR / 4)
+        assert s.world.api.version(ZONE_UNITS, ZONE) == version
 
         keep(s)
         assert (published(s), is_empty(s)) == ([*HOSTS], True)

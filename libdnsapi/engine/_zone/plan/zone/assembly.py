@@ -17,7 +17,6 @@ from libdnsapi.engine._zone.model.observation import LASTING, Observation, Retry
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.unsettled import is_served
 from libdnsapi.engine._zone.model.work import ZoneWork, is_shared, is_used_by_others, zone_condition
-from libdnsapi.engine._zone.plan.sending.holds import hold_without_provider
 from libdnsapi.engine._zone.plan.zone.active_passive_status import report_role
 from libdnsapi.engine._zone.plan.zone.aggregate import aggregate
 from libdnsapi.engine._zone.plan.zone.follower_apex import apex_report
@@ -80,8 +79,6 @@ def assemble(
     snapshot: ZoneSnapshot, observation: Observation, zone: ZoneOutcome, work: ZoneWork, *, again: bool = False
 ) -> Plan:
     """Return the plan: the changed outcomes, the unit's own condition, and when to plan again."""
-    if work.open_names is None:  # there was no decision about records, so the guard has not been asked
-        hold_without_provider(snapshot, work)
     news = {
         key: result
         for key, result in work.items.items()
