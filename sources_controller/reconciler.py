@@ -22,6 +22,7 @@ from libdnsapi._sources.objects.endpoints import (
 )
 from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.readings import DEFAULT, Reading
+from libdnsapi._sources.objects.target_from import UNRESOLVED
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import UndecodableError
@@ -211,6 +212,9 @@ def _with_cause(finding: SourceFinding, ends: Mapping[SourceHold, End]) -> Sourc
     if not finding.lacks_targets:
         return finding
     for hold, end in ends.items():
+        if end.is_over and hold.reason == UNRESOLVED:
+            # A hold on a hidden object may never end. Other words would tell a team that the object is missing.
+            return SourceFinding(hold.reason, hold.note, lacks_targets=True)
         explains_lack = hold.lack is not None or hold.reason in _WITHOUT_MEMBERS
         if end.is_over and explains_lack:
             return replace(finding, reason=hold.reason, note=f"{finding.note}: {hold.note}", step="")

@@ -164,8 +164,8 @@ def test_a_team_may_write_only_the_kinds_that_the_table_gives_it(tenant: Reader)
 @pytest.fixture
 def pipeline(cluster: Cluster, zone: Document, team: str) -> Iterator[None]:
     """Publish the team's Ingresses. Another namespace has an Ingress with a secret."""
-    spec = {"type": "dns-api", "namespaces": [team]}
-    spec["zones"] = {"refs": [{"namespace": manifests.PLATFORM, "name": zone["metadata"]["name"]}]}
+    zones = {"refs": [{"namespace": manifests.PLATFORM, "name": zone["metadata"]["name"]}]}
+    spec = {"type": "dns-api", "namespaces": [team], "zones": zones}
     made = {"apiVersion": EXTERNAL_DNS, "kind": "ClusterDNSProvider", "metadata": {"name": team}, "spec": spec}
     backend = {"defaultBackend": {"service": {"name": "api", "port": {"number": 80}}}}
     theirs = document("networking.k8s.io/v1", "Ingress", manifests.PLATFORM, team, backend)

@@ -193,6 +193,8 @@ class References:
             view = await self._read(place, key)
             if reader.views.get(key) != view:
                 reader.views[key] = view
+                if view is Unseen.FORBIDDEN:  # the team's Event names no setting of the operator
+                    log.warning("sources.references does not grant a kind", kind=place.resource.kind)
                 self._tell_key(place, key)
         await self._manager.clock.sleep(self._poll)
 

@@ -194,7 +194,7 @@ def test_a_reference_to_a_kind_without_rights_is_told(running: Running) -> None:
 
     eventually(
         lambda: running.kube.list("events.k8s.io/v1", "Event", running.namespace),
-        lambda events: any("may not be read" in event["note"] for event in events),
+        lambda events: any("the sources may not read" in event["note"] for event in events),
         what="the event",
     )
     assert running.records() == {}

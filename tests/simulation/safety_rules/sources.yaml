@@ -5,6 +5,14 @@
   new: if False
   provider: sources-outage
 
+# Other namespaces
+- rule: A template of target-from sees no hidden field of another namespace
+  function: source_rules.objects.adapters:Claimants._look
+  old: view if self._references.shows_all_fields(reference) else limited
+  new: view
+  provider: sources
+  story: test_a_team_reads_no_hidden_field_of_another_namespace
+
 # Partial reads
 - rule: A partial read deletes no record that has no replacement
   function: source_rules.records.deletions:_decide_unwanted

@@ -114,7 +114,7 @@ async def test_what_may_not_be_read_holds_what_is_published(world: World) -> Non
     await world.settle(700)
 
     assert world.records() == {"apps/svc CNAME": [TARGET]}
-    assert "may not be read" in world.notes()
+    assert "hides from this namespace" in world.notes()
 
 
 @pytest.mark.spec("TF-BE-011")

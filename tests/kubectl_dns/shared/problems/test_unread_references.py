@@ -31,8 +31,8 @@ def test_the_commands_name_the_missing_reference_and_not_the_running_sources(
     assert "1 needs attention" in said
     assert "sources.enabled" not in said
     [problem] = list_problems()["problems"]
-    assert "sources.references" in problem["message"]
-    assert "sources.references" in problem["nextStep"]
+    assert "a kind that the sources may not read" in problem["message"]
+    assert "sources.references" not in str(problem)
 
     cluster.api.faults.clear()
     cluster.run(seconds=600)

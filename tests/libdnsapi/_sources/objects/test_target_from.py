@@ -165,15 +165,15 @@ def test_what_cannot_be_seen_is_held_for_as_long_as_it_cannot(unseen: Unseen) ->
 
 
 @pytest.mark.spec("TF-BE-025")
-def test_a_missing_right_names_the_object_and_the_value_of_the_chart() -> None:
+def test_a_missing_right_names_the_object_and_no_setting_of_the_operator() -> None:
     relative = parse_reference("configmaps/edge#x")
     assert isinstance(relative, Reference)
 
     found = resolve(relative, Unseen.FORBIDDEN, "infra")
 
     assert isinstance(found, SourceHold)
-    assert "configmaps infra/edge may not be read" in found.note
-    assert "`sources.references`" in found.note
+    assert "configmaps infra/edge is of a kind that the sources may not read" in found.note
+    assert "sources.references" not in found.note
 
 
 @pytest.mark.spec("TF-BE-020")

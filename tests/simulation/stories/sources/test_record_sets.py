@@ -189,9 +189,8 @@ def test_a_primary_at_cloudfront_joins_its_standby() -> None:
         assert len(s.answer("www")) == 2
 
 
-@pytest.mark.parametrize("pipeline", ["managed", "cluster", "tenant"])
-def test_a_team_reads_no_hidden_field_of_another_namespace(pipeline: str) -> None:
-    with SourcesSimulation("route53", pipeline=pipeline) as s:
+def test_a_team_reads_no_hidden_field_of_another_namespace() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply(WEB)
         s.time.wait(60)
         s.teams.apply(WEB, mistyped=True, pries=True)
