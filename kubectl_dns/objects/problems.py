@@ -95,7 +95,9 @@ def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, z
     # Whether it is live or waits for the name, it will publish the values of the day on which it was copied.
     if origins.is_stray_copy(claim) and not claim.metadata.deleting:
         return STRAY_COPY
-    if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING) or is_idle_probe(claim, summary):
+    if origins.is_marker_query(claim) or is_idle_probe(claim, summary):
+        return ""
+    if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
         return ""
 
     is_answered = summary.state is State.LIVE or has_shared_answer(claim)

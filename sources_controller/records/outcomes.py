@@ -8,6 +8,7 @@ from libdnsapi._sources.objects.endpoints import LIVE
 from libdnsapi._sources.pipelines.status import PASSING
 from libdnsapi._sources.records.probes import is_empty_probe
 from libdnsapi._sources.records.published import is_passive, set_key
+from libdnsapi._sources.records.tls_wildcards import is_marker_query
 from libdnsapi.api import _problem_warnings
 from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
@@ -210,7 +211,7 @@ def is_progress(finding: SourceFinding, old: RecordSet) -> bool:
 
 def is_refused(record_set: RecordSet) -> bool:
     """Return True if the Zone or the provider does not publish a RecordSet, for a cause that needs somebody's help."""
-    if is_empty_probe(record_set):
+    if is_empty_probe(record_set) or is_marker_query(record_set):
         return False
     reasons = {condition.reason for condition in record_set.status.conditions if not condition.is_true}
     return bool(reasons - PASSING - COMPARED_REASONS) and not record_set.metadata.deleting

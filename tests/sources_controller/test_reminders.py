@@ -214,6 +214,21 @@ def test_a_name_without_a_pipeline_is_a_fault_unless_a_record_set_answers(
     assert {reason for reason, _ in cluster.describe()} == reasons
 
 
+def test_the_refused_wildcard_of_a_certificate_is_not_repeated(cluster: Cluster) -> None:
+    cluster.cluster_provider("main", "example-com", policy="upsert-only")
+    cluster.add_ingress("web", HOST, "*.example.com")
+    cluster.start_sources()
+    cluster.wait(seconds=2)
+    cluster.report(REFUSED)
+    assert {note.partition(":")[0] for _, note in cluster.describe()} == {HOST, "*.example.com"}
+
+    spec = {"rules": [{"host": HOST}], "tls": [{"hosts": ["*.example.com"]}]}
+    cluster.put(INGRESSES, {"metadata": {"name": "web", "namespace": "apps"}, "spec": spec})
+    cluster.wait(hours=1)
+    assert len(cluster.record_sets()) == 2
+    assert {note.partition(":")[0] for _, note in cluster.describe()} == {HOST}
+
+
 def test_each_of_many_hosts_of_one_object_keeps_its_warning(cluster: Cluster) -> None:
     hosts = {f"h{number}.example.com" for number in range(20)}
     cluster.add_ingress("web", *hosts, address="")

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
-from kubectl_dns.objects import claims, problems, zone_facts
+from kubectl_dns.objects import claims, origins, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.record_index import Pair
@@ -35,6 +35,9 @@ class RecordSetJudge:
         row = _read_status(claim, record)
         if problems.is_idle_probe(claim, record.summary) and poll.goal is not Goal.GONE:
             return replace(row, state=State.LIVE, message=problems.PRIVATE_NAME, reason="", is_excused=True)
+        if origins.is_marker_query(claim) and poll.goal is not Goal.GONE:
+            message = "it only looks for a marker of ExternalDNS, and needs no record"
+            return replace(row, state=State.LIVE, message=message, reason="", is_excused=True)
         may_be_excused = (
             row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim)
         )

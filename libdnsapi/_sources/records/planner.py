@@ -36,9 +36,11 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION
 from libdnsapi.api.externaldns.names import (
+    CONTRIBUTORS_ANNOTATION,
     DIFFERENCES_ANNOTATION,
     ENTRIES_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
+    MARKER_QUERY_ANNOTATION,
     ORPHANED_LABEL,
     SETTINGS_ANNOTATION,
 )
@@ -47,8 +49,10 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 HELD_SHOWN = 3
 """The maximum number of held objects that a note names."""
 _OPTIONAL_ANNOTATIONS = (
+    CONTRIBUTORS_ANNOTATION,
     SETTINGS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
+    MARKER_QUERY_ANNOTATION,
     DIFFERENCES_ANNOTATION,
     ENTRIES_ANNOTATION,
     REFUSED_TAGS_ANNOTATION,

@@ -21,7 +21,12 @@ from libdnsapi._sources.records.plan import Action, Create, Delete, HostPlan, Ho
 from libdnsapi._sources.records.planner import build_patch, plan_desired
 from libdnsapi._sources.records.published import pipeline_key
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
-from libdnsapi._sources.records.tls_wildcards import mark_published
+from libdnsapi._sources.records.tls_wildcards import (
+    has_found_marker,
+    is_marker_query,
+    list_marker_queries,
+    mark_published,
+)
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -30,8 +35,8 @@ from libdnsapi.api.meta import ObjectKey
 
 def plan_host(snapshot: HostSnapshot) -> HostPlan:
     """Plan the changes to the RecordSets of one host name, both published ones and previews."""
-    snapshot = replace(snapshot, endpoints=mark_published(snapshot.endpoints, snapshot.existing))
     real = _leave_out_previews(snapshot)
+    snapshot = replace(snapshot, endpoints=mark_published(snapshot.endpoints, snapshot.existing))
     wanted = desired(
         snapshot.host,
         real.endpoints,
@@ -63,6 +68,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
             plan.findings += _stuck(new)
         else:
             plan.actions.append(Create(new))
+    plan.actions += map(Create, list_marker_queries(snapshot, plan.wanted))
     _fit_to_existing_previews(plan, snapshot)
     return plan
 
@@ -75,6 +81,10 @@ def _leave_out_previews(snapshot: HostSnapshot) -> HostSnapshot:
     endpoints = tuple(endpoint for endpoint in snapshot.endpoints if any(map(endpoint.is_for, readings)))
     existing = {record_set.key: record_set for record_set in snapshot.existing}
     published = tuple(record_set for record_set in existing.values() if not is_preview(record_set.spec.adoption))
+
+    # The wildcard that a preview has found is published only from the switch on.
+    switched = [old for old in snapshot.existing if is_preview(old.spec.adoption) and _is_switched(old, table)]
+    endpoints = mark_published(endpoints, (*published, *switched))
     return replace(snapshot, endpoints=endpoints, table=table, existing=published)
 
 
@@ -107,6 +117,8 @@ def is_preview_owner(record_set: RecordSet) -> bool:
     accepted, metadata = find_condition(record_set.status.conditions, ConditionType.ACCEPTED), record_set.metadata
     if accepted is None or not accepted.is_true or metadata.deleting:
         return False
+    if is_marker_query(record_set):
+        return has_found_marker(record_set)  # any other does not end at the switch, so nobody may wait for it
     return is_preview(record_set.spec.adoption) or not is_current(accepted, metadata.generation)
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.objects import claims
+from kubectl_dns.objects import claims, origins
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
@@ -53,6 +53,7 @@ WORDS = {
 CHANGING = frozenset({Result.OVERWRITTEN, Result.CREATED, Result.HELD})
 """The results that change an answer."""
 _UNDECIDED = frozenset({Result.UNKNOWN, Result.PENDING})
+_NOT_TAKEN_OVER = frozenset({Result.CREATED, Result.LEFT, Result.BLOCKED})
 _BY_REASON: Mapping[str, Result] = {
     Reason.WOULD_ADOPT: Result.ADOPTED,
     Reason.WOULD_CORRECT: Result.CORRECTED,
@@ -107,7 +108,13 @@ def rows(
     reports: Mapping[ObjectKey, MarkerReport],
 ) -> list[Row]:
     """Return the rows of a pipeline's RecordSets and of its Zones' reports about markers, sorted as zones are read."""
-    found = [_describe_claim(claim, domains, zones) for claim in record_sets if not _has_nothing_to_take(claim)]
+    found = []
+    for claim in record_sets:
+        row = _describe_claim(claim, domains, zones)
+        # A query that finds no marker is never published, so the switch changes nothing there.
+        has_no_marker = origins.is_marker_query(claim) and row.result in _NOT_TAKEN_OVER
+        if not has_no_marker and not _has_nothing_to_take(claim):
+            found.append(row)
     asked = {row.key for row in found}
     # An AAAA alias gets its RecordSet only after its A alias was compared.
     asked |= {replace(row, type="AAAA").key for row in found if row.type == "A" and row.result in _UNDECIDED}

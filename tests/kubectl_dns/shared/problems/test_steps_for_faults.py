@@ -25,7 +25,7 @@ from tests.kubectl_dns.shared.problems.installation import (
     ingress,
     list_problems,
 )
-from tests.kubectl_dns.whole_zone.running import read_json
+from tests.kubectl_dns.whole_zone.running import read_json, stranger
 
 pytestmark = pytest.mark.slow
 SOURCE_FLAGS = {"Ingress": "ingress", "HTTPRoute": "gateway-httproute", "Service": "service", "DNSEndpoint": "crd"}
@@ -116,12 +116,10 @@ def test_a_wildcard_of_a_certificate_answers_once_a_rule_has_it(install: Callabl
 
 
 def test_no_refused_wildcard_is_left_once_the_certificate_has_the_hosts(install: Callable[..., Installation]) -> None:
-    records = [{"name": {"pattern": "[a-z]+"}, "types": ["A"]}]
-    cluster = install(
-        allowedRecordSets=[{"namespaces": {"selector": {"matchLabels": {"team": "yes"}}}, "records": records}]
-    )
+    cluster = install(stranger("*", "A", "192.0.2.77"))
     cluster.run_sources(["ingress"])
-    cluster.put(pipeline(), WITH_WILDCARD)
+    cluster.put(pipeline(), changed(WITH_WILDCARD, "spec.rules", [{"host": WILDCARD}]))
+    cluster.put(WITH_WILDCARD)
     assert f"In spec.tls of Ingress {TEAM}/app, write its own hosts in place of the wildcard." in explain(WILDCARD).out
 
     cluster.put(ingress(HOST, tls=HOST))
