@@ -1,4 +1,4 @@
-"""Today's CRDs accept what 0.5.0 and later releases stored, and today's models read all of it."""
+"""Today's CRDs accept what each release stored, and today's models read all of it."""
 
 import json
 from functools import cache
@@ -10,7 +10,6 @@ from libdnsapi.api.meta import JsonObject
 from tests.golden.scenes import (
     DEFAULTS,
     EVERYDAY,
-    LAST,
     RELATED,
     SCENES,
     WITH_PIPELINES,
@@ -22,7 +21,6 @@ from tools.crds import definition
 from tools.kinds import KINDS
 
 BY_NAME = {kind.resource.kind: kind for kind in KINDS}
-WITH_SEVERAL_SITES = (*RELATED, *EVERYDAY, *DEFAULTS)
 
 
 def closed(schema: object) -> object:
@@ -40,12 +38,12 @@ def validator(kind: str) -> jsonschema_rs.Draft4Validator:
     return jsonschema_rs.Draft4Validator(schema, validate_formats=False)
 
 
-def scenes_of(release: str) -> list[Scene]:
-    return [
-        *(pipeline_scene(name) for name in WITH_PIPELINES if name == release),
-        *(read() for name, read in SCENES.items() if name.startswith(release)),
-        *(next(iter(related_scenes(name).values())) for name in WITH_SEVERAL_SITES if name.startswith(release)),
-    ]
+def read_all_scenes() -> list[Scene]:
+    scenes = [read() for read in SCENES.values()]
+    scenes += map(pipeline_scene, WITH_PIPELINES)
+    for name in (*RELATED, *EVERYDAY, *DEFAULTS):
+        scenes.append(next(iter(related_scenes(name).values())))  # each site's scene has all objects
+    return scenes
 
 
 def content(document: JsonObject) -> JsonObject:
@@ -55,7 +53,7 @@ def content(document: JsonObject) -> JsonObject:
 
 
 @pytest.mark.parametrize("kind", BY_NAME)
-def test_no_field_of_the_last_release_is_refused_or_lost(kind: str, stored: list[JsonObject]) -> None:
+def test_no_field_of_any_release_is_refused_or_lost(kind: str, stored: list[JsonObject]) -> None:
     found = [one for one in stored if one["kind"] == kind]
 
     assert found
@@ -66,7 +64,6 @@ def test_no_field_of_the_last_release_is_refused_or_lost(kind: str, stored: list
 
 @pytest.fixture(scope="module")
 def stored() -> list[JsonObject]:
-    """Each version of each object. Signed Zones, followers and most providers are recorded only from 0.5.0."""
-    scenes = [*scenes_of("dc81bcef"), *scenes_of("191826bc"), *scenes_of("35d221d0"), *scenes_of(LAST)]
-    objects = (one for recorded in scenes for _, one in recorded.objects)
+    """Each version of each object."""
+    objects = (one for recorded in read_all_scenes() for _, one in recorded.objects)
     return list({(one["metadata"]["uid"], one["metadata"]["resourceVersion"]): one for one in objects}.values())
