@@ -93,6 +93,10 @@ WARNINGS: dict[str, Advice] = {
         "The name is below a delegation or a DNAME, so resolvers look for it elsewhere.",
         "Create the record in the other zone, or remove the delegation or DNAME.",
     ),
+    WarningReason.HIDDEN_BY_CNAME: Advice(
+        "At Cloudflare, the name also has a CNAME without the proxy. Resolvers follow it, and miss this record.",
+        "Replace the CNAME with addresses, turn its proxy on, or move this record to another name.",
+    ),
     WarningReason.SHARED_NAME: Advice(
         "The name also has another namespace's address, a kept one or an unmanaged one, so clients can reach either.",
         "Remove one of the two; the message says how. `spec.protection` on the Zone refuses new pairs of namespaces.",
@@ -132,8 +136,9 @@ WARNINGS: dict[str, Advice] = {
         "Restore the delegation, or finish the change of providers in the time that the warning names.",
     ),
     WarningReason.HIDES_RECORD_SETS: Advice(
-        "A new delegation hides existing records. This is reported once, by an Event.",
-        "Create these records at the new name servers.",
+        "A new delegation hides existing records; one Event reports that. Or a CNAME at Cloudflare hides the other "
+        "records of its name.",
+        "Create these records at the new name servers. For a CNAME, see `HiddenByCNAME`.",
     ),
     WarningReason.ALIAS_LEFT_BEHIND: Advice(
         "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",

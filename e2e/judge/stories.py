@@ -112,6 +112,13 @@ def lose_target(scene: Scene) -> None:
     scene.delete(origin)
 
 
+def add_text_beside_cname(scene: Scene) -> None:
+    """A team verifies a name that is a CNAME. Only some providers publish both."""
+    target = scene.chance.choice(scene.features.balancer_hosts)
+    scene.add(scene.host(), target, Kind.RECORD_SET, when=Round.EARLIER, must_be_met=True)
+    scene.add(scene.host(), "verify=1", Kind.RECORD_SET, type="TXT")
+
+
 def point_to_existing_record(scene: Scene) -> None:
     """An alias, or else a CNAME, leads to an unmanaged record."""
     scene.add_existing(scene.host("origin"), scene.pick_address())
@@ -211,6 +218,7 @@ STORIES: tuple[Callable[[Scene], None], ...] = (
     ask_for_refused_name,
     opt_out,
     meet_equal_cname,
+    add_text_beside_cname,
 )
 WHEN_GROWN: tuple[tuple[Callable[[Scene], None], str], ...] = (
     (replace_previews, DOMAIN),

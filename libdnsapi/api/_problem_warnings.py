@@ -15,12 +15,13 @@ MISLEADING = frozenset(
     }
 )
 """Warnings of record sets that resolvers get, but that may send clients to the wrong place, or nowhere."""
+_HIDING = frozenset({WarningReason.ANSWERS_DIFFER, WarningReason.HIDDEN_BY_CNAME, WarningReason.HIDDEN_BY_DELEGATION})
 
 
 def hides_record(reason: str, *, in_private_zone: bool) -> bool:
     """Return True if a warning means that resolvers do not see a record set. Only private Zones need no delegation."""
     is_covered = reason == WarningReason.BELONGS_TO_OTHER_ZONE and in_private_zone
-    return is_covered or reason in (WarningReason.HIDDEN_BY_DELEGATION, WarningReason.ANSWERS_DIFFER)
+    return is_covered or reason in _HIDING
 
 
 def is_problem(reason: str, *, in_private_zone: bool) -> bool:

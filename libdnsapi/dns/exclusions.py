@@ -2,6 +2,9 @@
 
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
+UNHIDE = "Replace the CNAME with addresses, turn its proxy on, or use another name."
+"""The advice if a provider publishes other records beside a CNAME that resolvers see."""
+
 
 def dns_excludes(one: str, other: str) -> bool:
     """Return True if one of the types is CNAME, which must be alone at its name (RFC 1034, section 3.6.2)."""

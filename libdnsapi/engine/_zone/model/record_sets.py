@@ -5,9 +5,16 @@ from dataclasses import replace
 from typing import cast
 
 from libdnsapi.engine._zone.model.items import Item
-from libdnsapi.engine.adapter import Clashing, Dialect, HasStandbys, RecordSet
+from libdnsapi.engine.adapter import Clashing, Dialect, HasStandbys, Proxying, RecordSet
 
 Seen = tuple[RecordSet, ...]
+
+
+def is_flattened(cname: RecordSet, domain: str, dialect: Dialect) -> bool:
+    """Return True if name servers answer with a CNAME's addresses: at the apex, or behind the provider's proxy."""
+    if cname.key.name == domain:
+        return True
+    return isinstance(dialect, Proxying) and dialect.is_proxied(cname)
 
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:

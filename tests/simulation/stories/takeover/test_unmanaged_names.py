@@ -212,6 +212,7 @@ def test_a_cname_that_hides_a_text_already_follows_its_edits() -> None:
         s.tenants.edit(CNAME, series=2)
         s.time.wait(30)
         assert answers(s, "www", "CNAME") == ["host-2-1.example.net"]
+        assert read_warnings(s, CNAME).startswith("HidesRecordSets: ")
 
 
 def test_a_marker_keeps_no_cname_waiting() -> None:
@@ -219,7 +220,7 @@ def test_a_marker_keeps_no_cname_waiting() -> None:
         s.stranger.write("put", "www", "TXT", value=contents.marker("blue"))
         write_by_hand(s, "put", "")
         want(s, "CNAME")
-        assert list_types(s) == "CNAME TXT"
+        assert (list_types(s), read_status(s, CNAME).get("warnings")) == ("CNAME TXT", None)
 
 
 @pytest.mark.parametrize("theirs", ["A TXT", "CNAME TXT"])

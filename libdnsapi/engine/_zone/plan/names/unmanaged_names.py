@@ -5,11 +5,11 @@ from collections.abc import Collection
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
-from libdnsapi.engine._zone.model.record_sets import clash, is_empty
+from libdnsapi.engine._zone.model.record_sets import clash, is_empty, is_flattened
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
-from libdnsapi.engine.adapter import Proxying, RecordSet
+from libdnsapi.engine.adapter import RecordSet
 
 Keys = Collection[RecordSetKey]
 
@@ -97,11 +97,5 @@ def _describe(record_set: RecordSet, context: ZoneContext, *, is_managed: bool, 
     if not record_set.values:
         # An alias of a cloud's resource, as at Azure, has no name as its target.
         alias_target = " ".join(dialect.targets(record_set)) or dialect.shown(record_set)
-    is_flattened = record_set.key.type == "CNAME" and _is_flattened(record_set, context)
-    return Answer(record_set.key.type, is_managed, alias_target.lower(), is_flattened, is_of_others)
-
-
-def _is_flattened(cname: RecordSet, context: ZoneContext) -> bool:
-    if cname.key.name == context.domain:
-        return True
-    return isinstance(context.dialect, Proxying) and context.dialect.is_proxied(cname)
+    is_flat = record_set.key.type == "CNAME" and is_flattened(record_set, context.domain, dialect)
+    return Answer(record_set.key.type, is_managed, alias_target.lower(), is_flat, is_of_others)
