@@ -17,7 +17,7 @@ from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.published import contributors_of
 
-NEEDS_CLUSTER = "Its effect on records is not predicted without a cluster."
+NEEDS_CLUSTER = "Its effect on objects outside these files is not predicted without a cluster."
 NEEDS_RIGHTS = (
     "Its effect on records is not predicted, because you may not list all pipelines, Zones and RecordSets. "
     "A cluster administrator can run this plan."

@@ -11,6 +11,8 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
+from libdnsapi.api.externaldns import dnsprovider
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 
 _MODELS: dict[str, type[Stored]] = {"DNSProvider": DNSProvider, "ClusterDNSProvider": ClusterDNSProvider}
@@ -62,6 +64,18 @@ class PipelineChange:
 def list_pipelines(manifests: Manifests) -> dict[ManifestKey, Document]:
     """Return the pipelines among manifests."""
     return {key: document for key, document in manifests.unplanned.items() if key.kind in _MODELS}
+
+
+def read_pipelines(manifests: Manifests) -> list[PipelineObject]:
+    """Return the valid pipelines among manifests, as the sources would read them. The others are refused."""
+    valid = []
+    for key, document in list_pipelines(manifests).items():
+        if other_kinds.problems(document, None):
+            continue
+        placed = {"metadata": {"namespace": key.namespace, "name": key.name}, "spec": spec_of(document)}
+        model = dnsprovider.DNSProvider if key.namespace else dnsprovider.ClusterDNSProvider
+        valid.append(model.model_validate(placed))
+    return valid
 
 
 def find_changes(cluster: Cluster | None, new: Manifests, old: Manifests, prune: str = "") -> list[PipelineChange]:

@@ -12,6 +12,7 @@ from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi._sources.forecast.pipelines import Pipelines
 from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObjects
 from libdnsapi._sources.objects.endpoints import SourceKey
+from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi._sources.pipelines.model import TargetZone
 from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi._sources.pipelines.spelling import DomainSpeller
@@ -25,7 +26,7 @@ NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this 
 class Forecaster:
     """Predicts what becomes of source objects, as they are stored or after some edits."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 — the last three are keywords
         self,
         reader: ClusterReader,
         record_sets: Sequence[RecordSet],
@@ -34,13 +35,15 @@ class Forecaster:
         *,
         allows_routing: bool = False,
         after_grace: bool = False,
+        declared: Sequence[PipelineObject] = (),
     ) -> None:
         """`record_sets` are all that the user may read.
 
         `places` returns the Zones that a namespace knows, and for "" those that are known without any grant.
+        `declared` are the pipelines of files, for a forecast without a cluster.
         """
         self.objects = SourceObjects(reader, edits, after_grace=after_grace)
-        self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing)
+        self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing, declared=declared)
         self._places = cache(places)
         self._spellers = cache(self._make_speller)
         self._made: dict[str, list[RecordSet]] = {}
