@@ -17,10 +17,12 @@ from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML, say
 from libdnsapi.api._durations import TIMEOUT, read_seconds
+from libdnsapi.api.dns.references import is_namespace_name
 
 F = TypeVar("F", bound=Callable[..., Any])
 
 COLOURS = {"auto": None, "always": True, "never": False}
+NO_NAMESPACE = "the name of a namespace has up to 63 lower-case letters, digits and inner hyphens"
 POD_NAMESPACE = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 
@@ -54,6 +56,7 @@ def connected(command: F, namespace_help: str = "The namespace. Default: that of
 
     @functools.wraps(command)
     def wrapper(*args: Any, namespace: str | None, as_group: tuple[str, ...], **options: Any) -> Any:  # noqa: ANN401 — whatever the command takes and returns
+        check_namespace("--namespace", namespace or "")
         named = {name: options.pop(_parameter(name)) for name, _ in KUBECTL}
         flags = [f"{name}={value}" for name, value in named.items() if value]
         flags += [f"--as-group={group}" for group in as_group]
@@ -141,6 +144,12 @@ def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> 
     if found.returncode and Path(POD_NAMESPACE).exists():  # there is no kubeconfig: kubectl acts as the pod
         return Path(POD_NAMESPACE).read_text().strip()
     return found.stdout.strip() or "default"
+
+
+def check_namespace(option: str, text: str) -> None:
+    """Raise CommandError if no namespace can have this name. It may be printed into objects that no server checks."""
+    if text and not is_namespace_name(text):
+        raise CommandError(f"{option} {text}: {NO_NAMESPACE}")
 
 
 def seconds(option: str, text: str) -> float:

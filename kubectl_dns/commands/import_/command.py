@@ -116,7 +116,8 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     The RecordSets are checked by the provider's rules, without a cluster. A summary on standard error names what is
     guessed, changed or left out.
 
-    Exit status: 0 written; 1 with --strict: something is left out; 2 an error, such as an unreadable FILE.
+    Exit status: 0 written; 1 no RecordSet is written, or with --strict something is left out; 2 an error, such as an
+    unreadable FILE.
     """
     content = b"" if options["file"] is None else read_content(options["file"])
     options["content"] = content

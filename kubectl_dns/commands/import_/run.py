@@ -17,9 +17,9 @@ from kubectl_dns.readers.found import ImportedRecordSet, Read, ReadOptions
 from kubectl_dns.readers.target import (
     ImportTarget,
     chosen_provider,
-    given_name,
     given_owner,
     given_provider,
+    given_zone,
 )
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -78,7 +78,7 @@ def run(  # noqa: PLR0913 — one argument an option
     target = ImportTarget(
         domain=read.domain,
         zone=key,
-        namespace=given_name(namespace, "--namespace") if namespace else "",
+        namespace=namespace,
         owners=[given_owner(text, read.domain) for text in owners],
         provider=chosen,
         adopt=adopt,
@@ -102,6 +102,9 @@ def run(  # noqa: PLR0913 — one argument an option
         yaml_output.write([*filter(None, [protected]), *result.manifests])
     summary.tell(read, result, notes, everything=everything)
     if strict and summary.tell_missing(read, result, everything=everything):
+        return ExitCode.NO
+    if not result.manifests:
+        output.say(f"No RecordSet was written, because {name} has no record set that can be imported.")
         return ExitCode.NO
     return ExitCode.DONE
 
@@ -188,7 +191,7 @@ def _parse_zone(text: str) -> ObjectKey:
     namespace, _, name = text.partition("/")
     if not namespace or not name or "/" in name:
         raise CommandError(f"--zone {text}: write NAMESPACE/NAME")
-    return ObjectKey(given_name(namespace, "--zone"), given_name(name, "--zone"))
+    return given_zone(namespace, name)
 
 
 def _suffix(text: str) -> str:

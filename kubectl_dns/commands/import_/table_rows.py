@@ -16,7 +16,7 @@ from kubectl_dns.readers import values, zone_lines, zone_records
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.dns import _quoting
 
 T = TypeVar("T")
@@ -166,7 +166,7 @@ def _read_proxied(cell: str) -> bool:
 
 
 def _read_namespace(cell: str) -> str:
-    if cell and not is_object_name(cell):
+    if cell and not is_namespace_name(cell):
         raise ValueError(f"`{cell[:80]}` is not the name of a namespace")
     return cell
 

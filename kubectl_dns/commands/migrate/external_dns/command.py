@@ -6,7 +6,7 @@ import click
 
 from kubectl_dns.commands.migrate.external_dns.request import BLANK, CHARTS, Request
 from kubectl_dns.commands.migrate.external_dns.run import run
-from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, connected
+from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, check_namespace, connected
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal.errors import CommandError
 
@@ -102,4 +102,5 @@ def command(connection: ConnectionOptions, **options: Any) -> int:  # noqa: ANN4
     request = Request(namespace=connection.namespace, **options)
     if blanks := dict.fromkeys([*BLANK.findall(str(connection.flags)), *request.blanks]):
         raise CommandError(f"the command still has blanks: replace {', '.join(blanks)}")
+    check_namespace("--pipeline-namespace", request.pipeline_namespace)
     return run(connection, request)

@@ -12,6 +12,7 @@ from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, VARIAB
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.objects import reading, zone_facts
 from kubectl_dns.objects.models import Zone
+from kubectl_dns.readers.target import given_zone
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
@@ -67,7 +68,7 @@ def _parse_zone_option(option: str) -> ObjectKey:
     namespace, _, name = option.partition("/")
     if not namespace or not name or "/" in name:
         raise CommandError("write --zone NAMESPACE/NAME")
-    return ObjectKey(namespace, name)
+    return given_zone(namespace, name)
 
 
 def _list_zone_steps(
