@@ -108,15 +108,17 @@ class Judge:
         return any(not self.answer(host.removeprefix("_verify.")) for host in hosts)
 
     def check_wait(self, folder: Path) -> None:
-        """Expect Live exactly for what resolves. Without DNS, `wait` may add a problem instead."""
+        """Expect Live exactly for what resolves, and takes no host from a wildcard."""
         for goal in ("programmed", "resolvable"):
             for row in self.run("wait", "-f", folder, f"--for={goal}", "--timeout=1s")["objects"]:
-                if wish := self._own.get(row["owner"]["name"]):
-                    is_excused = goal == "programmed" and "problem" in row
+                wish = self._own.get(row["owner"]["name"])
+                if wish and row.get("problem") == "EndsWildcard":
+                    self.expect(self._has_dark_host(wish), "no host is dark", wish, row)
+                elif wish:
                     # `wait` waits for an object's address, because another record's answer may lead elsewhere.
                     has_address = wish.writer is not Writer.INGRESS_WITHOUT_ADDRESS
                     is_right = (row["state"] == "Live") == (has_address and self.is_given(wish))
-                    self.expect(is_right or is_excused, f"wait --for {goal}", wish, row)
+                    self.expect(is_right, f"wait --for {goal}", wish, row)
 
     def check_console(self, problems: list[Document]) -> None:
         """Expect the same list on the start page."""

@@ -132,15 +132,12 @@ class Hearing:
         said, evidence = self._wait(f"{kind}/{asker.name}")
         self._compare("wait KIND/NAME", [asker], asker.wanted_hosts, said, evidence, is_met=is_met)
 
-        if asker.kind is Kind.RECORD_SET:
-            # It stands for its name, so the other types there are explained too.
-            is_met = all(self._is_met(other) for other in self.askers if other.hosts == asker.hosts)
         said, evidence = self._explain(f"{kind}/{asker.name}", "--no-dns")
         self._compare("explain KIND/NAME --no-dns", [asker], asker.wanted_hosts, said, evidence, is_met=is_met)
 
     def _wait(self, *arguments: str) -> tuple[Said, object]:
         status, waited = self.user.run("wait", *arguments, "--timeout=0s", IN_TEAM)
-        return statements.read_wait(status, waited.get("objects", [])), (status, waited)
+        return statements.read_wait(status), (status, waited)
 
     def _explain(self, *arguments: str) -> tuple[Said, object]:
         status, explanation = self.user.run("explain", *arguments, IN_TEAM)

@@ -34,19 +34,15 @@ def read_problems(problems: list[Document], *, is_untold: bool) -> Said:
     return Said.ALARM if problems else Said.ALL_CLEAR
 
 
-def read_wait(status: int, rows: list[Document]) -> Said:
+def read_wait(status: int) -> Said:
     """Read `wait` for one name or object. Scripts see only the exit status."""
-    if status == 0:
-        return read_wait_rows(rows)
-    return {1: Said.ALARM, 2: Said.CANNOT_TELL, 4: Said.NOT_YET}[status]
+    return {0: Said.ALL_CLEAR, 1: Said.ALARM, 2: Said.CANNOT_TELL, 4: Said.NOT_YET}[status]
 
 
 def read_wait_rows(rows: list[Document]) -> Said:
     """Read the rows of one object. Silence is an all-clear."""
     states = {row["state"] for row in rows}
-    # By default, `wait` asks only whether the provider has a record. If that leads nowhere, it names the problem.
-    has_problem = any("problem" in row for row in rows)
-    if has_problem or states - {"Live", "Pending", "Unknown"}:
+    if states - {"Live", "Pending", "Unknown"}:
         return Said.ALARM
     if "Pending" in states:
         return Said.NOT_YET
@@ -54,9 +50,11 @@ def read_wait_rows(rows: list[Document]) -> Said:
 
 
 def read_explanation(status: int, steps: list[Document]) -> Said:
-    """Read `explain`. It exits with 0 if an earlier record is live, so a step that warns counts too."""
+    """Read `explain`. Its exit status decides, and the steps only tell an alarm from a wait."""
+    if status == 0:
+        return Said.ALL_CLEAR
     if status == 2:
         return Said.CANNOT_TELL
     if any(step["result"] in {"fail", "warn"} for step in steps):
         return Said.ALARM
-    return Said.NOT_YET if status == 1 else Said.ALL_CLEAR
+    return Said.NOT_YET

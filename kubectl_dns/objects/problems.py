@@ -20,6 +20,8 @@ from libdnsapi.dns._mail_texts import read_version
 from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
 
 MISLEADING = _problem_warnings.MISLEADING
+LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}
+"""The problems that are none if a Zone further down has the same record."""
 STRAY_COPY = "CopiedFromOtherNamespace"
 """The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
 PRIVATE_NAME = "the name belongs to a private Zone, so this Zone gets no new record for it"

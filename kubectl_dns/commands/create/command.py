@@ -47,8 +47,8 @@ def command(  # noqa: PLR0913 — one argument an option
     Each VALUE is one argument, written as in a zone file. Put it in quotes if it has spaces: TXT 'v=spf1 mx -all'. NAME
     and the names in values are full names, such as www.example.com. To change an existing record, use `set`.
 
-    Exit status: 0 saved, and with --wait also live; 1 refused, in conflict or not confirmed, or --wait does not help; 2
-    an error; 4 timed out.
+    Exit status: 0 saved, and with --wait also live without a problem; 1 refused, in conflict or not confirmed, or
+    --wait does not help; 2 an error; 4 timed out.
     """
     found = values.read(name, type_, given, ttl)
     options = results.read_options(shared)

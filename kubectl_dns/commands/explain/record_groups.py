@@ -10,11 +10,12 @@ from kubectl_dns.objects import grants, problems, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
-from kubectl_dns.shared.diagnosis import handovers, refusals, relations, targets
+from kubectl_dns.shared.diagnosis import handovers, refusals, relations
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.groups import Group
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_steps
+from kubectl_dns.shared.diagnosis.record_verdicts import RecordVerdict, judge_record
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import excuses
 from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
@@ -40,7 +41,8 @@ def explain_group(
     """Explain the RecordSets of one name and type. One that is not live may need nobody."""
     own = [_explain_owner(pair, group, view, subject, verdicts) for pair in group.owners.values()]
     first = next(iter(group.owners.values()))
-    excuse = excuses.find_excuse(first, view, servers)
+    judged = [judge_record(pair, view, servers) for pair in group.owners.values()]
+    excuse = judged[0].excuse
     # Who asks for the wildcard by its name wants to know why it does not answer.
     excuses_unwanted = subject.is_object or excuse == excuses.PRIVATE_NAME
     if excuse is not None and (excuse.result is not Result.NOT_WANTED or excuses_unwanted):
@@ -58,10 +60,15 @@ def explain_group(
     own = [_add_steps(explanation, *from_dns, *covering) for explanation in own]
     if heard:
         own = [replace(explanation, answered=_is_answered(explanation.record, heard)) for explanation in own]
-    is_live = not any(explanation.stopped for explanation in own)
-    if is_live and (dangling := targets.find_dangling_target(first, view, servers)):
-        own = [_add_steps(explanation, dangling) for explanation in own]
-    return [Explained(explanation, heard) for explanation in own]
+    return [Explained(_with_verdict(*both), heard) for both in zip(own, judged, strict=True)]
+
+
+def _with_verdict(explanation: Explanation, verdict: RecordVerdict) -> Explanation:
+    """Add the problem that no status reports. If DNS has shown it already, it needs no second step."""
+    if verdict.step is None:
+        return explanation
+    explanation = replace(explanation, record=replace(explanation.record, problem=verdict.problem))
+    return explanation if explanation.stopped else _add_steps(explanation, verdict.step)
 
 
 def _add_steps(explanation: Explanation, *steps: Step) -> Explanation:

@@ -25,7 +25,7 @@ def as_json(explanation: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
         **_record(explanation.record),
         "sources": [asdict(source) for source in explanation.sources],
         "visibility": explanation.visibility or None,
-        "live": stopped is None and explanation.excuse in (None, Result.OTHER_RECORD),
+        "live": not explanation.has_fault and explanation.excuse in (None, Result.OTHER_RECORD),
         "blocked": explanation.blocked,
         "stoppedAt": stopped and stopped.id,
         "steps": [asdict(step) for step in explanation.steps],

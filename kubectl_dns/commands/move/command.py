@@ -10,11 +10,21 @@ from kubectl_dns.client.patience import PatientCluster, with_patience
 from kubectl_dns.commands.move import permission
 from kubectl_dns.commands.move.selection import Move, add_siblings
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.inputs.options import NAMESPACE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import (
+    NAMESPACE,
+    RECORD_SET,
+    ConnectionOptions,
+    check_namespace,
+    connected,
+    namespace_of,
+    seconds,
+)
 from kubectl_dns.objects import claims, followers, reading, sharing
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_actions import annotate, patch
 from kubectl_dns.objects.zone_facts import allows
+from kubectl_dns.shared.diagnosis.outlooks import Surroundings, judge_published
+from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -52,6 +62,7 @@ def command(
     Exit status: 0 moved, or with --dry-run allowed; 1 it is a follower's copy, or the new RecordSet cannot take the
     record over; 2 an error, or the move is not allowed; 4 timed out.
     """
+    check_namespace("--to", target)
     text = typed_names.without_kind("recordsets", recordset)
     patience = seconds("--timeout", timeout)
     old = claims.parse_key(text, "" if "/" in text else namespace_of(connection))
@@ -131,7 +142,12 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
                 return _report_timeout(move.new, summary.message)
             time.sleep(PAUSE_SECONDS)
         patch(cluster, "recordsets", move.new, {"spec": {"adoption": None}})
-        output.say(f"RecordSet {move.new} is live and owns the name.")
+        # A move changes no record, so a problem is not its failure.
+        outlook = judge_published(claim, Surroundings(cluster, SourceReader(cluster, skips_failed_kinds=True)))
+        if outlook.problem:
+            output.say(f"RecordSet {move.new} owns the name, but needs attention. {outlook.message}")
+        else:
+            output.say(f"RecordSet {move.new} is live and owns the name.")
     return ExitCode.DONE
 
 

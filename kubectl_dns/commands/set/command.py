@@ -48,8 +48,8 @@ def command(  # noqa: PLR0913 — one argument an option
     NAME is a full DNS name or rset/OBJECT. The VALUEs are written as for `create`. Without --add or --remove, they
     replace all old values. With --ttl and no VALUE, only the TTL changes.
 
-    Exit status: 0 saved or unchanged, and with --wait also live; 1 no such record, refused, in conflict or not
-    confirmed, somebody else has changed it, or --wait does not help; 2 an error; 4 timed out.
+    Exit status: 0 saved or unchanged, and with --wait also live without a problem; 1 no such record, refused, in
+    conflict or not confirmed, somebody else has changed it, or --wait does not help; 2 an error; 4 timed out.
     """
     options = results.read_options(shared)
     request = selection.read(name, words, namespace_of(connection), ttl, zone)
@@ -95,10 +95,12 @@ def _edit_record(cluster: Cluster, request: selection.Request, options: results.
     if way_back:
         output.say(f"To take it back: {way_back}")
     has_edit = partial(edit.is_applied, record.name, request)
-    claim = progress.follow(cluster, claim, record.name, options, is_new=False, writer=pipeline, has_edit=has_edit)
+    claim, outlook = progress.follow(
+        cluster, claim, record.name, options, is_new=False, writer=pipeline, has_edit=has_edit
+    )
     if shape in {"json", "yaml"}:
         results.show(claim, shape, result)
-    return results.conclude(claim, f"{record.name} {record.title} in Zone {record.zone}", wait=options.wait)
+    return results.conclude(claim, outlook, f"{record.name} {record.title} in Zone {record.zone}", wait=options.wait)
 
 
 def _print_change(change: edit.Edit, shape: str | None) -> None:

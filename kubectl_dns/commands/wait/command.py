@@ -88,12 +88,13 @@ def command(  # noqa: PLR0913 — one argument an option
     dnsendpoint/OBJECT, or a RecordSet: OBJECT, NAMESPACE/OBJECT or rset/OBJECT. A full DNS name means all records that
     the namespace asks for at that name.
 
-    `programmed`: the DNS provider has the records. `resolvable`: the Zone's name servers return them too, and a CNAME
-    leads to an address. For a routing group, the answer of any member is enough. For a private Zone, only --name-server
-    is queried. `gone`: the objects and their RecordSets no longer exist.
+    `programmed`: the DNS provider has the records, and `records --problems` lists none of them. `resolvable`: the
+    Zone's name servers return them too, and a CNAME leads to an address. For a routing group, the answer of any member
+    is enough. For a private Zone, only --name-server is queried. `gone`: the objects and their RecordSets no longer
+    exist.
 
-    Exit status: 0 done; 1 waiting does not help, as after a refusal or in a passive cluster; 2 an error, or you may not
-    read enough to tell; 4 timed out.
+    Exit status: 0 done; 1 waiting does not help, as after a refusal, below a delegation or in a passive cluster; 2 an
+    error, or you may not read enough to tell; 4 timed out, for example because a target is still missing.
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")
@@ -108,7 +109,7 @@ def command(  # noqa: PLR0913 — one argument an option
             awaited = cluster.repeat(lambda: read_names(cluster, names, namespace))
         awaited.selector = selector
         ending = _wait(cluster, awaited, namespace, Goal(goal), servers, until)
-        rows = report.add_problems(cluster, ending.rows)
+        rows = ending.rows
         for note in ending.notes:
             output.say(note)
         if shape == "json":
@@ -148,7 +149,7 @@ def _wait(
         started = time.monotonic()
         is_settled = started >= changed_at + SETTLE_SECONDS
         # A RecordSet on its way may be what answers for another object's name.
-        is_writing = any(row.record_set is not None and row.state is State.PENDING for row in rows)
+        is_writing = any(map(_is_being_written, rows))
         before = _list_progress(rows)
         poll, rows = cluster.repeat(partial(look, is_stalled=is_settled and not is_writing))
         if not rows and not awaited.selector and goal is not Goal.GONE:
@@ -172,6 +173,10 @@ def _wait(
             return _Ending(code, rows, [*poll.notes, *reader.describe_failures()], zones)
         progress.show(rows)
         time.sleep(min(max(PAUSE_SECONDS, PAUSE_PER_POLL * (now - started)), until - now))
+
+
+def _is_being_written(row: Row) -> bool:
+    return row.record_set is not None and row.state is State.PENDING and not row.problem
 
 
 def _list_progress(rows: Sequence[Row]) -> list[tuple[str, str, bool]]:

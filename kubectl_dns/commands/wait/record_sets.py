@@ -8,6 +8,7 @@ from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
 from kubectl_dns.objects import claims, origins, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.diagnosis.outlooks import judge_published
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import marks
@@ -34,26 +35,43 @@ class RecordSetJudge:
         record = claims.describe_record(claim, {})
         row = _read_status(claim, record)
         if problems.is_idle_probe(claim, record.summary) and poll.goal is not Goal.GONE:
-            return replace(row, state=State.LIVE, message=problems.PRIVATE_NAME, reason="", is_excused=True)
+            return replace(row, state=State.LIVE, message=problems.PRIVATE_NAME, reason="")
         if origins.is_marker_query(claim) and poll.goal is not Goal.GONE:
             message = "it only looks for a marker of ExternalDNS, and needs no record"
-            return replace(row, state=State.LIVE, message=message, reason="", is_excused=True)
+            return replace(row, state=State.LIVE, message=message, reason="")
         may_be_excused = (
             row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim)
         )
         if may_be_excused and poll.goal is not Goal.GONE:
             row, record = _judge_conflict(poll, row, claim, record)
-        if row.state is not State.LIVE or poll.goal is Goal.GONE:
+        if poll.goal is Goal.GONE:
             return row
-        if in_child := _excuse_delegated(poll, claim):
-            return replace(row, message=in_child, is_excused=True)
-        if poll.goal is not Goal.RESOLVABLE:
-            return row
-        if differs := zone_facts.warnings(claim).get(WarningReason.ANSWERS_DIFFER):
-            return replace(row, state=State.PENDING, message=f"{WarningReason.ANSWERS_DIFFER}: {differs}")
+        if record.summary.state is State.LIVE or problems.has_shared_answer(claim):
+            return self._judge_published(poll, row, claim, record)
+        return self._ask_dns(poll, row, claim, record)
+
+    def _judge_published(self, poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
+        """Return the row of a record that the provider has."""
+        outlook = judge_published(claim, poll, poll.dns)
+        if outlook.is_in_child:  # the name servers of its own Zone do not answer for it
+            return replace(row, state=State.LIVE, message=outlook.message, reason="", is_provisional=False)
+
+        # The name servers know of a target that somebody has added by hand before the controller does.
+        follows_target = poll.goal is Goal.RESOLVABLE and row.state is State.LIVE and record.type == "CNAME"
+        if follows_target and outlook.problem in {"", WarningReason.DANGLING_TARGET}:
+            return self._ask_dns(poll, row, claim, record)
+
+        if outlook.state is not State.LIVE:
+            problem = outlook.problem
+            return replace(row, state=outlook.state, message=outlook.message, reason=problem, problem=problem)
+        row = replace(row, is_provisional=row.is_provisional or outlook.is_unchecked)
         return self._ask_dns(poll, row, claim, record)
 
     def _ask_dns(self, poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
+        """Return the row with what the name servers say, if the goal asks for them and all else is well."""
+        if poll.goal is not Goal.RESOLVABLE or row.state is not State.LIVE:
+            return row
+
         from kubectl_dns.commands.wait.resolving import resolve  # noqa: PLC0415 — slow imports that the other goals do not need
 
         version = (row.owner, claim.metadata.uid, claim.metadata.generation)
@@ -92,18 +110,6 @@ def _is_refused_host(row: Row, claim: RecordSet) -> bool:
 def _describe_fully(claim: RecordSet, view: "View") -> ClaimedRecord:
     domains = {place.zone: place.domain for place in view.known}
     return marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
-
-
-def _excuse_delegated(poll: Poll, claim: RecordSet) -> str:
-    """Return why the name servers of a RecordSet's Zone need not answer for it, or ""."""
-    if WarningReason.HIDDEN_BY_DELEGATION not in zone_facts.warnings(claim):
-        return ""
-
-    from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for hidden records only
-
-    view = poll.view(claim.key.namespace)
-    excuse = excuses.find_excuse(Pair(claim, _describe_fully(claim, view)), view, None)
-    return excuses.IN_CHILD.message if excuse == excuses.IN_CHILD else ""
 
 
 def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> tuple[Row, ClaimedRecord]:

@@ -1,20 +1,17 @@
 """Prints the progress and the result of `wait`. A failure ends with one next step."""
 
 import sys
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
 
-from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.wait.rows import FINAL, Goal, Row
-from kubectl_dns.objects import claims, problems, zone_facts
+from kubectl_dns.objects import problems
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
 
@@ -42,8 +39,9 @@ class Progress:
             self._is_first = False
 
         for row in rows:
-            # A RecordSet on its way is no news, but a missing address can last until the timeout.
-            is_cause = row.record_set is None and row.reason not in {"", NOT_WRITTEN}
+            # A RecordSet on its way is no news, but a missing address or target can last until the timeout.
+            lacks_record_set = row.record_set is None and row.reason not in {"", NOT_WRITTEN}
+            is_cause = lacks_record_set or bool(row.problem)
             if is_cause and row.reason not in self._causes and len(self._causes) < MOST_PROGRESS:
                 self._causes.add(row.reason)
                 output.say(f"Waiting for {row.label}: {row.message}")
@@ -67,34 +65,13 @@ def _is_met(row: Row, goal: Goal) -> bool:
     return row.state is (None if goal is Goal.GONE else State.LIVE)
 
 
-def add_problems(cluster: Cluster, rows: Sequence[Row]) -> list[Row]:
-    """Add why a record that the provider has still needs a person."""
-    live = [row.record_set for row in rows if row.record_set and row.state is State.LIVE]
-    zones = claims.read_zones_of(cluster, live)
-    return [_add_problem(row, zones) for row in rows]
-
-
-def _add_problem(row: Row, zones: Mapping[ObjectKey, Zone]) -> Row:
-    if row.record_set is None or row.state is not State.LIVE or row.is_excused:
-        return row
-    record = claims.describe_record(row.record_set, {}, zones)
-    if record.summary.state is not State.LIVE or not record.problem:
-        return row
-
-    warnings = zone_facts.warnings(row.record_set)
-    if record.zone in zones:
-        warnings = zone_facts.warnings(zones[record.zone]) | warnings
-    message = f"but it needs attention. {record.problem}"
-    if warning := warnings.get(record.problem):
-        message += f": {warning}"
-    return replace(row, message=message, more=row.more | {"problem": record.problem})
-
-
 def as_json(rows: Sequence[Row], code: ExitCode, seconds: int) -> Document:
     """Return the fields that scripts read."""
     objects = []
     for row in rows:
         fields = {"state": row.word, "reason": row.reason, "message": row.message}
+        if row.problem:
+            fields["problem"] = row.problem
         objects.append({"owner": as_reference(row.owner), **fields, "seconds": seconds, **row.more})
     return {"result": RESULTS[code], "objects": objects}
 
@@ -102,16 +79,15 @@ def as_json(rows: Sequence[Row], code: ExitCode, seconds: int) -> Document:
 def show_result(rows: Sequence[Row], goal: Goal, code: ExitCode) -> None:
     """Print the rows, and what to do about them."""
     unmet = sorted((row for row in rows if not _is_met(row, goal)), key=lambda row: row.state not in FINAL)
-    troubled = unmet + [row for row in rows if "problem" in row.more]
-    is_long = len(rows) > MOST_ROWS or len(troubled) > MOST_TROUBLED
+    is_long = len(rows) > MOST_ROWS or len(unmet) > MOST_TROUBLED
     is_folded = is_long and sys.stdout.isatty()
-    shown = troubled[:MOST_TROUBLED] if is_folded else rows
+    shown = unmet[:MOST_TROUBLED] if is_folded else rows
     for row in shown:
         message = f", {row.message}" if row.message else ""
         output.paragraph(f"{row.label}: ", output.Sign(row.word or "absent"), message)
     if is_folded:
         met = f"{len(rows) - len(unmet)} of {len(rows)} are {'gone' if goal is Goal.GONE else 'live'}."
-        hidden = len(troubled) - MOST_TROUBLED
+        hidden = len(unmet) - MOST_TROUBLED
         output.line(f"{met} To see the other {hidden} with a cause, add --output yaml." if hidden > 0 else met)
 
     if code is not ExitCode.DONE:

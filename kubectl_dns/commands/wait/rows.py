@@ -41,8 +41,8 @@ class Row:
     more: Document = field(default_factory=dict)
     """More fields for scripts."""
     record_set: RecordSet | None = None
-    is_excused: bool = False
-    """True if the RecordSet's warnings need nobody, because another Zone gives its answer."""
+    problem: str = ""
+    """Why a record does not work, although the provider has it."""
 
     @property
     def word(self) -> str | None:

@@ -92,9 +92,14 @@ class Explanation:
         return next((step for step in self.steps if step.stops), None)
 
     @property
+    def has_fault(self) -> bool:
+        """True if a step stops it, or it is among the problems."""
+        return self.stopped is not None or bool(self.record.problem)
+
+    @property
     def is_known_to_fail(self) -> bool:
-        """True if a step stops it, and no record that the user cannot see may give its values."""
-        return self.stopped is not None and self.excuse is not Result.UNKNOWN
+        """True if it has a fault, and no record that the user cannot see may give its values."""
+        return self.has_fault and self.excuse is not Result.UNKNOWN
 
     @property
     def blocked(self) -> bool:

@@ -8,7 +8,9 @@ from kubectl_dns.client.cluster import FIELD_MANAGER, Cluster
 from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.objects import active_passive, claims, inventory, reading, sharing
 from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.shared.diagnosis.outlooks import Outlook, Surroundings, judge_published
 from kubectl_dns.shared.edits.results import WriteOptions
+from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api._waits import UNMANAGED_CAUSES
@@ -19,6 +21,8 @@ from libdnsapi.dns import _shown_values
 from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
 PAUSE_SECONDS = 0.25
+LONG_PAUSE_SECONDS = 1.0
+"""The pause while a published record does not work yet. Each look at that lists all RecordSets."""
 _FINAL = {State.REFUSED, State.CONFLICT, State.FAILED, State.LEAVING}
 EditTest = Callable[[RecordSet], bool]
 """Returns True if a RecordSet that others have edited since still has the user's edit."""
@@ -33,9 +37,10 @@ def follow(  # noqa: PLR0913 — the last three are keywords
     is_new: bool,
     writer: str = "",
     has_edit: EditTest | None = None,
-) -> RecordSet:
-    """Return the RecordSet once this spec is accepted or live, or when time is up. Raises CommandError if it fails.
+) -> tuple[RecordSet, Outlook | None]:
+    """Return the RecordSet once this spec is accepted or works, or when time is up. Raises CommandError if it fails.
 
+    It has an outlook if the provider has its record.
     `writer` is the pipeline that reverts edits of this RecordSet.
     """
     until = time.monotonic() + options.patience
@@ -47,14 +52,26 @@ def follow(  # noqa: PLR0913 — the last three are keywords
         if is_new:
             _check_domain(stored, name)
         _check_state(cluster, stored, name, is_new=is_new)
-        if _is_done(cluster, stored, wait=options.wait) or time.monotonic() >= until:
-            return stored
-        time.sleep(PAUSE_SECONDS)
+        outlook = _find_outlook(cluster, stored)
+        if _is_done(cluster, stored, outlook, wait=options.wait) or time.monotonic() >= until:
+            return stored, outlook
+        time.sleep(PAUSE_SECONDS if outlook is None else LONG_PAUSE_SECONDS)
         stored = reading.get_object(cluster, RecordSet, written.key)
 
 
-def _is_done(cluster: Cluster, stored: RecordSet, *, wait: bool) -> bool:
-    if summarise(stored.document).state in {State.LIVE, State.PASSIVE}:
+def _find_outlook(cluster: PatientCluster, stored: RecordSet) -> Outlook | None:
+    if summarise(stored.document).state is not State.LIVE:
+        return None
+    return cluster.repeat(
+        lambda: judge_published(stored, Surroundings(cluster, SourceReader(cluster, skips_failed_kinds=True)))
+    )
+
+
+def _is_done(cluster: Cluster, stored: RecordSet, outlook: Outlook | None, *, wait: bool) -> bool:
+    if outlook is not None:
+        may_change = outlook.state is State.PENDING or outlook.is_unchecked
+        return not (wait and may_change)
+    if summarise(stored.document).state is State.PASSIVE:
         return True
     if wait or not _is_accepted(stored):
         return False

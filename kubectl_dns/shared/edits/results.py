@@ -9,14 +9,13 @@ import click
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.options import seconds
-from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.shared.diagnosis.outlooks import Outlook
 from kubectl_dns.shared.edits.consent import Consent
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import GROUP
-from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State, summarise
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -34,7 +33,7 @@ _OPTIONS = (
     ),
     click.option("--strict", is_flag=True, help="Refuse a harmful change, such as a lost or broken SPF policy."),
     click.option("--yes", is_flag=True, help="Do not ask for confirmation of a harmful change."),
-    click.option("--wait", is_flag=True, help="Wait until the record is live."),
+    click.option("--wait", is_flag=True, help="Wait until the record is live and has no problem."),
     click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m."),
     click.option("-o", "--output", "shape", type=click.Choice(["yaml", "json", "name"]), help="Print the RecordSet."),
 )
@@ -93,17 +92,22 @@ def show(claim: RecordSet, shape: str | None, result: str) -> None:
         output.line(f"recordset.{GROUP}/{claim.metadata.name}", "" if shape else f" {result}")
 
 
-def conclude(claim: RecordSet, subject: str, *, wait: bool) -> ExitCode:
-    """Say whether the record is live, and return the exit code."""
+def conclude(claim: RecordSet, outlook: Outlook | None, subject: str, *, wait: bool) -> ExitCode:
+    """Say whether the record works, and return the exit code. Without `wait`, that only says that it is saved."""
+    namespace, name = claim.key
     summary = summarise(claim.document)
-    if summary.state is State.LIVE:
-        differs = zone_facts.warnings(claim).get(WarningReason.ANSWERS_DIFFER)
-        output.say(f"{subject} is published only at the leader. {differs}" if differs else f"{subject} is live.")
+    if outlook is not None and outlook.state is State.LIVE:
+        output.say(f"{subject} is live.")
         return ExitCode.DONE
+    if outlook is not None:
+        output.say(f"{subject} is published, but needs attention. {outlook.message}")
+        output.say(f"To see who can act: {spell_dns('explain', f'rset/{name}', namespace=namespace)}")
+        if not wait:
+            return ExitCode.DONE
+        return ExitCode.TIMEOUT if outlook.state is State.PENDING else ExitCode.NO
     if summary.state is State.PASSIVE:
         output.say(f"{subject} is saved, but not published from here. {summary.message}")
         return ExitCode.NO if wait else ExitCode.DONE
-    namespace, name = claim.key
     output.say(f"{subject} is not live yet. {summary.message}".rstrip())
     output.say(f"To wait {'longer' if wait else 'for it'}: {spell_dns('wait', name, namespace=namespace)}")
     return ExitCode.TIMEOUT if wait else ExitCode.DONE

@@ -42,10 +42,10 @@ def create_record(
         results.show(claim, options.shape, "created")
     if has_edit:
         output.say(f"To delete the whole record: {progress.spell_deletion(claim)}")
-    claim = progress.follow(cluster, claim, found.name, options, is_new=True, has_edit=has_edit)
+    claim, outlook = progress.follow(cluster, claim, found.name, options, is_new=True, has_edit=has_edit)
     if options.shape in {"json", "yaml"}:
         results.show(claim, options.shape, "created")
-    return results.conclude(claim, f"{found.name} {found.type} in {place}", wait=options.wait)
+    return results.conclude(claim, outlook, f"{found.name} {found.type} in {place}", wait=options.wait)
 
 
 def _foresee_harms(claim: RecordSet, own: Sequence[RecordSet], domain: str) -> list[str]:

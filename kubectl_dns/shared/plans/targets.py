@@ -8,15 +8,14 @@ from typing import NamedTuple, TypeAlias
 
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, values_of
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.owners import RETAINED
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._shown_values import ALIAS
-from libdnsapi.dns._targets import Target, targets_of
+from libdnsapi.dns._targets import Target
 from libdnsapi.dns.names import fqdn
 
 DANGLES = "RecordSet {} still points to {}. Unless others manage a record there, its clients get no answer."
@@ -45,7 +44,7 @@ def add_dangling_notes(draft: PlanDraft) -> None:
 
     notes: dict[ManifestKey, list[str]] = {}
     for _, claim in sorted(remaining.items()):
-        for target in _list_targets(claim):
+        for target in claims.list_targets(claim):
             for deleted in _list_lost_answers(target, claim.zone_key, gone, staying, draft):
                 notes.setdefault(deleted, []).append(DANGLES.format(claim.key, target.name))
     for change in changes:
@@ -105,12 +104,6 @@ def _index_by_full_name(places: Mapping[ManifestKey, Place], domains: Domains) -
         if place.zone in domains:
             by_name.setdefault(fqdn(place.name, domains[place.zone]), []).append(_Owner(key, place))
     return by_name
-
-
-def _list_targets(claim: RecordSet) -> list[Target]:
-    values = values_of(claims.spec_document(claim))
-    aliases = [value.removeprefix(ALIAS) for value in values if value.startswith(ALIAS)]
-    return list(targets_of(claim.spec.name, str(claim.spec.type), values, aliases))
 
 
 def _list_lost_answers(

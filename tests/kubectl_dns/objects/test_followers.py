@@ -263,5 +263,5 @@ def test_a_name_that_a_serving_follower_lacks_is_a_problem(monkeypatch: pytest.M
 
     assert "AnswersDiffer" in run("records --problems").out
     assert "is not live" in run("explain www.example.com --no-dns").out
-    assert "needs attention" in run("wait www").out
+    assert "Pending, AnswersDiffer" in run("wait www --timeout 0s").out
     assert "Pending, AnswersDiffer" in run("wait www --for resolvable --timeout 0s --name-server 127.0.0.1").out

@@ -48,7 +48,7 @@ def test_they_are_listed_in_the_namespace_that_they_had_and_have_no_labels(monke
     [
         (KEPT, 0, "is live", "ended with its namespace"),
         (unit(kept=True), 1, "is not live (Held)", "other values, or none"),
-        (ORPHANED, 0, "is published, but needs attention", "kubectl dns restore"),
+        (ORPHANED, 1, "is published, but needs attention", "kubectl dns restore"),
     ],
 )
 def test_explain_says_why_a_record_has_no_record_set(

@@ -26,7 +26,6 @@ NAME, BELONGS, HIDDEN = "www.shop.example.com", "BelongsToOtherZone", "HiddenByD
 SHOP = zone("shop", "shop.example.com", nameServers=["NS1.example.org."])
 UNDELEGATED = changed(SHOP, status__warnings=warnings("NotDelegated"))
 LOST = [condition("Accepted", "True", "Accepted"), condition("Programmed", "False", "ExternalResourceNotFound")]
-PRIVATE = [changed(one, status__visibility="Private") for one in (PUBLIC, SHOP)]
 
 
 def delegating(*servers: str) -> dict:
@@ -42,10 +41,9 @@ def delegating(*servers: str) -> dict:
         ([delegating("ns1.example.org"), SHOP], [BELONGS, HIDDEN], {"parent": HIDDEN}),
         ([delegating("other.example"), UNDELEGATED], [HIDDEN], {"parent": HIDDEN, "child": "NotDelegated"}),
         ([delegating("ns1.example.org", "other.example"), UNDELEGATED], [HIDDEN], {"parent": HIDDEN}),
-        (PRIVATE, [BELONGS], {"parent": BELONGS}),
         ([], [BELONGS], {}),
     ],
-    ids=["not delegated", "gone", "delegated", "elsewhere", "two providers", "private", "unreadable"],
+    ids=["not delegated", "gone", "delegated", "elsewhere", "two providers", "unreadable"],
 )
 def test_of_a_name_in_two_zones_the_record_that_resolvers_get_is_live(
     zones: list, said: list, wrong: dict, monkeypatch: pytest.MonkeyPatch
@@ -66,7 +64,7 @@ def test_a_published_record_that_may_mislead_clients_needs_attention(
     ended = called("explain", "www.example.com", "-n=a", "--no-dns")
 
     assert problems() == {"www": reason}
-    assert (ended.status, ended.out.partition(". ")[0]) == (0, "www.example.com A is published, but needs attention")
+    assert (ended.status, ended.out.partition(". ")[0]) == (1, "www.example.com A is published, but needs attention")
     assert f"warn  warning   {reason}: Why." in ended.out
 
 

@@ -1,4 +1,4 @@
-"""At Cloudflare, a plan says which CNAMEs wait because they would hide somebody else's record."""
+"""At Cloudflare, a CNAME waits if it would hide somebody else's record. If it hides its team's, that is a problem."""
 
 from contextlib import closing
 from pathlib import Path
@@ -12,7 +12,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, DELETION_POLICY_ANNOTATION
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.problems.other_zones import AtCloudflare
-from tests.kubectl_dns.whole_zone.running import TEAMS, ZONE, record_set
+from tests.kubectl_dns.whole_zone.running import TEAMS, ZONE, read_json, record_set
 
 TEAM = TEAMS[0]
 TARGET = "lb.example.net"
@@ -50,3 +50,42 @@ def test_a_cname_beside_a_text_needs_the_proxy(
         running.apply(proxied)
         assert TARGET in running.answer("help.example.com")
         assert plan(plain) == (1, True)
+
+
+def list_problems() -> list[tuple[str, str]]:
+    return [(problem["type"], problem["reason"]) for problem in read_json("records", "--problems", "-A")["problems"]]
+
+
+@pytest.mark.parametrize("first", ["TXT", "CNAME"])
+def test_a_cname_that_hides_its_teams_text_is_published_and_is_a_problem(
+    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, first: str
+) -> None:
+    manifests = {"TXT": at_cloudflare(TEAM, "TXT", "verify"), "CNAME": at_cloudflare(TEAM, "CNAME", TARGET)}
+    file = tmp_path / "manifest.yaml"
+    running = AtCloudflare(monkeypatch, protection={})
+    with closing(running.clock):
+        running.apply(manifests.pop(first))
+        (second,) = manifests.values()
+        file.write_text(yaml.safe_dump(second))
+        planned = called("plan", "-f", file, f"--namespace={TEAM}")
+        assert (planned.status, "turn its proxy on" in planned.out) == (0, True)
+
+        running.apply(second)
+        cname = ObjectKey(TEAM, "help-cname")
+        (warning,) = running.api.read(RECORD_SETS, cname)["status"]["warnings"]
+        assert {record["state"] for record in read_json("records", "-A")["items"]} == {"Live"}
+        assert (list_problems(), warning["reason"]) == ([("TXT", "HiddenByCNAME")], "HidesRecordSets")
+        assert called("wait", "help.example.com", f"--namespace={TEAM}").status == 1
+
+        proxied = {"ttl": None, "options": {"proxied": True, "ttl": "Auto"}}
+        running.run(running.api.merge_patch(RECORD_SETS, cname, {"spec": proxied}))
+        assert (list_problems(), running.api.read(RECORD_SETS, cname)["status"].get("warnings")) == ([], None)
+
+
+def test_a_cname_at_the_apex_hides_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
+    manifests = [at_cloudflare(ZONE.namespace, "TXT", "verify"), at_cloudflare(ZONE.namespace, "CNAME", TARGET)]
+    running = AtCloudflare(monkeypatch)
+    with closing(running.clock):
+        running.apply(*(manifest | {"spec": manifest["spec"] | {"name": "@"}} for manifest in manifests))
+        assert [record["state"] for record in read_json("records", "-A")["items"]] == ["Live", "Live"]
+        assert list_problems() == []

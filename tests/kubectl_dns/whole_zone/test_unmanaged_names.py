@@ -99,7 +99,7 @@ def test_a_shared_name_is_a_problem_and_wait_succeeds_with_a_remark(publish: Pub
     running.compare()
 
     waited = called("wait", "ingress/www", "--timeout=0", f"--namespace={TEAM}")
-    assert (waited.status, "needs attention. SharedName" in waited.out) == (0, True)
+    assert (waited.status, "Failed, SharedName" in waited.out) == (1, True)
     problems = called("records", "--problems", f"--namespace={TEAM}")
     assert "(owner of the Zone): www.example.com also has an unmanaged AAAA" in problems.err
 

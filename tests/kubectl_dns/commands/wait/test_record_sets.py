@@ -88,12 +88,54 @@ def test_a_target_of_the_same_apply_is_waited_for(monkeypatch: pytest.MonkeyPatc
         assert (resolve(server, "5s"), clock.seconds) == (0, 1)
 
 
-def test_a_cname_to_nothing_is_programmed_and_says_so(monkeypatch: pytest.MonkeyPatch) -> None:
-    MemoryCluster(monkeypatch, PUBLIC, cname(EDGE, status__warnings=DANGLING))
+@VIEWERS
+def test_a_cname_to_nothing_is_waited_for_until_its_target_comes(
+    viewer: type[MemoryCluster], monkeypatch: pytest.MonkeyPatch, clock: Clock
+) -> None:
+    cluster = viewer(monkeypatch, PUBLIC, grant(), cname(EDGE, status__warnings=DANGLING))
 
-    ended = called("wait", "www", "--namespace=team-a")
+    ended = called("wait", "www", "--namespace=team-a", "--timeout=30s")
+    assert (ended.status, clock.seconds) == (4, 30)
+    assert "Waiting for team-a/www: DanglingTarget: edge.example.com has no record." in ended.err
 
-    assert (ended.status, "needs attention. DanglingTarget" in ended.out) == (0, True)
+    clock.meanwhile = lambda: cluster.add(cname(EDGE))
+    assert called("wait", "www", "--namespace=team-a").status == 0
+
+
+@VIEWERS
+def test_a_cname_is_waited_for_while_its_target_is_on_its_way(
+    viewer: type[MemoryCluster], monkeypatch: pytest.MonkeyPatch, clock: Clock
+) -> None:
+    target = claim("edge", spec__name="edge", status__fqdn=EDGE)
+    cluster = viewer(monkeypatch, PUBLIC, grant(), cname(EDGE), target | {"status": {"fqdn": EDGE}})
+    clock.meanwhile = lambda: clock.seconds >= 40 and cluster.add(target)
+
+    assert (called("wait", "www", "--namespace=team-a").status, clock.seconds) == (0, 40)
+
+
+@VIEWERS
+@pytest.mark.parametrize(("target", "status", "seconds"), [(EDGE, 4, 30), (FAR, 0, 0)])
+def test_a_new_cname_is_not_live_before_its_target_can_have_been_checked(
+    viewer: type[MemoryCluster], target: str, status: int, seconds: int, monkeypatch: pytest.MonkeyPatch, clock: Clock
+) -> None:
+    cluster = viewer(monkeypatch, PUBLIC, grant())
+    cluster.add(cname(target, metadata__managedFields=[{"manager": "core", "time": cluster.now().isoformat()}]))
+    clock.meanwhile = lambda: clock.seconds >= 6 and cluster.add(cname(target, status__warnings=DANGLING))
+
+    assert (called("wait", "www", "--namespace=team-a", "--timeout=30s").status, clock.seconds) == (status, seconds)
+
+
+def test_a_missing_target_does_not_hold_up_the_end_for_a_hidden_name(
+    monkeypatch: pytest.MonkeyPatch, clock: Clock
+) -> None:
+    warnings = [{"reason": "HiddenByDelegation", "message": "It is hidden."}]
+    hidden = claim("lab", spec__name="app.lab", status__fqdn="app.lab.example.com", status__warnings=warnings)
+    MemoryCluster(monkeypatch, PUBLIC, cname(EDGE, status__warnings=DANGLING), hidden)
+
+    ended = called("wait", "www", "lab", "--namespace=team-a")
+
+    assert (ended.status, clock.seconds) == (1, 0)
+    assert "Waiting does not help. To see who can act: kubectl dns explain rset/lab" in ended.err
 
 
 @VIEWERS

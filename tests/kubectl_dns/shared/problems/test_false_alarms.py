@@ -195,7 +195,7 @@ def test_a_host_is_a_problem_while_its_delegation_leads_past_the_child(
     assert HIDDEN in list_warnings(cluster)
     assert HIDDEN in [problem["reason"] for problem in read_json("records", "--problems", namespace)["problems"]]
     assert HIDDEN in called("records", namespace).out
-    assert f"needs attention. {HIDDEN}" in called("wait", "ingress/app", namespace, "--timeout=0s").out
+    assert f"Failed, {HIDDEN}" in called("wait", "ingress/app", namespace, "--timeout=0s").out
     explained = called("explain", "ingress/app", namespace, "--no-dns")
     assert "is delegated to other name servers" in " ".join(explained.out.split())
 
@@ -253,4 +253,4 @@ def test_nobody_waits_for_the_parents_name_servers_to_answer_for_a_delegated_nam
         options = ("--for=resolvable", f"--name-server={server}", "--timeout=0s", f"--namespace={TEAM}")
         waited = called("wait", "ingress/app", *options)
 
-    assert (waited.status, waited.out.count("the name is delegated to a Zone")) == (0, 1), waited
+    assert (waited.status, waited.out.count("a Zone further down answers")) == (0, 1), waited
