@@ -51,8 +51,9 @@ ANNOTATIONS: dict[str, Marking] = {
     names.KEEP_RECORDS_ANNOTATION: Marking(
         "Zone",
         "uids of deleted RecordSets, and a time or ids of deletions, separated by commas",
-        "These RecordSets are deleted, and their records stay at the provider, unmanaged. It needs no `allow-retain`. "
-        "The time keeps the records that began to wait until then. A protected Zone reserves each for its namespace. "
+        "These RecordSets are deleted, and their records stay at the provider. It needs no `allow-retain`. "
+        "The time keeps the records that began to wait until then. Each record is reserved for its namespace, unless "
+        "the Zone is being deleted. "
         "`kubectl dns keep` sets it and removes it when they are gone.",
     ),
     names.RECREATE_ZONE_ANNOTATION: Marking(
@@ -127,9 +128,8 @@ ANNOTATIONS: dict[str, Marking] = {
     names.ALLOW_ADOPTION_ANNOTATION: Marking(
         "Zone",
         "`true`",
-        "RecordSets of other namespaces may take over records with `whenDifferent: Overwrite` or by `marker`, within "
-        "the names and types that the Zone allows them. In a protected Zone they need it for every adoption. "
-        "They keep adopted records after you remove it.",
+        "RecordSets of other namespaces may adopt and overwrite unmanaged records, within the names and types that "
+        "the Zone allows them. They keep adopted records after you remove it.",
     ),
     ALLOW_MARKER_ADOPTION_ANNOTATION: Marking(
         "Zone",

@@ -99,7 +99,7 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.SHARED_NAME: Advice(
         "The name also has another namespace's address, a kept one or an unmanaged one, so clients can reach either.",
-        "Remove one of the two; the message says how. `spec.protection` on the Zone refuses new pairs of namespaces.",
+        "Remove one of the two; the message says how.",
     ),
     WarningReason.BELONGS_TO_OTHER_ZONE: Advice(
         "Another Zone exists for the subdomain that contains this name. A public one needs a delegation.",

@@ -87,8 +87,7 @@ _OF_RECORD_SETS = (
         Form.FIELD,
         ("spec.adoption",),
         Writer.TEAM,
-        "The Zone [may have to allow the adoption](../how-to/take-over.md#when-the-zone-must-allow-it).",
-        "Where it need not, a team can take the unmanaged records among its names.",
+        "The Zone [must allow a team's adoption](../how-to/take-over.md#when-the-zone-must-allow-it).",
     ),
     TrustRow(
         _RECORD_SET,

@@ -49,7 +49,7 @@ def test_the_records_of_a_deleted_namespace_are_kept_and_adopted_again(
     assert kept.returncode == 0, kept.stderr
     eventually(lambda: cluster.kube.find("v1", "Namespace", "", team) is None, within=WITHIN, what="no namespace")
     (after,) = cluster.wait([zone], lambda one: "heldDeletions" not in one["status"], "no hold", WITHIN)
-    unmanaged = cluster.records(zone)
+    reserved = cluster.records(zone)
     adopting: list[Document] = load_documents(kept.stdout)
     cluster.apply(manifests.namespace(team, manifests.TEAM_LABEL), *adopting)
     cluster.programmed(*adopting)
@@ -58,4 +58,4 @@ def test_the_records_of_a_deleted_namespace_are_kept_and_adopted_again(
 
     assert [(one["apiVersion"], one["kind"]) for one in adopting] == [(DNS, "RecordSet")] * TOO_MANY
     assert not after["metadata"].get("annotations")
-    assert (len(published), unmanaged, adopted) == (TOO_MANY, published, published)
+    assert (len(published), reserved, adopted) == (TOO_MANY, published, published)

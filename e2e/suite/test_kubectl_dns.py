@@ -161,7 +161,8 @@ def test_a_backup_adopts_the_record_that_is_left_and_creates_the_one_that_is_gon
     cluster.apply(left, gone)
     cluster.programmed(left, gone)
     backup = list(yaml.safe_load_all(dns("export", f"{manifests.PLATFORM}/{team}").stdout))
-    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-retain": "true"}}}
+    permissions = {"dns.appthrust.io/allow-retain": "true", "dns.appthrust.io/allow-adoption": "true"}
+    allow = {"metadata": {"annotations": permissions}}
     cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
     retain = {"metadata": {"annotations": {"dns.appthrust.io/deletion-policy": "Retain"}}}
     cluster.kube.merge_patch(left["apiVersion"], "RecordSet", team, left["metadata"]["name"], retain)
@@ -256,6 +257,8 @@ def test_a_team_adopts_a_policy_as_advised_and_two_members_add_to_it_at_once(
     name, tenant = f"mail.{domain}", (f"--as={TENANT}", f"--namespace={team}", "--wait")
     policy = RecordDocument(name=f"{name}.", type="TXT", ttl=300, values=('"v=spf1 mx -all"',))
     cluster.emulator.edit(RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=(policy,)))
+    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-adoption": "true"}}}
+    cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
     place = (f"--zone={manifests.PLATFORM}/{team}", f"--domain={domain}", "--provider=route53", "--name=mail")
 
     refused = dns("create", name, "TXT", "v=spf1 mx -all", *place, *tenant)

@@ -121,7 +121,12 @@ def test_one_object_takes_over_a_zone_without_a_change_at_aws(
     (record,) = eventually(
         lambda: cluster.kube.list(DNS, "RecordSet", team), lambda found: len(found) == 1, what="a RecordSet"
     )
-    cluster.programmed({**record, "apiVersion": DNS, "kind": "RecordSet"})
+    record = {**record, "apiVersion": DNS, "kind": "RecordSet"}
+    cluster.having(record, "Programmed", "False/ProviderConflict")  # a team adopts nothing by itself
+    zone = record["spec"]["zoneRef"]
+    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-adoption": "true"}}}
+    cluster.kube.merge_patch(DNS, "Zone", zone["namespace"], zone["name"], allow)
+    cluster.programmed(record)
     assert [one for one in cluster.emulator.log(before) if one.hosted_zone_id == zone_id] == []
 
 

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import DNS, verdict
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.stack.acme import API_SERVICE
@@ -216,3 +217,27 @@ def test_no_mark_of_an_ingress_gives_room_retention_or_another_teams_value(
     assert cluster.records(zone) == published
     end_namespace(cluster, team)
     eventually(lambda: cluster.records(zone), lambda records: not records, within=WITHIN, what="an empty zone")
+
+
+def test_a_team_neither_reads_nor_takes_nor_diverts_a_hand_made_record(
+    cluster: Cluster, zone: Document, team: str, tenant: Reader, tmp_path: Path
+) -> None:
+    theirs = "192.0.2.77"
+    domain = zone["spec"]["domainName"]
+    by_hand = [RecordDocument(name=f"host{n}.{domain}.", type="A", ttl=300, values=(theirs,)) for n in range(3)]
+    cluster.emulator.edit(RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=tuple(by_hand)))
+    before = cluster.records(zone)
+    _, taking, diverting = records = build_records(team, "host", [[], [], []])
+    taking["spec"] |= {"a": {"addresses": [theirs]}, "adoption": {"enabled": True}}
+    del diverting["spec"]["a"]
+    diverting["spec"] |= {"type": "AAAA", "aaaa": {"addresses": ["2001:db8::66"]}}
+
+    compare = {"metadata": {"annotations": {"dns.appthrust.io/reconcile-request": "by-hand"}}}
+    cluster.kube.merge_patch(DNS, "Zone", manifests.PLATFORM, team, compare)
+    cluster.wait([zone], lambda one: one["status"].get("handledReconcileRequest") == "by-hand", "a comparison", WITHIN)
+    apply_as(tenant, tmp_path, records)
+
+    for record in records:
+        assert theirs not in str(cluster.having(record, "Programmed", "False/ProviderConflict")["status"])
+    cluster.delete(*records)
+    assert ("protection" in zone["spec"], cluster.records(zone)) == (False, before)

@@ -175,6 +175,11 @@ def delays_deletions(zone: Zone) -> bool:
     return is_protected(zone) or waiting_deletions(zone) > 0
 
 
+def may_have_unclaimed_records(zone: Zone) -> bool:
+    """Return True if the Zone's ledger may have waiting or kept records, which have no RecordSet."""
+    return delays_deletions(zone) or WarningReason.RECORDS_KEPT in warnings(zone)
+
+
 def is_managed(zone: Zone) -> bool:
     """Return True if a pipeline has made a Zone."""
     return zone.metadata.labels.get(MANAGED_BY_LABEL) == MANAGED_BY

@@ -61,7 +61,7 @@ LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
         (*_CLAIMED, _S.ORPHANED, _S.DELETING),
     ),
     _S.RESERVED: StateRow(
-        "The owner of a protected Zone keeps the record for its namespace.",
+        "The Zone's owner keeps the record for its namespace.",
         (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.DELAYED, _S.DELETING),
     ),
     _S.DELAYED: StateRow(

@@ -9,7 +9,7 @@ class Obstacle(Enum):
 
     SHARED_ZONE = auto()
     EMPTY = auto()
-    PROTECTED_ZONE = auto()
+    NOT_PERMITTED = auto()
     NOT_ASKED = auto()
     NOT_PROVEN = auto()
     DIFFERS = auto()
@@ -28,7 +28,8 @@ class AdoptionFacts:
     """True if other clusters write to the zone too."""
     may_adopt_in_shared_zone: bool = True
     """False if the zone is shared, or about to be, and the Zone does not permit this adoption."""
-    may_adopt_in_protected_zone: bool = True
+    namespace_may_adopt: bool = True
+    """False outside the Zone's namespace, unless the Zone permits this adoption."""
     is_empty: bool = False
     """True for a record set without values, which some providers have."""
     is_proven: bool = True
@@ -47,8 +48,8 @@ def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
     if facts.is_empty:
         return Obstacle.EMPTY
     # This comes before any look at the content, so that a team learns nothing by guessing values.
-    if not facts.may_adopt_in_protected_zone:
-        return Obstacle.PROTECTED_ZONE
+    if not facts.namespace_may_adopt:
+        return Obstacle.NOT_PERMITTED
     # A RecordSet that only happens to have the same name must not get somebody else's record, and delete it later.
     if not facts.is_asked:
         return Obstacle.NOT_ASKED
@@ -64,7 +65,7 @@ def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
     return None
 
 
-def may_adopt_in_protected_zone(namespace: str, zone_namespace: str, *, allows_adoption: bool) -> bool:
+def may_namespace_adopt(namespace: str, zone_namespace: str, *, allows_adoption: bool) -> bool:
     """Return True for the Zone's own namespace, and for all others while the Zone permits their adoption."""
     return allows_adoption or namespace == zone_namespace
 

@@ -1,6 +1,6 @@
 """When a team's record would change the answers of an unmanaged record of another type at its name.
 
-The engine and `kubectl dns` share these rules. They apply in a protected Zone, outside the Zone's own namespace.
+The engine and `kubectl dns` share these rules. They apply outside the Zone's own namespace.
 """
 
 from collections.abc import Collection

@@ -86,6 +86,7 @@ async def test_a_record_that_is_put_back_keeps_its_metadata() -> None:
     azure, old = without_sockets(), a("www", adoption={"enabled": True})
     azure.zone.store("www", "A", {"TTL": 300, "ARecords": [{"ipv4Address": "192.0.2.1"}], "metadata": {"team": "a"}})
     world = await served(azure)
+    await world.annotate(allow_adoption="true")
     await world.set_items(old)
     await world.run()
     azure.world.next_writes.extend([None, INVALID])

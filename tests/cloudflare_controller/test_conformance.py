@@ -73,6 +73,7 @@ async def test_a_full_free_zone_says_so(emulated: Cloudflare, provider: Provider
 
 async def test_a_record_set_of_several_records_is_adopted_by_their_ids(provider: ProviderSetup) -> None:
     world = await TestedZone.open(provider)
+    await world.annotate(allow_adoption="true")
     many = a("www", *(f"192.0.2.{number}" for number in range(1, 9)))
     await world.stranger_puts(many)
     (found,) = (await world.standing()).values()

@@ -143,6 +143,7 @@ async def test_a_refused_zone_is_tried_again_slowly(code: int, says: str) -> Non
 
 async def test_a_record_with_a_tag_without_value_is_adopted() -> None:
     here = await adopted({"name": "www", "type": "A", "content": "192.0.2.1", "tags": ["legacy", "team:dns"]})
+    await here.world.annotate(allow_adoption="true")
     www = a("www", options={"tags": ["team:dns", "legacy"]}, adoption={"recordIDs": list(here.cf.zone.records)})
     await here.publish(www)
     here.world.check_programmed(www)
@@ -151,6 +152,7 @@ async def test_a_record_with_a_tag_without_value_is_adopted() -> None:
 
 async def test_adoption_by_name_owns_only_the_records_that_it_found() -> None:
     here = await adopted(*({"name": "www", "type": "A", "content": f"192.0.2.{last}"} for last in (1, 2)))
+    await here.world.annotate(allow_adoption="true")
     www = a("www", "192.0.2.2", "192.0.2.1", adoption={"enabled": True})
     await here.publish(www)
     here.world.check_programmed(www)

@@ -43,6 +43,7 @@ async def test_a_record_set_is_created_restored_edited_and_deleted(example: Exam
 @each_type
 async def test_adoption_another_spelling_and_a_restart_write_nothing(example: Example) -> None:
     here = await example.zone(example.record())
+    await here.world.annotate(allow_adoption="true")
     await here.publish(example.item(adoption={"enabled": True}))
     here.world.check_programmed(example.item())
     await here.publish(example.item(example.respelled, generation=2))

@@ -42,8 +42,8 @@ async def test_a_record_conflicts_with_one_that_computes_the_same_answer(powerdn
         **dict.fromkeys(("lua", "both", "alias", "moved", "text-txt"), "False ProviderConflict"),
         **dict.fromkeys(("text", "lua-txt", "alias-txt"), "True Programmed"),
     }
-    assert "LUA A (TTL 300, a script)" in world.message("lua")
-    assert "ALIAS (TTL 300, lb.example.net.)" in world.message("alias")
+    assert "LUA A (value not shown)" in world.message("lua")
+    assert "ALIAS (value not shown)" in world.message("alias")
 
 
 async def test_our_record_reports_a_script_that_joins_it_and_can_still_be_deleted(powerdns: PowerDns) -> None:

@@ -42,3 +42,6 @@ sections:
     CORE-BY-010: Who may not use a name does not learn whose it is
     CORE-BY-011: Ledgers are written by named accounts only
     CORE-BY-012: A restored cluster deletes nothing, whatever comes back first
+    CORE-BY-013: Unlike the specification, every Zone gives the A, AAAA, HTTPS and SVCB of a name to one namespace
+    CORE-BY-014: Unlike the specification, a namespace other than the Zone's adopts a record only with the owner's consent
+    CORE-BY-015: Unlike the specification, a conflict shows an unmanaged record's values only to the Zone's namespace

@@ -18,7 +18,6 @@ from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import State
 
 LEFT_OUT = "left out"
@@ -212,16 +211,16 @@ def _list_advice(zone: Zone, *, has_zone: bool) -> Iterator[str]:
 def _list_lacking_permission(
     zone: Zone, records: Sequence[ClaimedRecord], record_sets: Sequence[RecordSet]
 ) -> Iterator[str]:
-    """List the RecordSets whose manifests adopt a record, which a protected Zone refuses to other namespaces."""
+    """List the RecordSets whose manifests adopt a record, which the Zone refuses to other namespaces."""
     of_tenants = [claim for claim in record_sets if sharing.needs_permission(zone, claim.metadata.namespace)]
     adopting = {claim.key for claim in of_tenants if "adoption" in manifests.of_record_set(claim)["spec"]}
     refused = [record for record in records if record.owner in adopting]
     for record in refused[:SHOWN]:
-        yield _spell_remark("needs permission", record, "it is outside the protected Zone's namespace")
+        yield _spell_remark("needs permission", record, "it is outside the Zone's namespace")
     if len(refused) > SHOWN:
         yield f"  needs permission  and {len(refused) - SHOWN} more"
     if refused:
-        yield f"  For a restore, annotate the Zone with {ALLOW_ADOPTION_ANNOTATION}=true until these are live."
+        yield f"  After you apply the backup, confirm these with: {spell_dns('restore', namespace=zone.key.namespace)}"
 
 
 def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]:
@@ -241,7 +240,7 @@ def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]
 def _write_manifests(zone: Zone, record_sets: Sequence[RecordSet], team: str) -> str:
     from kubectl_dns.terminal.yaml_output import joined  # noqa: PLC0415 — a slow import that JSON does not need
 
-    if team:  # no adoption is added, because a protected Zone would refuse it
+    if team:  # no adoption is added, because the Zone would refuse it
         return f"# {files.PARTIAL.format(team=team)}\n" + joined(list(map(manifests.as_written, record_sets)))
     head = f"# {manifests.PRIVATE}\n" if zone_facts.is_private(zone) else ""
     in_order = sorted(record_sets, key=lambda claim: claim.key)

@@ -1,4 +1,4 @@
-"""What an import into a protected Zone needs: the Zone's manifest with the field, and the permission to adopt."""
+"""What an import needs of the Zone: its manifest with spec.protection, and its owner's consent to adoptions."""
 
 from collections.abc import Iterator, Sequence
 
@@ -6,8 +6,9 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import sharing, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.exports.manifests import written_metadata
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, API_VERSION
+from libdnsapi.api.names import API_VERSION
 
 
 def protected(zone: Zone) -> Document | None:
@@ -28,4 +29,5 @@ def list_notes(stored: Zone, printed: Document | None, adopting: Sequence[Docume
         yield f"the result has {zone_facts.title(zone)} with spec.protection; it replaces your manifest of that Zone"
     namespaces = {manifest["metadata"].get("namespace", "other namespaces") for manifest in adopting}
     if needy := sorted(namespace for namespace in namespaces if sharing.needs_permission(zone, namespace)):
-        yield f"to let {', '.join(needy)} adopt, the Zone needs the annotation {ALLOW_ADOPTION_ANNOTATION}=true"
+        restore = spell_dns("restore", namespace=zone.key.namespace)
+        yield f"after you apply it, the Zone's owner confirms the adoptions of {', '.join(needy)} with: {restore}"

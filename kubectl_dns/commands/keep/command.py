@@ -9,9 +9,8 @@ from kubectl_dns.client.patience import with_patience
 from kubectl_dns.commands.keep import manifests
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import claims, ledgers, reading, rivals, sharing, unclaimed, zone_facts
+from kubectl_dns.objects import claims, ledgers, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.choices import ONLY_HELP
-from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.deletions import keeping, kept_delays
 from kubectl_dns.shared.deletions.deletions import read_only
 from kubectl_dns.shared.deletions.keeping import Hold
@@ -54,9 +53,9 @@ def command(  # noqa: PLR0913 — one argument an option
     It also keeps the records of RecordSets that block a deleted namespace because the Zone refuses their annotation
     `deletion-policy`.
 
-    In a protected Zone, it also keeps the records that wait for their deletion delay, and reserves each for its
-    namespace. In other Zones it stops if another namespace waits for one of the names. It leaves out a record that
-    stays only because the new RecordSet for its name is blocked.
+    Each record is reserved for its namespace, unless the Zone is being deleted. In a protected Zone, the command also
+    keeps the records that wait for their deletion delay. It leaves out a record that stays only because the new
+    RecordSet for its name is blocked.
 
     Exit status: 0 kept, or no deletions are held; 1 nothing was kept, or the delay of a record ended first; 2 an error;
     4 timed out.
@@ -76,7 +75,6 @@ def command(  # noqa: PLR0913 — one argument an option
             _say_nothing_is_held(hold, only)
             return ExitCode.DONE
         _check_zone(cluster, hold)
-        _check_names(cluster, hold)
         _show(hold, only, everything=everything)
         for remark in manifests.remarks(hold, is_shared=sharing.is_shared(cluster, hold.zone)):
             output.say(remark)
@@ -98,16 +96,6 @@ def _check_zone(cluster: Cluster, hold: Hold) -> None:
     if going := unclaimed.going_with_zone(ledgers.find_readable(cluster, hold.zone.key)):
         message = f"the ZoneClass deletes this zone at the provider, with {output.count(len(going), 'held record set')}"
         raise CommandError(message, f"Nothing was changed. {unclaimed.RETAIN_ZONE}", code=ExitCode.NO)
-
-
-def _check_names(cluster: Cluster, hold: Hold) -> None:
-    """Raise CommandError if another namespace would get a name that becomes free. A deleted Zone admits nobody."""
-    if hold.reserves or not hold.listed or hold.zone.metadata.deleting:
-        return
-    listed, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, hold.zone.metadata.namespace)
-    rivals.refuse(hold.listed, listed)
-    if not is_whole and hold.zone.spec.allowed_record_sets:
-        output.say("Warning: you may not list all RecordSets. One that waits for one of these names would get it.")
 
 
 def _keep(cluster: Cluster, hold: Hold, patience: float) -> int:

@@ -36,7 +36,7 @@ def write(hold: Hold) -> None:
 
 def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
     """Yield advice on what the user needs, besides the printed manifests, to manage the kept records again."""
-    yield from _remarks_on_protection(hold)
+    yield from _remarks_on_kept(hold)
     if copies := sum(_is_left_to_core(claim, hold.zone) for claim in hold.listed):
         yield (
             f"{output.count(copies, 'copy gets', 'copies get')} no manifest. Restore the originals, and core copies "
@@ -44,8 +44,8 @@ def remarks(hold: Hold, *, is_shared: bool) -> Iterator[str]:
         )
     if not hold.reserves and (made := sum(map(is_made_by_source, hold.record_sets))):
         yield (
-            f"Sources made {output.count(made, 'RecordSet')}; these manifests are comments. Set `adoption: Matching` "
-            "in their DNSProvider or ClusterDNSProvider, then restore the Services, Ingresses or routes."
+            f"Sources made {output.count(made, 'RecordSet')}; these manifests are comments. Bring their Services, "
+            "Ingresses or routes back instead."
         )
     if is_shared and not hold.reserves and not allows(hold.zone, ALLOW_ADOPTION_ANNOTATION):
         yield f"The zone is shared. Before you apply the manifests, set {sharing.PERMISSION}."
@@ -74,14 +74,14 @@ def blocked_remarks(hold: Hold) -> Iterator[str]:
             yield f"  {claim.key}"
 
 
-def _remarks_on_protection(hold: Hold) -> Iterator[str]:
+def _remarks_on_kept(hold: Hold) -> Iterator[str]:
     if hold.gone.record_sets:
         yield (
             "The manifests of RecordSets that are gone come from the ledger, without labels, annotations and fromZone. "
             "Prefer your own. If a source made a record, restore its Service, Ingress or route instead."
         )
     if hold.gone.count and not hold.reserves:
-        yield "The Zone is being deleted or is not protected any more, so the kept records become unmanaged."
+        yield "The Zone is being deleted, so the kept records become unmanaged."
     for key in hold.gone.immediate:
         yield (
             f"Warning: RecordSet {key} was deleted with Immediate, so its target may be given up. It is kept "
@@ -93,9 +93,14 @@ def _remarks_on_protection(hold: Hold) -> Iterator[str]:
         yield "A kept DS record does not follow its child zone. If the keys there change, resolvers refuse that zone."
     if hold.gone.unseen:
         yield f"You may not read the ZoneUnit, so {output.count(hold.gone.unseen, 'waiting record')} get no manifest."
-    needs_permission = any(sharing.needs_permission(hold.zone, claim.metadata.namespace) for claim in hold.listed)
-    if needs_permission and not hold.reserves:
-        yield f"To adopt their records in a new protected Zone, other namespaces need {ALLOW_ADOPTION_ANNOTATION}=true."
+    if not hold.reserves and any(_needs_confirmation(claim, hold.zone) for claim in hold.listed):
+        restore = spell_dns("restore", namespace=hold.zone.key.namespace)
+        yield f"Teams and sources cannot adopt their records by themselves. When all are back, run: {restore}"
+
+
+def _needs_confirmation(claim: RecordSet, zone: Zone) -> bool:
+    """Return True if a RecordSet does not get its unmanaged record back by itself. A source asks for no adoption."""
+    return is_made_by_source(claim) or sharing.needs_permission(zone, claim.metadata.namespace)
 
 
 def _remarks_on(claim: RecordSet) -> Iterator[str]:

@@ -55,7 +55,7 @@ def command(
 ) -> int:
     """Move a RecordSet to another namespace. Its DNS record does not change.
 
-    In a protected Zone, the A, AAAA, HTTPS and SVCB RecordSets of its name move together.
+    The A, AAAA, HTTPS and SVCB RecordSets of its name move together.
 
     If the command is interrupted, run it again: it continues where it stopped.
 

@@ -61,17 +61,17 @@ class ZoneTerms:
             overwrites=wish.overwrites,
             is_shared=self.is_shared,
             may_adopt_in_shared_zone=not self.is_closed_to(change),
-            may_adopt_in_protected_zone=not needs_permission,
+            namespace_may_adopt=not needs_permission,
         )
 
     def advise_permission(self) -> str:
-        """Return the step that lets RecordSets adopt in a shared or protected Zone."""
+        """Return the step that lets RecordSets of teams adopt, or any RecordSet in a shared zone."""
         namespace, name = self.zone.key
         words = ("zone", name, "--namespace", namespace, f"{ALLOW_ADOPTION_ANNOTATION}=true", "--overwrite")
         command = spell_kubectl("annotate", *words, f"--field-manager={FIELD_MANAGER}")
         if self.is_shared:
             return f"The zone is shared. Its owner can permit adoptions, in one cluster at a time: {command}"
-        return f"Or the owner lets all teams adopt records in this protected Zone: {command}"
+        return f"Or the owner lets all teams adopt records in this Zone: {command}"
 
     def advise_consent(self, change: PlannedChange) -> list[str]:
         """Return the ways to the owner's consent, the narrowest first. A shared zone needs the permission anyway."""
@@ -250,7 +250,7 @@ def _advise(
         return [terms.advise_takeover(change, replaces_other_types=change.lacks_address)]
     if not find_obstacle(replace(facts, is_asked=True)):
         return ["To adopt it, add `adoption: {enabled: true}` to the spec."]
-    if not find_obstacle(replace(facts, may_adopt_in_protected_zone=True, may_adopt_in_shared_zone=True)):
+    if not find_obstacle(replace(facts, namespace_may_adopt=True, may_adopt_in_shared_zone=True)):
         return terms.advise_consent(change)
     if existing.is_usable and not find_obstacle(replace(facts, is_same=True)):
         return ["Write what the provider has into the manifest. You can change it after the adoption."]

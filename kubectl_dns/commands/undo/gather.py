@@ -21,8 +21,8 @@ def read_context(cluster: Cluster, histories: Histories, subject: Subject) -> Un
     reserved: list[RecordSet] = []
     ledger_reader = ledgers.LedgerReader(cluster)
     for history in histories.readable:
-        may_delay = history.zone is None or zone_facts.delays_deletions(history.zone)
-        ledger = ledger_reader.find_readable(history.key) if may_delay else None
+        needs_ledger = history.zone is None or zone_facts.may_have_unclaimed_records(history.zone)
+        ledger = ledger_reader.find_readable(history.key) if needs_ledger else None
         if ledger is not None:
             delayed[history.key] = waiting.list_waiting_records(ledger)
             reserved += unclaimed.reserved(ledger)

@@ -61,7 +61,7 @@ class Remark(Enum):
     FIXED_DS = "These DS values are fixed, and follow no key. If the RecordSet had rdata.fromZone, write that again:"
     ADOPTS = (
         "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
-        "you gave up on purpose. A shared or protected zone may need the annotation dns.appthrust.io/allow-adoption:"
+        "you gave up on purpose. For a team, the Zone's owner then confirms that with `kubectl dns restore`:"
     )
     DUE = "These records still answer. Their manifests take them back, without labels and annotations:"
     ONLY_WAITING = (

@@ -40,7 +40,7 @@ class UndoContext:
     missing: frozenset[ObjectKey] = frozenset()
     """The Zones that are known not to exist."""
     reserved: Sequence[RecordSet] = ()
-    """The records that `keep` has reserved in protected Zones."""
+    """The records that `keep` has reserved."""
     taken: frozenset[ObjectKey] = frozenset()
     """The object names of the manifests for other Zones."""
     deleted: Sequence[datetime] = ()

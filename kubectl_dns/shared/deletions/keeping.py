@@ -46,7 +46,7 @@ class Hold:
     @property
     def reserves(self) -> bool:
         """True if the kept records stay in the ledger for their namespaces. Otherwise they become unmanaged."""
-        return zone_facts.is_protected(self.zone) and not self.zone.metadata.deleting
+        return not self.zone.metadata.deleting
 
 
 def find_hold(cluster: Cluster, key: ObjectKey, patience: float) -> Hold:

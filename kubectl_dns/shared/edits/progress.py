@@ -136,10 +136,10 @@ def _advise_on_existing_record(cluster: Cluster, stored: RecordSet, name: str) -
             step = ask if is_team else "Delete it at the provider, or choose another name."
             return [f"An adoption cannot replace the unmanaged {other_type} record. {step}"]
         if sharing.needs_permission(zone, namespace):
-            return [f"The Zone is protected, so namespace {namespace} cannot adopt a record. {ask}"]
+            return [f"Namespace {namespace} cannot adopt a record by itself. {ask}"]
     if not is_team:
         return _advise_adopting(stored)
-    # Most teams can see neither the Zone's protection nor the record's type, so the step that always works is first.
+    # Most teams can see neither the Zone's permission nor the record's type, so the step that always works is first.
     limit = "You can adopt the record yourself only if it has this type, and the Zone lets teams adopt."
     return [ask, limit, *_advise_adopting(stored)]
 

@@ -162,7 +162,7 @@ class PlanContext:
         if self._ledger_reader is None:
             return None
         zone = self.zone(key)
-        if zone is None or not (zone_facts.delays_deletions(zone) or zone.spec.quotas):
+        if zone is None or not (zone_facts.may_have_unclaimed_records(zone) or zone.spec.quotas):
             return None
         return self._ledger_reader.find_readable(key)
 

@@ -1,4 +1,4 @@
-"""Says which deletions wait, and who takes their records over. Without protection, few records wait."""
+"""Says which deletions wait, who takes their records over, and who may not adopt a record."""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -19,17 +19,13 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 
-NEEDS_PERMISSION = (
-    "It adopts nothing until the owner of the protected Zone confirms it with `kubectl dns restore`, or permits all "
-    f"adoptions with the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
-)
-UNSEEN = "You may not read Zone {zone}. If it is protected, a waiting or kept record can block a new name."
+NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns restore`."
+UNSEEN = "You may not read Zone {zone}. A waiting or kept record there can block a new name."
 
 
 def add_protection_notes(draft: PlanDraft) -> None:
-    """Add notes on the effects of Zone protection, to the changes and about whole Zones."""
+    """Add notes on waiting, kept and adopted records, to the changes and about whole Zones."""
     context = draft.context
     by_zone = defaultdict[ObjectKey, list[PlannedChange]](list)
     for change in draft.list_changes():
@@ -40,16 +36,17 @@ def add_protection_notes(draft: PlanDraft) -> None:
         if all(change.action is PlannedAction.NONE and not change.waits_for for change in changes):
             continue
         zone = context.zone(key)
-        if zone and zone_facts.delays_deletions(zone):
-            lost = _ProtectedZone(zone, draft).note_changes(changes)
-            draft.zone_notes += holds.describe_deletions(zone, changes, lost, context)
+        if zone:
+            lost = _ZoneNotes(zone, draft).note_changes(changes)
+            if zone_facts.delays_deletions(zone):
+                draft.zone_notes += holds.describe_deletions(zone, changes, lost, context)
         elif any(change.action is PlannedAction.CREATE for change in changes) and _is_forbidden(key, context):
             draft.zone_notes.append(UNSEEN.format(zone=key))
 
 
 @dataclass(frozen=True, slots=True)
-class _ProtectedZone:
-    """Adds notes on the effects of one Zone's protection to the planned changes."""
+class _ZoneNotes:
+    """Adds notes on one Zone's waiting, kept and adopted records to the planned changes."""
 
     zone: Zone
     draft: PlanDraft

@@ -21,6 +21,7 @@ def marker(name: str, owner: str = "prod") -> JsonObject:
 
 async def _zone_with(provider: ProviderSetup, *items: JsonObject) -> TestedZone:
     world = await TestedZone.open(provider)
+    await world.annotate(allow_adoption="true")
     for item in items:
         await world.stranger_puts(item)
     world.forget_calls()

@@ -105,6 +105,7 @@ class TestTypes:
     async def test_each_type_is_adopted_without_a_write(self, provider: ProviderSetup) -> None:
         """Adopting an equal record set needs no write, and lets dnsapi delete it later."""
         world = await TestedZone.open(provider)
+        await world.annotate(allow_adoption="true")
         theirs = examples(provider.types)
         for example in theirs:
             await world.stranger_puts(example)

@@ -89,6 +89,11 @@ class TestedZone(ZoneWorld):
 
     # What stands at the provider.
 
+    def offered(self, name: str) -> str:
+        """Return the unmanaged content that the Zone's owner may take over for an item. A team is not shown it."""
+        status = self.item_status(name)
+        return status.adoptable.found if status and status.adoptable else ""
+
     async def standing(self, zone_id: str = "") -> dict[RecordKey, RecordSet]:
         """Return the provider's record sets, except the zone's own and the `permanent` ones."""
         found: list[RecordSet] = []

@@ -58,7 +58,8 @@ class TestStrangers:
         await world.run()
         await world.check(a("www", THEIRS))
         assert world.programmed("www") == "False ProviderConflict"
-        assert THEIRS in world.message("www")
+        assert THEIRS in world.offered("www")
+        assert THEIRS not in world.message("www")
 
         await world.stranger_removes(a("www"))
         await world.pass_time(DRIFT)

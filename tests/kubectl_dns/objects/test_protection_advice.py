@@ -66,7 +66,7 @@ def test_zones_shows_the_delay_and_what_blocks_a_deletion(
         (DELAYING, {}, "delays 1 deletion:"),
         (HOLDING, {}, "holds 1 deletion:"),
         (HOLDING, {"skipsDelay": "Immediate"}, "team-a/www was deleted with Immediate"),
-        (changed(HOLDING, spec__protection=None), {}, "become unmanaged"),
+        (changed(HOLDING, metadata__deletionTimestamp="2026-01-01T00:00:00Z"), {}, "become unmanaged"),
     ],
 )
 def test_keep_says_beforehand_what_it_does(

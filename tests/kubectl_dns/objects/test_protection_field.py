@@ -30,8 +30,8 @@ def test_migrate_says_how_to_protect_existing_zones() -> None:
 @pytest.mark.parametrize(
     ("zone", "status", "specs", "said"),
     [
-        (PUBLIC, 0, [PROTECTED["spec"]], "to let team-a adopt"),
-        (PROTECTED, 0, [], "to let team-a adopt"),
+        (PUBLIC, 0, [PROTECTED["spec"]], "adoptions of team-a with: kubectl dns restore"),
+        (PROTECTED, 0, [], "adoptions of team-a with: kubectl dns restore"),
         (changed(PUBLIC, metadata__labels={MANAGED_BY_LABEL: MANAGED_BY}), 2, [], "a pipeline manages"),
     ],
 )

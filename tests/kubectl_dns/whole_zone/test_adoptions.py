@@ -103,6 +103,7 @@ def test_a_team_is_advised_a_confirmation_before_a_permission(
 
 def test_a_stored_record_set_is_refused_until_an_edit_adopts(publish: Publish) -> None:
     running = publish(WWW)
+    running.annotate(ALLOW_ADOPTION_ANNOTATION, "true")
     stored = record_set("team-a", "www", "A", OLD)
     edited = record_set("team-a", "www", "A", OLD, adoption=ADOPTS)
     running.apply(stored)
@@ -118,6 +119,7 @@ def test_a_stored_record_set_is_refused_until_an_edit_adopts(publish: Publish) -
 
 def test_a_renamed_record_set_with_adoption_needs_no_unmanaged_record(publish: Publish, tmp_path: Path) -> None:
     running = publish(WWW)
+    running.annotate(ALLOW_ADOPTION_ANNOTATION, "true")
     old = record_set("team-a", "www", "A", OLD, adoption=ADOPTS)
     running.apply(old)
     (tmp_path / "old.json").write_text(json.dumps(old))
@@ -129,6 +131,7 @@ def test_a_renamed_record_set_with_adoption_needs_no_unmanaged_record(publish: P
 @pytest.mark.parametrize("tenant", ["", "team-a"], ids=["not listed", "team"])
 def test_without_the_unmanaged_records_a_plan_cannot_tell(publish: Publish, tenant: str) -> None:
     running = publish(WWW)
+    running.annotate(ALLOW_ADOPTION_ANNOTATION, "true")
     running.annotate(LIST_UNMANAGED_ANNOTATION, None)
     running.tenant = tenant
 
@@ -139,7 +142,7 @@ def test_without_the_unmanaged_records_a_plan_cannot_tell(publish: Publish, tena
 
 
 def test_a_missing_permission_is_refused_without_the_unmanaged_records(publish: Publish) -> None:
-    running = publish(WWW, protection={})
+    running = publish(WWW)
     running.annotate(LIST_UNMANAGED_ANNOTATION, None)
     manifest = record_set("team-a", "www", "A", OLD, adoption=ADOPTS)
 
@@ -192,6 +195,7 @@ def test_all_messages_give_an_ingress_the_step_that_publishes_it(
 
 def test_a_pipeline_that_adopts_needs_no_step_at_an_equal_record(publish: Publish) -> None:
     running = publish(WWW)
+    running.annotate(ALLOW_ADOPTION_ANNOTATION, "true")
     running.start_sources(adoption="Matching")
     web = ingress("team-a", "www", OLD)
 

@@ -39,7 +39,7 @@ def test_a_team_gets_only_the_records_with_a_permitted_marker(
     changes = json.loads(running.plan(*manifests, options=("-ojson",)).out)["changes"]
     running.apply(*manifests)
 
-    live = {"marked"} if is_protected else {"marked", "equal"}
+    live = {"marked"}
     assert {name for name, state in states().items() if state == "Live"} == live
     assert len(running.route53.batches) == 1
     # A plan cannot see markers, and says so.

@@ -54,15 +54,15 @@ def test_a_name_that_is_about_no_host_of_the_wildcard_is_no_problem(name: str, s
     assert problems() == {}
 
 
-def test_a_strangers_record_is_named_only_where_the_team_may_know_it(start: Start) -> None:
-    for spec, is_named in (({}, True), ({"protection": {}}, False)):
+def test_a_strangers_record_is_named_only_to_the_zones_owner(start: Start) -> None:
+    for spec in ({}, {"protection": {}}):
         running = start(stranger("_verify.shop.apps", "TXT", '"a"'), **spec)
         running.apply(WILDCARD)
 
         assert "_verify.shop.apps.example.com TXT" in explain("shop.apps")
         running.tenant = "team-a"
         (problem,) = read_json("records", "--problems", "--namespace=team-a")["problems"]
-        assert ("_verify.shop" in problem["message"], "may answer" in explain("shop.apps")) == (is_named, True)
+        assert ("_verify.shop" in problem["message"], "may answer" in explain("shop.apps")) == (False, True)
 
 
 def test_a_refused_wildcard_answers_for_nothing(start: Start) -> None:

@@ -48,7 +48,7 @@ async def test_what_a_provider_cannot_hold_is_not_sent_for_ever(guard: Guard, *,
 
     assert world.programmed("api") == "True Programmed"
     assert world.programmed("www") == "False ProviderConflict"
-    assert "A (TTL 60" in world.message("www")
+    assert "A (TTL 60" in world.message("www") + world.offered("www")
     assert world.service.calls["submit"] < 10
 
 
@@ -90,7 +90,7 @@ async def test_records_that_somebody_adds_beside_ours_are_theirs() -> None:
     await world.pass_time(timedelta(minutes=15))
     await world.check(a("www", "192.0.2.1", "192.0.2.2", "198.51.100.9"))
     assert world.programmed("www") == "False ProviderConflict"
-    assert "198.51.100.9" in world.message("www")
+    assert "no RecordSet owns that value" in world.message("www")
 
     await world.set_items(leaving(ours))
     await world.run()

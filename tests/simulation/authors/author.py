@@ -30,6 +30,7 @@ class Author:
         self._namespace, self._name, self._type, self._claim = "team-a", "www", "A", "team-a/www-a"
         self._types = DELEGATING_TYPES if seed % 4 == 3 else TYPES
         self._migrates = seed % 6 == 2
+        self._lets_teams_adopt = seed % 7 < 3
         # A story has only some kinds of fault, so that these meet each other often.
         self._faults = self._random.sample(self._all_faults(), self.one(2, 3, 5, 8))
         # In some stories one watch is behind most of the time.
@@ -52,6 +53,8 @@ class Author:
     def _opening(self) -> Iterator[Step]:
         if self._migrates:
             yield from migration.opening(self._random)
+        elif self._lets_teams_adopt:
+            yield step("owner.allow_adoption", allowed=True)
         for _ in range(self.one(2, 4, 7)):
             yield self._creation(near=False)
         yield step("time.wait", self.one(0, 60, 60, 60))

@@ -15,7 +15,11 @@ MOVES = (
     [SUCCESSOR, DELETE],
     [RIVAL],
     [step("tenants.delete_namespace", "team-a")],
-    [step("stranger.write", "put", "docs", "A"), step("tenants.adopt", "team-a", "docs", "A")],
+    [
+        step("owner.allow_adoption", allowed=True),
+        step("stranger.write", "put", "docs", "A"),
+        step("tenants.adopt", "team-a", "docs", "A"),
+    ],
     [step("tenants.take_over", "team-a/chat-a", overwrite=False)],
     [step("machine.kill", "core", down_for=5), step("quotas.limit", each=2, total=3)],
 )

@@ -200,7 +200,7 @@ class KeyWrite:
         return self.provider.has_ids and bool(self._kept) and any(not claim.was_programmed for claim in self.owners)
 
     def _was_asked_for(self) -> Iterator[Finding]:
-        """A record that a protected Zone keeps for its namespace may still be replaced."""
+        """A record that the Zone's owner keeps for its namespace may still be replaced."""
         sent_at = self.write.sent_at
         is_taken_over = self.is_replaced and any(each.waits_since < inf for each in self.owners)
         is_asked_for = is_taken_over or any(

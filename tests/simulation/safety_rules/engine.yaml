@@ -350,8 +350,8 @@
   new: 'True'
   provider: cloudflare
   story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
-- rule: Teams adopt in a protected Zone only with its permission
-  function: dns._adoption_rule:may_adopt_in_protected_zone
+- rule: Teams adopt only with the Zone's permission
+  function: dns._adoption_rule:may_namespace_adopt
   old: namespace == zone_namespace
   new: 'True'
   provider: route53

@@ -46,9 +46,9 @@ class Loss:
             yield "Every deletion was asked for", f"{what}, although no pipeline with the policy sync covers it"
 
     def _blocks_heir(self) -> bool:
-        """A protected name's addresses belong to one namespace, so a hand-over ends the family that the heir lacks."""
+        """A name's addresses belong to one namespace, so a hand-over ends the family that the heir lacks."""
         heir = self.owner.document["metadata"].get("annotations", {}).get(YIELDS_TO_ANNOTATION)
-        if not self.when_due or heir in {None, self.owner.namespace}:
+        if heir in {None, self.owner.namespace}:
             return False
         asked = (each.at(heir, self.owner.key.name) for each in self.moments if each.hands_over)
         return any(wishes and not any(wish.has(self.family) for wish in wishes) for wishes in asked)

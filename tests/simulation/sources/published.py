@@ -68,9 +68,6 @@ class Published:
         history = [each for each in self._delays[made.domain] if each[0] <= made.gone_at]
         return min(delay for _, delay in history[max(0, sum(time <= since for time, _ in history) - 1) :])
 
-    def is_protected(self, domain: str) -> bool:
-        return bool(self._delays[domain]) and all(delay for _, delay in self._delays[domain])
-
     def has(self, wish: Wish) -> bool:
         return any(each.deleted_at == inf and each.comes_from(wish.source) for each in self.at(wish.host))
 

@@ -11,16 +11,10 @@ from webhook.validators.previews import preview_record_set
 from webhook.validators.snapshot import Snapshot
 
 
-@pytest.mark.parametrize(
-    ("in_zone", "said"),
-    [
-        (zone(), "www.example.com also has AAAA from RecordSet tenant/r-www"),
-        (zone(spec__protection={}), f"{REFUSED}AAAA www in Zone app/example-com"),
-    ],
-)
-def test_an_address_of_another_namespace_is_named(in_zone: JsonObject, said: str) -> None:
+@pytest.mark.parametrize("in_zone", [zone(), zone(spec__protection={})])
+def test_an_address_of_another_namespace_is_named(in_zone: JsonObject) -> None:
     theirs = known("tenant", "www", RecordType.AAAA)
     snapshot = Snapshot(record_sets=(theirs,), labels=LABELS, zone=Zone.model_validate(in_zone))
     (warning,) = preview_record_set(creation(record_set()), snapshot).warnings
 
-    assert warning.startswith(said)
+    assert warning.startswith(f"{REFUSED}AAAA www in Zone app/example-com")

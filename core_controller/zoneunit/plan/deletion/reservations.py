@@ -1,6 +1,6 @@
-"""Keeps records of a protected Zone on its owner's request (annotation `keep-records`).
+"""Keeps records on the request of the Zone's owner (annotation `keep-records`).
 
-An unmanaged record could be adopted only with a permission for all namespaces. So the item stays in the ledger,
+A team cannot adopt an unmanaged record by itself, not even one that was its own. So the item stays in the ledger,
 reserved for its own namespace. While a successor asks for it, it is a delayed item again, and is replaced like one.
 """
 
@@ -63,8 +63,8 @@ def _keep(name: NameState, place: PlacedItem, item: RecordSetItem) -> None:
 
 
 def _reserves(snapshot: UnitSnapshot) -> bool:
-    """Return True if kept records stay reserved in the ledger: the Zone is protected, and is not being deleted."""
-    return snapshot.protection is not None and snapshot.zone is not None and not snapshot.zone.metadata.deleting
+    """Return True if kept records stay reserved in the ledger: the Zone is not being deleted."""
+    return snapshot.zone is not None and not snapshot.zone.metadata.deleting
 
 
 def _request(snapshot: UnitSnapshot) -> str:

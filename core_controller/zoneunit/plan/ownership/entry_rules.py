@@ -18,5 +18,5 @@ def entry_conflict(snapshot: UnitSnapshot, item: RecordSetItem, owners: Sequence
     if (lost := name_conflict(snapshot, item, owners)) is not None:
         return lost
 
-    # In a protected Zone, no team can divert another team's clients with a second type of address.
+    # No team can divert another team's clients with a second type of address.
     return find_address_conflict(snapshot, item, owners)

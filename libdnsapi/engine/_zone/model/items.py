@@ -141,6 +141,8 @@ class Item:
     """True if the item is a preview only because of the ledger's role."""
     over_quota: bool
     """True if the item is a preview only because a quota is full."""
+    reserved: bool
+    """True if the Zone's owner has kept the record set of a deleted RecordSet."""
     allowed: bool
     leaving: bool
     revoked: bool

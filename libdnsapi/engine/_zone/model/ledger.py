@@ -234,6 +234,7 @@ def _item(
         adoption_permitted=bool(item.adoption_permitted),
         preview=is_preview(item.adoption),
         over_quota=bool(item.over_quota),
+        reserved=bool(item.reserved),
         allowed=item.is_allowed,
         leaving=item.is_leaving,
         revoked=item.is_revoked,

@@ -186,8 +186,14 @@ def _may_appear_until(snapshot: ZoneSnapshot, observation: Observation) -> datet
 def _left_behind(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
     """Return the items whose record sets should be deleted but cannot be, because the zone cannot be used."""
     going = deletes_zones(snapshot)
-    items = (snapshot.items[key] for key in unmanaged.external_keys(snapshot))
+    items = (snapshot.items[key] for key in unmanaged.external_keys(snapshot) if not _outlives_zone(snapshot, key))
     return frozenset(item.key for item in items if (going or item.leaving) and not item.facts.deletion_completed)
+
+
+def _outlives_zone(snapshot: ZoneSnapshot, key: ObjectKey) -> bool:
+    """Return True for a kept record that would go without a confirmation. Only a protected Zone asks for one."""
+    item = snapshot.items[key]
+    return item.reserved and not item.leaving and snapshot.unit.spec.zone.protection is None
 
 
 def _awaits_deletions(snapshot: ZoneSnapshot) -> bool:
@@ -291,9 +297,8 @@ def _was_refused(snapshot: ZoneSnapshot) -> bool:
 
 def _ours(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
     intended = snapshot.state.changing
-    return frozenset(
-        key for key, item in snapshot.items.items() if item.facts.mark is not None or item.hash in intended
-    )
+    owned = (key for key, item in snapshot.items.items() if item.facts.mark is not None or item.hash in intended)
+    return frozenset(key for key in owned if not _outlives_zone(snapshot, key))
 
 
 def _is_deleted(snapshot: ZoneSnapshot, observation: Observation) -> bool:

@@ -197,7 +197,9 @@ def report_status(cluster: MemoryCluster, status: Document) -> None:
 
 def test_a_conflict_at_the_provider_says_how_to_adopt_the_record(monkeypatch: pytest.MonkeyPatch) -> None:
     conflict = {"type": "Programmed", "status": "False", "reason": "ProviderConflict", "observedGeneration": 1}
-    cluster, answer = MemoryCluster(monkeypatch, PUBLIC), claim("www", status__conditions=[LIVE[0], conflict])
+    permits = PUBLIC["metadata"] | {"annotations": {"dns.appthrust.io/allow-adoption": "true"}}
+    cluster = MemoryCluster(monkeypatch, PUBLIC | {"metadata": permits})
+    answer = claim("www", status__conditions=[LIVE[0], conflict])
     report_status(cluster, answer["status"])
 
     done = create("www.example.com A 192.0.2.1")
@@ -210,8 +212,8 @@ def test_a_conflict_at_the_provider_says_how_to_adopt_the_record(monkeypatch: py
 @pytest.mark.parametrize(
     ("protection", "namespace", "existing", "step", "has_patch"),
     [
-        (None, "team-a", "A", "Ask the owner of Zone dns/public", True),
-        ({}, "team-a", "A", "The Zone is protected, so namespace team-a cannot adopt a record. Ask the owner", False),
+        (None, "team-a", "A", "Namespace team-a cannot adopt a record by itself. Ask the owner", False),
+        ({}, "team-a", "A", "Namespace team-a cannot adopt a record by itself. Ask the owner", False),
         ({}, "dns", "A", "To adopt an existing record", True),
         (None, "team-a", "CNAME", "An adoption cannot replace the unmanaged CNAME record. Ask the owner", False),
         (None, "dns", "CNAME", "An adoption cannot replace the unmanaged CNAME record. Delete it", False),

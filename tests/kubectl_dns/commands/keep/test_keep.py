@@ -243,6 +243,7 @@ def test_a_record_set_that_may_not_retain_is_kept_if_it_blocks_a_namespace_and_n
 
 
 SOURCE = {MANAGED_BY_LABEL: MANAGED_BY}
+ENDING = holding(1, metadata__deletionTimestamp=NOW)
 REFUSED = [{"type": "Accepted", "status": "False", "reason": "NotAllowedByZone", "observedGeneration": 1}]
 DS = {"spec__type": "DS", "spec__a": None, "spec__rdata": {"fromZone": {"name": "lab"}}}
 DELEGATION = {"spec__type": "NS", "spec__a": None, "spec__ns": {"fromZone": {"name": "lab"}}}
@@ -251,10 +252,12 @@ DELEGATION = {"spec__type": "NS", "spec__a": None, "spec__ns": {"fromZone": {"na
 @pytest.mark.parametrize(
     ("objects", "printed", "said"),
     [
-        ([holding(1), deleted("a", metadata__labels=SOURCE)], [], "adoption: Matching"),
+        ([holding(1), deleted("a", metadata__labels=SOURCE)], [], "holds 1 deletion:"),
+        ([ENDING, deleted("a", metadata__labels=SOURCE)], ["public"], "kubectl dns restore --namespace dns"),
+        ([ENDING, deleted("a")], ["public", "a"], "kubectl dns restore --namespace dns"),
         ([holding(1), deleted("a", metadata__labels=SOURCE | {ORPHANED_LABEL: "true"})], ["a"], "holds 1 deletion:"),
-        ([holding(1), deleted("a"), SHARED_CLASS], ["a"], "allow-adoption=true"),
-        ([holding(1, metadata__deletionTimestamp=NOW), deleted("a")], ["public", "a"], "The Zone is being deleted"),
+        ([ENDING, deleted("a"), SHARED_CLASS], ["public", "a"], "allow-adoption=true"),
+        ([ENDING, deleted("a")], ["public", "a"], "The Zone is being deleted"),
         ([holding(1), changed(deleted("a"), status__conditions=REFUSED)], ["a"], "may differ from the record"),
         ([holding(1), deleted("a", **DELEGATION)], ["a"], "delegates to Zone team-a/lab"),
         ([holding(1), deleted("a", **DS)], ["a"], "A kept DS record does not follow"),

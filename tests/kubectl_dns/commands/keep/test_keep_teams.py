@@ -1,4 +1,4 @@
-"""`keep` where another team waits for a name, and where the RecordSets are gone already."""
+"""`keep` where the RecordSets are gone already."""
 
 import pytest
 import yaml
@@ -10,7 +10,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, ROUTE53_PROVIDER
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.keep.deletions import NOW, annotations, deleted, holding
+from tests.kubectl_dns.commands.keep.deletions import NOW, annotations, holding
 from tests.kubectl_dns.commands.move.clusters import FORGOTTEN
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster
 
@@ -40,13 +40,6 @@ def protected(monkeypatch: pytest.MonkeyPatch, zone: Document, *then: Document) 
     return cluster
 
 
-def test_nothing_is_kept_while_another_namespace_waits_for_the_name(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = MemoryCluster(monkeypatch, holding(1), deleted("www"), FORGOTTEN)
-    done = called(*KEEP)
-
-    assert (done.status, "team-c/old" in done.err, done.out, cluster.writes) == (2, True, "", [])
-
-
 @pytest.mark.parametrize("zone", [PUBLIC, holding(1)])
 def test_a_record_is_kept_after_its_record_set_has_gone(zone: Document, monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = protected(monkeypatch, zone, {**ITEM, "kept": True, "reserved": True})
@@ -73,11 +66,12 @@ def test_the_request_needs_no_ledger_and_outlasts_a_timeout(monkeypatch: pytest.
 
 
 @pytest.mark.parametrize("is_late", [False, True])
-@pytest.mark.parametrize(("protection", "units"), [(None, [UNIT]), ({}, [])], ids=["unprotected", "no ledger"])
+@pytest.mark.parametrize(("deleted_at", "units"), [(NOW, [UNIT]), (None, [])], ids=["deleted Zone", "no ledger"])
 def test_a_record_that_goes_before_the_request_is_missed_without_a_visible_reservation_too(
-    protection: Document | None, units: list[Document], is_late: bool, monkeypatch: pytest.MonkeyPatch
+    deleted_at: str | None, units: list[Document], is_late: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    zone = changed(PUBLIC, spec__protection=protection, status__waitingDeletions={"count": 1, "newestSince": NOW})
+    zone = changed(PUBLIC, spec__protection={}, status__waitingDeletions={"count": 1, "newestSince": NOW})
+    zone = changed(zone, metadata__deletionTimestamp=deleted_at)
     cluster = MemoryCluster(monkeypatch, zone, *units)
 
     def end_wait() -> None:

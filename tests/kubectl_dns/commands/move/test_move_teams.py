@@ -18,7 +18,8 @@ KEPT_SIX = changed(RESERVED, spec__recordSets=[RESERVED["spec"]["recordSets"][0]
 @pytest.mark.parametrize(
     ("objects", "said"),
     [
-        ([FORGOTTEN], "could get it: team-c/old"),
+        ([changed(SIX, metadata__namespace="team-c")], "team-c/six has AAAA"),
+        ([KEPT_SIX], "still has AAAA at this name (kept)"),
         ([PROTECTED, changed(SIX, metadata__namespace="team-c")], "team-c/six has AAAA"),
         ([PROTECTED, changed(SIX, status__conditions=FOUR["status"]["conditions"][:1])], "team-a/six is not live"),
         ([PROTECTED, ledger(AS_SIX)], "kubectl dns confirm dns/public www.example.com"),
@@ -42,24 +43,23 @@ def test_other_waiting_records_stop_no_move(fields: Document, monkeypatch: pytes
     assert move().status == 0
 
 
-def test_in_a_protected_zone_the_addresses_of_a_name_move_together(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster = cluster_with(monkeypatch, PROTECTED, FOUR, SIX, FORGOTTEN)
+@pytest.mark.parametrize("zone", [ZONE, PROTECTED])
+def test_the_addresses_of_a_name_move_together(zone: Document, monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = cluster_with(monkeypatch, zone, FOUR, SIX, FORGOTTEN)
 
     assert move("--dry-run").out.count("dns.appthrust.io/move-to=dns") == 2
     assert move().status == 0
     assert cluster.writes[:2] == ["POST dns/blue", "POST dns/six"]
-    assert cluster.objects["zones", "dns", "public"] == PROTECTED
-
-
-def test_without_protection_only_the_named_type_moves(monkeypatch: pytest.MonkeyPatch) -> None:
-    cluster_with(monkeypatch, FOUR, SIX)
-
-    assert "six" not in move("--dry-run").out
+    assert cluster.objects["zones", "dns", "public"] == zone
 
 
 @pytest.mark.parametrize(
     ("zone", "named"),
-    [(PROTECTED, ["(team-a/blue)"]), (ZONE, []), (changed(PROTECTED, metadata__annotations={ADOPTION: "true"}), [])],
+    [
+        (PROTECTED, ["(team-a/blue)"]),
+        (ZONE, ["(team-a/blue)"]),
+        (changed(PROTECTED, metadata__annotations={ADOPTION: "true"}), []),
+    ],
 )
 def test_export_names_the_record_sets_that_will_need_the_permission(
     zone: Document, named: list[str], monkeypatch: pytest.MonkeyPatch
@@ -68,7 +68,7 @@ def test_export_names_the_record_sets_that_will_need_the_permission(
     said = called("export", "dns/public").err
 
     assert [line.split()[4] for line in said.splitlines() if "needs permission" in line] == named
-    assert (ADOPTION in said) == bool(named)
+    assert ("kubectl dns restore --namespace dns" in said, ADOPTION in said) == (bool(named), False)
 
 
 def test_export_counts_the_rest_of_many_that_need_the_permission(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -39,6 +39,7 @@ PLAN_SAYS = {
     "no permission": r"refused: .*take over records that differ",
     "not allowed": r"refused: .*allowedRecordSets",
     "conflict": r"refused: .*(belongs to|allocated to|conflicts with)",
+    "would hide": r"refused: .*This CNAME would hide it",
     "waits for a deleted record": r"accepted: .*It waits for the",
     "reserved": r"accepted: .*is kept for namespace",
     "waits for a member": r"accepted: .*moves traffic in its group",
@@ -113,6 +114,8 @@ def agrees(key: ObjectKey, plan: dict[ObjectKey, str], core: dict[ObjectKey, str
     said, found = outcome(plan[key], PLAN_SAYS), outcome(core[key], CORE_SAYS)
     if (said, found) == ("waits for a deleted record", "accepted"):
         return core[key].endswith("Programmed=False")  # the record is of its own namespace
+    if (said, found) == ("would hide", "accepted"):
+        return core[key].endswith("Programmed=False")  # the provider's controller holds it back
     if said == "moves":
         return found == "accepted"
     if said != "conflict":

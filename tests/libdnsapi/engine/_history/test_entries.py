@@ -49,6 +49,7 @@ async def test_each_write_has_its_cause_and_contents_and_costs_one_request(guard
 
 async def test_an_adoption_is_an_entry_only_if_it_overwrites() -> None:
     world = HistoryWorld()
+    await world.annotate(allow_adoption="true")
     world.provider.put("zone-1", THEIRS)
     world.provider.put("zone-1", replace(ONE, key=RecordKey("equal.example.com", "A")))
     adoption = {"enabled": True, "whenDifferent": "Overwrite"}

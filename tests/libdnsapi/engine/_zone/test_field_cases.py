@@ -152,6 +152,7 @@ async def test_the_text_of_a_stranger_is_not_merged_into_and_survives() -> None:
 async def test_a_text_is_adopted_by_its_meaning(seen: tuple[str, ...], condition: str) -> None:
     """What exists is taken over by an explicit step in the claim, and only if it is equal."""
     world = await zone_with(RecordSet(RecordKey(CHALLENGE, "TXT"), 300, seen))
+    await world.annotate(allow_adoption="true")
     await world.set_items(txt("_acme-challenge", "ab", adoption={"enabled": True}))
     await world.run()
     assert world.programmed("txt") == condition

@@ -157,8 +157,7 @@ async def test_new_words_for_what_is_wrong_are_written_once() -> None:
     await world.set_items(a("www"))
     await world.run()
     said = world.message("www")
-    assert "A (TTL 60, 192.0.2.9)" in said
-    assert "A (TTL 300, 192.0.2.1)" in said
+    assert "already has A" in said
     document = world.kubernetes.read(ZONE_UNITS, UNIT)
     assert document is not None
     world.put(ZONE_UNITS, {**document, "status": in_other_words(document["status"])})  # type: ignore[dict-item]

@@ -134,6 +134,7 @@ async def test_a_creation_with_a_raised_ttl_is_ours_after_a_crash() -> None:
 @pytest.mark.parametrize(("adoption", "ttl"), [({}, 0), ({"whenDifferent": "Overwrite"}, 300)])
 async def test_a_record_without_a_ttl_can_be_adopted(adoption: dict, ttl: int) -> None:
     world = BridgedZone()
+    await world.annotate(allow_adoption="true")
     world.stranger_puts("www", OLD, ttl=0)
     await world.publish(a("www", adoption={"enabled": True, **adoption}))
     assert (world.programmed("www"), world.fake.records["www.example.com", "A"]["recordTTL"]) == (PROGRAMMED, ttl)

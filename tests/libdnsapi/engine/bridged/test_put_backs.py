@@ -35,6 +35,7 @@ async def test_the_old_content_outlasts_a_long_outage_and_is_ours_again(method: 
 @pytest.mark.parametrize("is_deleted", [False, True])
 async def test_the_record_of_a_refused_take_over_comes_back_as_a_strangers(*, is_deleted: bool) -> None:
     world, ours = WatchedZone(), a("www", BAD, adoption=TAKE_OVER)
+    await world.annotate(allow_adoption="true")
     world.stranger_puts("www", OLD)
     world.faults["GET"] = [500] * 1000
     await world.change(ours)

@@ -50,6 +50,7 @@ async def test_a_change_of_type_is_undone_although_the_next_list_fails() -> None
 
 async def test_a_refused_take_over_leaves_the_record_as_it_was() -> None:
     world, ours = WatchedZone(), a("www", BAD, adoption=TAKE_OVER)
+    await world.annotate(allow_adoption="true")
     world.stranger_puts("www", OLD)
     await world.change(ours)
     await world.change(leaving(ours))
@@ -70,6 +71,7 @@ async def test_migrate_status_waits_for_an_outage_but_not_for_a_refusal(statuses
 @pytest.mark.parametrize("ttl", [0, 86400])
 async def test_a_take_over_that_keeps_the_ttl_writes_nothing_until_an_edit(ttl: int) -> None:
     world = WatchedZone()
+    await world.annotate(allow_adoption="true")
     world.stranger_puts("www", OLD, ttl=ttl)
     await world.publish(a("www", adoption=TAKE_OVER | {"preview": True}))
     assert world.programmed("www") == "False WouldAdopt"

@@ -117,7 +117,7 @@ async def test_lists_that_keep_losing_records_are_a_failure() -> None:
 async def test_no_record_set_takes_the_witness(item: dict) -> None:
     world = BridgedZone()
     world.fake.put(f"txt-{WITNESS}.{DOMAIN}", "TXT", [MARKER])
-    await world.annotate(restore="adopt-matching")
+    await world.annotate(restore="adopt-matching", allow_adoption="true")
     await world.publish(item)
     assert world.programmed("w") == "False ProviderConflict"
     await world.publish(leaving(item))

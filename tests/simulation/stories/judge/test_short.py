@@ -25,7 +25,7 @@ def test_a_proxied_record_keeps_its_options_through_an_edit_and_a_move() -> None
         s.tenants.set_options(WWW, proxied=True, tags=["team:a"])
         s.tenants.edit(WWW, series=2)
         s.time.wait(30)
-        s.tenants.move(WWW, "team-b")
+        s.tenants.hand_over(WWW, "team-b")
         s.time.wait(30)
         (record,) = s.world.zone.records.values()
         assert (record.value, dict(record.routing)) == ("192.0.2.1", {"proxied": True, "tags": ("team:a",)})
@@ -50,11 +50,11 @@ def test_the_owner_ends_a_wait_although_another_namespace_has_nothing_to_adopt()
 
 
 @pytest.mark.repetition
-def test_an_adoption_that_lacked_permission_succeeds_when_protection_ends() -> None:
-    with Simulation("bridge", protected=True) as s:
+def test_an_adoption_that_lacked_permission_succeeds_when_the_zone_gives_it() -> None:
+    with Simulation("bridge") as s:
         publish(s, "www")
         s.tenants.move(WWW, "team-b")
         s.time.wait(1)
-        s.owner.unprotect()
+        s.owner.allow_adoption(allowed=True)
         s.time.wait(30)
         assert status(s, "team-b/www-a").startswith("Programmed")

@@ -16,7 +16,7 @@ def block_a_change(s: Simulation, obstacle: str = "a stranger's record") -> None
     s.gitops.commit({WWW: ("www", "A", 1)})
     s.gitops.sync(pause=60)
     if obstacle == "another RecordSet":
-        s.tenants.create("team-b", "www", "AAAA")
+        s.tenants.create("team-b", "www", "TXT")
     else:
         s.stranger.write("put", "www", "AAAA")
         s.owner.ask_for_comparison()

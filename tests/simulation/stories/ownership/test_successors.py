@@ -12,7 +12,7 @@ from tests.simulation.simulation import Simulation
 def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obstacle: str) -> None:
     with Simulation(provider) as s:
         if obstacle == "another RecordSet":
-            s.tenants.create("team-b", "www", "AAAA")
+            s.tenants.create("team-b", "www", "TXT")
         publish(s, "www")
         if obstacle == "a stranger's record":
             s.stranger.write("put", "www", "AAAA")
@@ -27,7 +27,7 @@ def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obs
             assert successors(s) == {WWW: "team-a/www-cname"}
         s.time.wait(200)
         s.stranger.write("delete", "www", "AAAA")
-        s.tenants.delete("team-b/www-aaaa")
+        s.tenants.delete("team-b/www-txt")
         s.owner.ask_for_comparison()
         s.time.wait(120)
         assert (s.claims, answers(s, type_="CNAME")) == (["team-a/www-cname"], ["host-2-1.example.net"])
@@ -39,9 +39,9 @@ def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obs
 def test_nothing_waits_for_a_successor_that_does_not_count(obstacle: str, cause: str) -> None:
     with Simulation("rfc2136") as s:
         if obstacle == "another RecordSet":
-            s.tenants.create("dns", "www", "AAAA")
+            s.tenants.create("dns", "www", "TXT")
         else:
-            s.stranger.write("put", "www", "AAAA")
+            s.stranger.write("put", "www", "TXT")
         publish(s, "www")
         s.tenants.replace(WWW, "CNAME")
         s.time.wait(20)

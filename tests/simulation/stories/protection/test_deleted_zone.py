@@ -105,9 +105,11 @@ def test_the_manuals_way_back_from_a_deleted_ledger_changes_no_record(protected:
         assert (s.claims, s.world.api.keys(ZONES), s.world.api.keys(ZONE_UNITS)) == ([], [], [])
 
         s.owner.create_zone()
-        s.owner.allow_adoption(allowed=protected)
         for name in ("www", *held):
             s.tenants.adopt("team-a", name, "A")
         s.time.wait(60)
+        s.owner.list_takeovers()
+        s.owner.confirm_takeovers()
+        s.owner.end_confirmations()
         assert (s.world.zone.id, dict(s.world.zone.records)) == before
         assert all(status(s, f"team-a/{name}-a").startswith("Programmed") for name in ("www", *held))

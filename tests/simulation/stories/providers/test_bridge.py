@@ -188,6 +188,7 @@ def test_a_record_that_somebody_has_edited_is_put_back_as_it_was_and_still_ours(
 
 def test_an_adoption_reads_its_name_although_another_instance_has_refused_it_first() -> None:
     with Simulation("bridge") as s:
+        s.owner.allow_adoption(allowed=True)
         s.bridge.start_second_instance()
         s.tenants.create("team-a", "www", "AAAA", series=1, size=3, twin="")
         s.tenants.create("team-b", "mail", "CNAME", series=3, size=1, twin="-b")

@@ -9,6 +9,7 @@ from tests.simulation.stories.quotas.records import list_refused
 
 def test_only_the_adoption_of_an_existing_record_passes() -> None:
     with Simulation("route53") as s:
+        s.owner.allow_adoption(allowed=True)
         s.quotas.limit(each=1)
         publish(s, "www")
         s.stranger.write("put", "api", "A", series=1)

@@ -213,6 +213,7 @@ def test_an_adoption_passes_with_a_providers_controller_that_reports_no_filter()
     without_filter = patch("libdnsapi.engine._zone.plan.render._render_unmanaged_filter", return_value={})
     with without_filter, Simulation("route53") as s:
         s.quotas.limit(each=0)
+        s.owner.allow_adoption(allowed=True)
         leave_records(s, "api", "www")
         s.tenants.adopt("team-a", "www", "A")
         publish(s, "api")

@@ -13,7 +13,7 @@ def restore_after_a_busy_day(provider: str, way: str) -> None:
         s.backups.back_up()
         s.tenants.edit("team-a/edited-a", series=2)
         s.tenants.abandon("team-a/handed-a")
-        s.tenants.move("team-a/moved-a", "team-b")
+        s.tenants.hand_over("team-a/moved-a", "team-b")
         s.tenants.delete("team-a/reused-a", "team-a/ended-a")
         s.time.wait(120)
         s.stranger.write("put", "reused", "A")
@@ -25,6 +25,9 @@ def restore_after_a_busy_day(provider: str, way: str) -> None:
         waiting = warnings(s)
         s.backups.finish()
         s.time.wait(120)
+        assert len(s.owner.list_takeovers()) == 1  # the backup does not know of the move
+        s.owner.confirm_takeovers()
+        s.owner.end_confirmations()
         assert s.world.zone.records is today
         assert ("RecordSetsMissing" if way in {"kubectl", "command"} else "RestoreUnfinished") in waiting
         assert (s.claims, warnings(s)) == (["team-a/edited-a", "team-b/moved-a"], set())
@@ -103,7 +106,7 @@ def test_a_successor_does_not_replace_a_record_that_was_kept_since_the_backup() 
         s.tenants.delete("team-a/www-a")
         s.time.wait(20)
         s.backups.back_up()
-        s.owner.keep()
+        s.tenants.retain("team-a/www-a")
         s.time.wait(20)
         s.owner.resume()
         s.tenants.create("team-a", "www", "CNAME")

@@ -10,6 +10,7 @@ from tests.simulation.simulation import Simulation
 @everywhere
 def test_a_record_that_has_changed_since_the_last_comparison_is_not_adopted(provider: str) -> None:
     with Simulation(provider) as s:
+        s.owner.allow_adoption(allowed=True)
         s.time.wait(60)
         s.stranger.write("put", "www", "A")
         s.time.wait(800)
@@ -57,14 +58,15 @@ def test_an_adoption_reads_its_name_although_its_lost_change_is_still_stored() -
 @pytest.mark.repetition
 def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -> None:
     with Simulation("rfc2136") as s:
+        s.owner.allow_adoption(allowed=True)
         s.tenants.create("dns", "shop", "A", series=3, size=12)
-        s.tenants.create("dns", "shop", "AAAA", twin="-b")
+        s.tenants.create("dns", "shop", "TXT", twin="-b")
         s.stranger.write("put", "shop", "A", new_version=False)
         s.time.wait(7200)
-        s.tenants.move("dns/shop-aaaa-b", "team-a")
+        s.tenants.move("dns/shop-txt-b", "team-a")
         s.tenants.edit("dns/shop-a", series=3, size=1, ttl=300)
         s.time.wait(5)
-        assert status(s, "team-a/shop-aaaa").startswith("Programmed")
+        assert status(s, "team-a/shop-txt").startswith("Programmed")
 
 
 @pytest.mark.repetition

@@ -118,7 +118,9 @@ def test_a_text_keeps_a_cname_out() -> None:
 
 @pytest.mark.repetition
 def test_another_family_that_appears_later_causes_no_write() -> None:
-    with contested("", "A") as s:
+    with contested("", "") as s:
+        s.tenants.create("dns", "www", "A")  # a team's RecordSet would get a warning
+        s.time.wait(30)
         s.stranger.write("put", "www", "AAAA")
         s.machine.kill("engine")
         s.time.wait(60)

@@ -315,20 +315,3 @@ def test_an_ingress_is_followed_beside_the_ipv6_alias_that_external_dns_has_left
         s.teams.apply("Ingress/team-a/web", balancer="other-elb")
         s.time.wait(120)
         assert "web-456" in s.answer("www")[0]
-
-
-def test_a_reserved_address_of_another_namespace_has_a_warning_whose_step_works() -> None:
-    with in_use("", protected=False) as s:
-        want(s, "A")
-        want(s, "AAAA", "team-b")
-        s.owner.protect()
-        s.time.wait(15)
-        s.tenants.delete("team-b/www-aaaa")
-        s.time.wait(15)
-        s.owner.keep()
-        s.time.wait(600)
-        assert read_warnings(s, WWW).endswith("create its RecordSet again, and then delete it.")
-        want(s, "AAAA", "team-b")
-        s.tenants.delete("team-b/www-aaaa")
-        s.time.wait(400)
-        assert (list_types(s), read_warnings(s, WWW)) == ("A", "")

@@ -10,7 +10,7 @@ from libdnsapi.engine._zone.model.decisions import Refuse
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.record_sets import blocked_by, clash
-from libdnsapi.engine._zone.model.tenancy import UNPROTECTED, Tenancy
+from libdnsapi.engine._zone.model.tenancy import Tenancy
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
@@ -18,7 +18,7 @@ from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine.adapter import Dialect, RecordSet
 
 
-def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect, tenancy: Tenancy = UNPROTECTED) -> None:
+def refuse_blocked(live: Sequence[Item], draft: NameDraft, dialect: Dialect, tenancy: Tenancy) -> None:
     """Cancel new contents that conflict with the other record sets at their name.
 
     Contents that fit the existing record sets have priority, then edits. A cancelled edit leaves its old content, so

@@ -40,7 +40,7 @@ def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[Recor
 
 
 def _is_concerned(state: RecordState, context: ZoneContext) -> bool:
-    """Return True for a team's item in a protected Zone, at a name that has another type."""
+    """Return True for a team's item at a name that has another type."""
     item = state.item
     if not context.adoption.tenancy.hides_from(item) or all(found.key.type == item.type for found in state.seen):
         return False

@@ -18,6 +18,7 @@ TAKEN = "True Programmed"
 async def at_rest() -> World:
     """Return a world that has read its hosted zone and looks at it again in ten minutes."""
     world = World()
+    await world.annotate(allow_adoption="true")
     await world.set_items(a("api"))
     await world.run()
     world.quiet()
@@ -34,6 +35,7 @@ async def test_a_record_set_that_was_just_made_can_be_adopted_at_once() -> None:
 
 async def test_a_record_set_that_was_just_made_equal_can_be_adopted_at_once() -> None:
     world = World()
+    await world.annotate(allow_adoption="true")
     await world.run()
     world.route53.put(world.zone_id, OTHERWISE)
     await world.pass_time(2 * world.settings.drift_interval)
@@ -65,6 +67,7 @@ async def test_what_is_not_there_is_looked_for_once() -> None:
 
 async def test_what_was_equal_at_the_last_comparison_is_read_once_more_before_it_is_adopted() -> None:
     world = World()
+    await world.annotate(allow_adoption="true")
     await world.run()
     world.route53.put(world.zone_id, THEIRS)
     await world.pass_time(2 * world.settings.drift_interval)
@@ -131,6 +134,7 @@ async def test_a_claim_that_another_types_claim_makes_way_for_needs_no_look_befo
 
 async def test_a_claim_that_comes_while_route_53_does_not_answer_is_judged_by_what_stands_there_afterwards() -> None:
     world = World()
+    await world.annotate(allow_adoption="true")
     await world.run()
     world.route53.auto_insync = False
     await world.set_items(a("www", claim="other"))

@@ -43,6 +43,7 @@ def blank_item(key: ObjectKey, name: str, type_: str = "A", **fields: object) ->
         adoption_permitted=False,
         preview=False,
         over_quota=False,
+        reserved=False,
         allowed=True,
         leaving=False,
         revoked=False,

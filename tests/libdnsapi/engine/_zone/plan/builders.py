@@ -9,7 +9,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item, ItemFacts, Mark
 from libdnsapi.engine._zone.model.state import PendingChange
-from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine._zone.model.tenancy import Tenancy
+from libdnsapi.engine._zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
 from libdnsapi.engine._zone.plan.evidence.writes import Evidence
 from libdnsapi.engine._zone.plan.sending.refused_batches import Isolation, isolate
@@ -56,10 +57,11 @@ def item(name: str, type_: str = "A", *values: str, claim: str = "", ours: bool 
 
 
 def context(*seen: RecordSet, **more: object) -> ZoneContext:
-    """Return a context in which Route 53 shows these record sets."""
+    """Return a context in which Route 53 shows these record sets. The items are in the Zone's namespace."""
     records: dict[str, tuple[RecordSet, ...]] = {}
     for found in seen:
         records[found.key.name] = (*records.get(found.key.name, ()), found)
+    more.setdefault("adoption", AdoptionRules(tenancy=Tenancy("app")))
     return ZoneContext(now=NOW, dialect=ROUTE53, zone_id=ZONE_ID, records=records, **more)  # type: ignore[arg-type]
 
 

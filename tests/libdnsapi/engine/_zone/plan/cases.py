@@ -8,6 +8,7 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import Answer, PendingChange, UnitState
+from libdnsapi.engine._zone.model.tenancy import Tenancy
 from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.fingerprints import with_fingerprints
@@ -91,7 +92,8 @@ class Case:
     def context(self) -> ZoneContext:
         work = ZoneWork(self.snapshot.state, {}, [], [])
         context = zone_context(self.snapshot, self.observation, work, [self.item], serving=True, leaving=frozenset())
-        return replace(context, is_shared=self.is_shared)
+        in_own_zone = replace(context.adoption, tenancy=Tenancy(self.item.key.namespace))
+        return replace(context, is_shared=self.is_shared, adoption=in_own_zone)
 
     @property
     def state(self) -> RecordState:

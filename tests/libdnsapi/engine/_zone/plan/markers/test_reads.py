@@ -16,6 +16,7 @@ from tests.libdnsapi.engine._zone.world import a
 @pytest.mark.parametrize(("value", "result"), [(OURS, "True Programmed"), (THEIRS, "False ExternalResourceNotMarked")])
 async def test_an_adoption_that_has_waited_reads_its_markers_again(value: str, result: str) -> None:
     world = await written(marked(1))
+    await world.annotate(allow_adoption="true")
     wanted = items.a("n0", adoption=BY_MARKER)
     await world.set_items(wanted, {**wanted, "recordSetName": "duplicate"})
     await world.run()

@@ -27,6 +27,7 @@ GUARDS = pytest.mark.parametrize("guard", Guard)
 async def test_only_the_active_cluster_takes_over_from_external_dns_and_removes_markers() -> None:
     site = Site()
     _, green = await site.add_both()
+    await green.annotate(allow_adoption="true")
     await site.put(a("old", BLUE))
     await site.put(txt("a-old", OURS))
     await green.publish(a("old", BLUE, adoption=TAKES_OVER | {"preview": True}))
@@ -130,6 +131,7 @@ async def test_a_pause_or_a_preview_stops_the_removal(annotation: str) -> None:
 
 async def test_a_marker_stays_until_its_record_is_taken_over() -> None:
     world = await written(marked(2))
+    await world.annotate(allow_adoption="true")
     await world.set_items(a("n0", adoption={**TAKES_OVER, "preview": True}))
     await removing(world)
     assert (await text_names(world), kept(world)) == ({"a-n0"}, {"a-n0": "StillNeeded"})

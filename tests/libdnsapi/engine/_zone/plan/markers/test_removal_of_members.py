@@ -37,6 +37,7 @@ async def test_the_member_and_the_marker_of_another_owner_are_never_touched(*, s
 
 async def test_only_the_marker_of_a_member_that_is_not_taken_over_yet_stays() -> None:
     world = await written(*BLUE, record("canary"), marker("canary"))
+    await world.annotate(allow_adoption="true")
     await world.annotate(remove_markers=REQUEST, paused="true")
     await asking(world, member("blue"), member("canary", PREVIEW))
     await world.annotate(paused=None)

@@ -54,6 +54,7 @@ async def test_adoption_needs_an_equal_record_set(
     there: RecordSet | None, adoption: JsonObject | None, condition: str
 ) -> None:
     world = await zone_with(*([there] if there else []))
+    await world.annotate(allow_adoption="true")
     await world.set_items(a("www", adoption=adoption) if adoption else a("www"))
     await world.run()
     assert world.programmed("www") == condition
@@ -64,6 +65,7 @@ async def test_adoption_needs_an_equal_record_set(
 @pytest.mark.spec("R53-RO-008")
 async def test_an_adopted_record_set_is_ours_afterwards() -> None:
     world = await zone_with(EQUAL)
+    await world.annotate(allow_adoption="true")
     await world.set_items(a("www", adoption={"enabled": True}))
     await world.run()
     await world.set_items(a("www", "192.0.2.7", generation=2))

@@ -160,6 +160,7 @@ async def test_a_first_member_joins_strangers_in_a_shared_zone_and_leaves_alone(
 
 async def test_members_are_adopted_one_by_one_if_content_and_policy_are_equal() -> None:
     world = await published()
+    await world.annotate(allow_adoption="true")
     for name in ("blue", "green", "theirs"):
         stranger_puts(world, member(name))
     adopts = {"enabled": True}

@@ -41,6 +41,7 @@ async def test_the_record_set_stays_and_the_ledger_forgets_it(restarted: bool) -
 
 async def test_no_mark_is_left_that_makes_it_anybodys_or_keeps_anybody_from_it() -> None:
     world = await with_www()
+    await world.annotate(allow_adoption="true")
     await world.set_items(a("www", claim="heir"))
     await world.run()
     assert world.programmed("heir") == CONFLICT
@@ -62,6 +63,7 @@ async def test_a_claim_of_the_same_key_does_not_inherit_it() -> None:
 
 async def test_a_change_in_flight_is_finished_and_what_it_made_can_be_adopted() -> None:
     world = World()
+    await world.annotate(allow_adoption="true")
     await world.run()
     world.route53.auto_insync = False
     await world.set_items(a("www"))
@@ -101,6 +103,7 @@ async def test_another_zone_takes_the_hosted_zone_and_its_record_sets_once_the_f
     assert isinstance(spec, dict)
     spec["recordSets"] = [a("www", claim="heir", adoption=ADOPTION)]
     world.put(ZONE_UNITS, kept)
+    await world.edit(ZONE_UNITS, OTHER, {"metadata": {"annotations": {"dns.appthrust.io/allow-adoption": "true"}}})
     await settle_other(world)
     assert reasons(world) == ("ProviderConflict", [])
     world.quiet()

@@ -69,16 +69,17 @@ async def test_a_record_set_of_ours_that_got_a_health_check_stays_and_its_claim_
 
 @pytest.mark.parametrize("policy", POLICIES)
 async def test_ours_lives_beside_routed_record_sets_of_another_type(policy: tuple[tuple[str, str], ...]) -> None:
+    own = {"recordSetNamespace": "dns"}  # a team's address would wait for the unmanaged ones
     world = World()
     await world.run()
     world.route53.put(world.zone_id, routed(policy, "AAAA"), routed(policy, "AAAA", "green"))
     await observe(world)
-    await world.set_items(a("www"))
+    await world.set_items(a("www") | own)
     await world.run()
-    await world.set_items(a("www", "192.0.2.2", generation=2))
+    await world.set_items(a("www", "192.0.2.2", generation=2) | own)
     await world.run()
-    assert world.programmed("www") == "True Programmed"
-    await world.set_items(leaving(a("www", "192.0.2.2", generation=2)))
+    assert world.programmed("www", "dns") == "True Programmed"
+    await world.set_items(leaving(a("www", "192.0.2.2", generation=2) | own))
     await world.run()
     assert sorted(key.set_identifier for key in world.route53.records(world.zone_id)) == ["blue", "green"]
 

@@ -26,7 +26,7 @@ from tests.libdnsapi.engine._zone.plan.names.marked_members import (
     record,
     written,
 )
-from tests.libdnsapi.engine._zone.world import a
+from tests.libdnsapi.engine._zone.world import UNIT, a
 
 
 @pytest.mark.parametrize(
@@ -44,6 +44,7 @@ async def test_a_member_is_taken_over_only_by_the_marker_with_its_identifier(
     markers: list[RecordSet], condition: str
 ) -> None:
     world = await written(record("blue"), record("green"), *markers)
+    await world.annotate(allow_adoption="true")
     await asking(world, member("blue"))
 
     assert (world.programmed("blue"), world.route53.batches) == (condition, [])
@@ -51,6 +52,7 @@ async def test_a_member_is_taken_over_only_by_the_marker_with_its_identifier(
 
 async def test_the_marker_of_a_member_says_nothing_about_a_simple_record() -> None:
     world = await written(record(""), marker("blue"))
+    await world.annotate(allow_adoption="true")
     await asking(world, a("shop", adoption=TAKES_OVER))
 
     assert world.programmed("shop") == NOT_MARKED
@@ -75,6 +77,7 @@ async def test_a_preview_says_what_the_switch_does_to_a_member(
     there: tuple[RecordSet, ...], wanted: JsonObject, condition: str
 ) -> None:
     world, claim = await written(*there), str(wanted["recordSetName"])
+    await world.annotate(allow_adoption="true")
     await asking(world, wanted)
     assert (world.programmed(claim), world.route53.batches) == (condition, [])
 
@@ -84,14 +87,15 @@ async def test_a_preview_says_what_the_switch_does_to_a_member(
 
 async def test_a_preview_of_another_weight_shows_both_weights() -> None:
     world = await written(*BLUE)
-    await asking(world, member("blue", PREVIEW, weight=77))
+    await asking(world, member("blue", PREVIEW, weight=77) | {"recordSetNamespace": UNIT.namespace})
 
-    assert "10" in world.message("blue")
-    assert "77" in world.message("blue")
+    assert "10" in world.message("blue", UNIT.namespace)
+    assert "77" in world.message("blue", UNIT.namespace)
 
 
 async def test_a_new_member_joins_the_members_that_are_taken_over_with_it() -> None:
     world = await written(*BLUE)
+    await world.annotate(allow_adoption="true")
     await asking(world, member("blue", PREVIEW), member("canary", PREVIEW))
     assert (world.programmed("blue"), world.programmed("canary")) == ("False WouldAdopt", "False WouldCreate")
 

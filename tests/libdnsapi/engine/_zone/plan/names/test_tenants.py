@@ -1,24 +1,24 @@
-"""In a protected Zone, other namespaces neither read nor adopt a record that no RecordSet owns."""
+"""In every Zone, other namespaces neither read nor adopt a record that no RecordSet owns."""
 
 import pytest
 
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.items import cname
-from tests.libdnsapi.engine._zone.items import ADOPTS, CONFLICT, PROGRAMMED, WWW, edit_by_hand, protect, publish
+from tests.libdnsapi.engine._zone.items import ADOPTS, CONFLICT, PROGRAMMED, WWW, edit_by_hand, publish
 from tests.libdnsapi.engine._zone.world import UNIT, World, a
 
 THEIRS = "198.51.100.7"
 
 
-async def with_their_record(*, protected: bool = True) -> World:
+async def with_their_record() -> World:
     world = World()
     await world.run()
     edit_by_hand(world, THEIRS)
-    if protected:
-        await protect(world)
     return world
 
 
+@pytest.mark.spec("CORE-BY-015")
 @pytest.mark.parametrize("allowed", [None, "true"])
 @pytest.mark.parametrize(
     "item",
@@ -41,13 +41,14 @@ async def test_a_conflict_shows_a_tenant_no_value(item: JsonObject, allowed: str
     assert THEIRS not in f"{copied} {world.events}"
 
 
+@pytest.mark.spec("CORE-BY-014")
 async def test_a_tenant_adopts_an_equal_record_only_with_the_zones_permission() -> None:
     world = await with_their_record()
     await publish(world, a("www", adoption=ADOPTS))
     to_a_wrong_guess = world.message("www")
     await publish(world, a("www", THEIRS, generation=2, adoption=ADOPTS))
     assert (world.programmed("www"), world.message("www")) == (CONFLICT, to_a_wrong_guess)
-    assert "a team cannot adopt it by itself. The Zone's owner can take it over" in to_a_wrong_guess
+    assert "A team cannot adopt it by itself. The Zone's owner can take it over" in to_a_wrong_guess
 
     await world.annotate(allow_adoption="true")
     await world.run()
@@ -63,18 +64,26 @@ async def test_the_zones_own_namespace_sees_the_value_and_adopts() -> None:
     assert world.all_programmed() == {"www": PROGRAMMED}
 
 
-async def test_switching_protection_on_keeps_adopted_records_and_still_creates_missing_ones() -> None:
-    world = await with_their_record(protected=False)
+async def test_without_the_permission_adopted_records_stay_ours_and_missing_ones_are_created() -> None:
+    world = await with_their_record()
+    await world.annotate(allow_adoption="true")
     await publish(world, a("www", THEIRS, adoption=ADOPTS))
-    await protect(world)
+    await world.annotate(allow_adoption=None)
     await publish(world, a("www", generation=2, adoption=ADOPTS), a("new", adoption=ADOPTS | {"whenMissing": "Create"}))
 
     assert (world.all_programmed(), world.values(WWW)) == ({"www": PROGRAMMED, "new": PROGRAMMED}, ("192.0.2.1",))
 
 
-async def test_switching_protection_on_removes_a_value_from_an_old_conflict() -> None:
-    world = await with_their_record(protected=False)
+async def test_an_upgrade_removes_a_value_from_the_message_of_an_old_conflict() -> None:
+    world = await with_their_record()
     await publish(world, a("www"))
+    entry = world.item_status("www").to_json()
+    for condition in entry["conditions"]:
+        condition["message"] = f"Route 53 already has A (TTL 300, {THEIRS})."
+    stored = world.unit.to_json()
+    stored["status"]["recordSets"] = [entry]
+    world.put(ZONE_UNITS, stored)
+    world.start()
     assert THEIRS in world.message("www")
-    await protect(world)
+    await world.run()
     assert THEIRS not in world.message("www")

@@ -40,6 +40,7 @@ async def test_a_new_zone_is_adopted_without_any_right_from_the_old_one(world: W
     assert world.item_status("old").deletion_completed
     assert world.values("old.example.com") == ("192.0.2.1",)
     assert "ZOLD" not in str(world.unit.to_json())
+    await world.annotate(allow_adoption="true")
 
     await world.set_items(a("www", generation=2, adoption={"enabled": True}), a("api"))
     await world.run()

@@ -55,6 +55,7 @@ async def test_the_first_report_is_from_a_new_list(key: RecordKey, values: tuple
 
 async def test_a_record_counts_until_it_is_adopted_and_again_when_it_is_retained() -> None:
     world = await followed_with(LEGACY)
+    await world.annotate(allow_adoption="true")
     adopting = a("legacy", generation=2, adoption={"enabled": True})
     for items, expected in (([a("legacy")], (1, "legacy A")), ([adopting], (0,)), ([], (1, "legacy A"))):
         await world.set_items(*items)
