@@ -85,7 +85,7 @@ the pipeline's `allowedRecords` admits hosts, wildcards and the apex, but no nam
 spells out the exceptions: those that the selected objects ask for today, in the cluster or in your files. A pipeline
 has one rule, so every admitted namespace may ask for these, in each of its Zones. Add new ones to the pattern.
 
-`migrate status` lists a name that the pattern lacks as refused. Its record stays, and gets no updates. The report warns
+`migrate status` lists a name that the pattern lacks as blocked. Its record stays, and gets no updates. The report warns
 of three causes:
 
 - The objects are not known. Run the command with the right to list them, or pass them with `--filename`.

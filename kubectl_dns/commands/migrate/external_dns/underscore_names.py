@@ -167,7 +167,7 @@ def _report(draft: Draft, published: _Published, admitted: Sequence[str]) -> Non
     if published.assumed_zones:
         words = (
             f"it assumes the zones {_list_names(published.assumed_zones)}. If `migrate status` shows one of these "
-            "names as refused, run this command again while the preview exists"
+            "names as blocked, run this command again while the preview exists"
         )
         draft.note(SettingOutcome.REMARK, "spec.allowedRecords", words)
 
