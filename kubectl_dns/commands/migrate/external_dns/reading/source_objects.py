@@ -1,6 +1,7 @@
 """Reads the objects that ExternalDNS publishes, from the cluster and the files, as the sources read them."""
 
 from collections.abc import Sequence
+from itertools import chain
 
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
@@ -41,9 +42,7 @@ class SourceFinder:
             self._objects.evaluate(namespace, sources=kinds)
             unread |= self._objects.find_unlisted_kinds(namespace)
 
-        endpoints = []
-        for evaluation in self._objects.evaluations:
-            endpoints += evaluation.endpoints
+        endpoints = list(chain.from_iterable(evaluation.endpoints for evaluation in self._objects.evaluations))
         return SourceRequests(endpoints, kinds, unread & frozenset().union(*kinds.values()))
 
 
