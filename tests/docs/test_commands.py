@@ -16,7 +16,7 @@ WORKFLOWS += (ROOT / "make" / "workflows.mk").read_text().replace("$(AGAIN)", "m
 SUITE = (ROOT / "e2e" / "suite" / "test_documentation.py").read_text()
 KNOWN = frozenset(
     {".", "aws", "cosign", "curl", "dig", "dnsapi", "docker", "helm", "jq", "kind", "kubectl", "make", "python"}
-    | {"az", "cd", "export", "gcloud", "head", "sed", "uv", "velero"}
+    | {"az", "cd", "export", "gcloud", "git", "head", "sed", "uv", "velero"}
 )
 README = ROOT / "README.md"
 _PATH = re.compile(r"(?:charts|docs|e2e|examples|tests|tools|benchmarks)/[\w./-]+")
