@@ -117,6 +117,18 @@ async def test_teams_still_edit_and_delete_what_they_have_in_a_zone_without_prot
     assert upgraded.list_changes() == deletions + edits
 
 
+async def test_a_stored_conflict_no_longer_shows_a_team_the_strangers_address(cluster: Cluster) -> None:
+    def read_status() -> str:
+        return str(cluster.world.api.read(RECORD_SETS, ObjectKey("other", "route53-taken"))["status"])
+
+    assert "203.0.113.1" in read_status()
+
+    await cluster.work_after()
+
+    assert "203.0.113.1" not in read_status()
+    assert "ProviderConflict" in read_status()
+
+
 async def test_the_stored_page_of_receipts_is_still_kept_up(upgraded: Cluster) -> None:
     upgraded.sources.put(INGRESSES, {"metadata": {"namespace": "app", "name": "rebuilt"}, "status": balanced(NEW)})
     await upgraded.work_after()
