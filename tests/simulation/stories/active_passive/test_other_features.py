@@ -55,6 +55,16 @@ def test_deletions_in_a_protected_zone_end_with_the_switch(provider: str, most_d
         assert answers(s, "mail")
 
 
+@pytest.mark.parametrize("protected", [False, True])
+def test_a_switch_gives_a_team_its_records_in_the_new_cluster(protected: bool) -> None:
+    with begin() as s:
+        for cluster in s.clusters if protected else ():
+            cluster.owner.protect()
+        set_up_pair(s)
+        switch_to(s.green)
+        assert status(s.green).startswith("Programmed")
+
+
 def test_a_passive_cluster_deletes_record_sets_without_a_delay_or_a_hold() -> None:
     with begin(most_deletions=1) as s:
         s.green.owner.protect("1h")

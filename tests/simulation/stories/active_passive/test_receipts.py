@@ -1,5 +1,7 @@
 """Which records a rebuilt cluster takes over without a person."""
 
+import pytest
+
 from tests.simulation.active_passive.actors import FORGER
 from tests.simulation.active_passive.simulation import RebuildSimulation
 from tests.simulation.judge.exceptions import USES, Excuse
@@ -21,6 +23,13 @@ def begin_again(s: RebuildSimulation) -> None:
     settle(s)
     replace_cluster(s)
     s.owner.apply()
+
+
+@pytest.mark.parametrize("protected", [False, True])
+def test_a_team_gets_its_record_back_after_a_rebuild(protected: bool) -> None:
+    with RebuildSimulation("rfc2136", zones=1, protected=protected) as s:
+        rebuild_once(s)
+        assert answers(s) == SECOND
 
 
 def test_a_receipt_fits_no_other_namespace_content_or_name() -> None:

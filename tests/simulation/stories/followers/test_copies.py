@@ -130,8 +130,9 @@ def test_another_namespace_cannot_override_a_copy() -> None:
 
 
 @pytest.mark.spec("CORE-FO-023")
-def test_a_whole_move_writes_nothing_at_the_follower_and_needs_no_confirmation_there() -> None:
-    with equal_pair(*MORE_NAMES[:6]) as s:
+@pytest.mark.parametrize("protected", [False, True])
+def test_a_whole_move_writes_nothing_at_the_follower_and_needs_no_confirmation_there(protected: bool) -> None:
+    with equal_pair(*MORE_NAMES[:6], protected=protected) as s:
         before = s.follower.world.records
         s.follower.apply(*s.claims)
         s.time.wait(20)
