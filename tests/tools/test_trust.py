@@ -12,6 +12,7 @@ from libdnsapi._sources.objects import annotations as source_annotations
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.annotations import KNOWN
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.engine.names import ControllerNames
 from tools.generated import ROOT
 from tools.kinds import KINDS
 from tools.trust_rows import EXTERNAL_DNS, TRUST_ROWS, Form
@@ -51,6 +52,9 @@ def known_names() -> set[str]:
             if "testing" not in file.parts:
                 found.update(list_constants(file), list_inline_names(file))
     names = {name for name in found if QUALIFIED_NAME.fullmatch(name) and not NO_METADATA.fullmatch(name)}
+    for row in BUILT_IN:
+        controller = ControllerNames(row.name, row.group, row.name)
+        names |= {controller.unit_finalizer, controller.in_use_finalizer}
     names |= {EXTERNAL_DNS + name for name in source_annotations.KNOWN}
     names |= {name for name, _ in source_annotations.DUALSTACK}
     return {PROVIDER_PREFIXES.sub("PROVIDER/", name) for name in names | KNOWN.keys()}
