@@ -4,7 +4,8 @@ import re
 
 from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_from_elsewhere
-from libdnsapi.api.externaldns.names import MARKER_QUERY_ANNOTATION, ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.externaldns._marker_queries import asks_for_marker
+from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 
 
 def is_of_source(claim: RecordSet) -> bool:
@@ -41,7 +42,7 @@ def is_stray_copy(claim: RecordSet) -> bool:
 
 def is_marker_query(claim: RecordSet) -> bool:
     """Return True if a RecordSet only asks whether ExternalDNS has marked a wildcard. No object waits for it."""
-    return MARKER_QUERY_ANNOTATION in claim.metadata.annotations
+    return asks_for_marker(claim.metadata.annotations, claim.spec.adoption)
 
 
 def is_made_by_source(claim: RecordSet) -> bool:

@@ -14,7 +14,8 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION, MARKER_QUERY_ANNOTATION
+from libdnsapi.api.externaldns._marker_queries import asks_for_marker
+from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 
 
@@ -151,7 +152,7 @@ class RecordIndex:
     def _positions(self) -> dict[str, list[int]]:
         positions: dict[str, list[int]] = {}
         for position, document in enumerate(self._documents):
-            if MARKER_QUERY_ANNOTATION in _read_annotations(document):
+            if asks_for_marker(_read_annotations(document), (document.get("spec") or {}).get("adoption")):
                 continue  # it does not ask for its name
             name = _read_fqdn(document) or self._describe(position).record.name
             positions.setdefault(name, []).append(position)

@@ -15,6 +15,7 @@ from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.externaldns.names import MARKER_QUERY_ANNOTATION
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
@@ -50,6 +51,11 @@ TYPO = claim("www", "pubic", status={"conditions": [condition("Accepted", "Unkno
             (PUBLIC, claim("www", status__warnings=[{"reason": "HiddenByDelegation", "message": "Why."}])),
             "Live",
             "HiddenByDelegation",
+        ),
+        (
+            (PUBLIC, changed(failing("ProviderAccessDenied"), metadata__annotations={MARKER_QUERY_ANNOTATION: "true"})),
+            "Failed",
+            "ProviderAccessDenied",
         ),
     ],
 )
