@@ -356,6 +356,12 @@
   new: 'True'
   provider: route53
   story: test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it
+- rule: A kept record goes with its zone only after a confirmation
+  function: engine.plan.cleanup:_outlives_zone
+  old: item.reserved
+  new: 'False'
+  provider: route53
+  story: test_a_kept_record_outlives_a_zone_that_is_deleted_without_a_confirmation
 - rule: Retain ends a deletion that was not sent yet
   story: test_retain_ends_a_deletion_that_waits_for_a_second_read
   function: engine.model.outcomes:wait_condition
