@@ -1,5 +1,7 @@
 """Remembers the members that were deleted in protected Zones. Their records still answer, and count for `families`.
 
+It also remembers the public RecordSets of private names, so that an object that returns in time gets its record back.
+
 The sources may not read ledgers, but a Zone's status says when its first waiting record is due. While that record
 could be a member's, the member counts as waiting. Any group that is older than this process may have lost a member
 just before the start.
@@ -11,6 +13,8 @@ from functools import cached_property
 from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi._sources.records.families import UNKNOWN_MEMBER
 from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
+from libdnsapi._sources.records.private_names import is_kept_public
+from libdnsapi._sources.records.probes import has_found_nothing, is_probe
 from libdnsapi._sources.records.published import competes, has_record, set_key
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -40,13 +44,15 @@ class DeletedMembers:
         return self._clock.now()
 
     def note(self, snapshot: HostSnapshot, plan: HostPlan) -> None:
-        """Remember the routing group members that a plan deletes in protected Zones, and when their delay ends."""
+        """Remember the RecordSets that a plan deletes in protected Zones, and when their delay ends."""
         existing = {record_set.key: record_set for record_set in snapshot.existing}
         for action in plan.actions:
             if not isinstance(action, Delete):
                 continue
             old = existing.get(action.key)
-            if old is None or not old.spec.set_identifier or not has_record(old):
+            if old is None or not has_record(old):
+                continue
+            if not old.spec.set_identifier and not is_kept_public(old):
                 continue
             if delay := action.pipeline.deletion_delay(old.zone_key):
                 self._members.setdefault(snapshot.host, []).append((old, self._clock.now() + delay))
@@ -55,8 +61,10 @@ class DeletedMembers:
         """Return a host name's deleted members whose records may still answer. Forget the others."""
         standing = [record_set for record_set in snapshot.existing if not record_set.metadata.deleting]
         found = self._guess_earlier_members(standing)
+        # A probe is wanted only while its predecessor is remembered, so it must have its answer first.
+        replacements = [each for each in standing if not is_probe(each) or has_found_nothing(each)]
         for old, due in self._members.pop(snapshot.host, ()):
-            is_replaced = any(competes(record_set, old.zone_key, set_key(old)) for record_set in standing)
+            is_replaced = any(competes(record_set, old.zone_key, set_key(old)) for record_set in replacements)
             if not is_replaced and (due > self._clock.now() or self._may_wait(old, due)):
                 self._members.setdefault(snapshot.host, []).append((old, due))
                 found.append(old)

@@ -11,7 +11,7 @@ from libdnsapi._sources.records.keepers import Keepers, is_pinned
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.partial_reads import find_replaceable
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Orphan
-from libdnsapi._sources.records.probes import is_empty_probe
+from libdnsapi._sources.records.probes import is_searching, may_own_record, plan_last_look
 from libdnsapi._sources.records.published import contributors_of, pipeline_key, set_key
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
 from libdnsapi._sources.records.succession import Succession
@@ -52,6 +52,12 @@ def plan_deletions(
             plan.actions.append(action)
             continue
 
+        # If a probe has just got a record, that may go only as any other: with the name's last object, under sync.
+        must_keep_record = bool(snapshot.endpoints) or action.pipeline.policy != "sync"
+        if must_keep_record and may_own_record(old):
+            if update := plan_last_look(old, action.pipeline):
+                plan.actions.append(update)
+            continue
         # The name must not go dark while a new object waits for its address.
         if _stays_for_successors(plan, old, snapshot, newcomers):
             continue
@@ -89,7 +95,7 @@ def _decide_unwanted(
         return (
             None if ORPHANED_LABEL in meta.labels or not snapshot.complete else Orphan(meta.key, meta.resource_version)
         )
-    if pipeline.policy != "sync" and not is_empty_probe(record_set):
+    if pipeline.policy != "sync" and not is_searching(record_set):
         return None  # The owners of upsert-only and create-only pipelines rely on nothing being deleted.
     if is_pinned(record_set, keepers.waiting):
         return None  # A failed read, somebody else's slip or a lost address is no request to delete.

@@ -49,11 +49,12 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
 
     `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
-    `waited` are the waits that are over. `complete` says that all objects are evaluated. `deleted` are former members
-    whose records still answer.
+    `waited` are the waits that are over. `complete` says that all objects are evaluated. `deleted` are former
+    RecordSets whose records still answer.
     """
     result = Desired()
-    private = PrivateName(host, table, existing)
+    deleted_members = [old for old in deleted if old.spec.set_identifier]
+    private = PrivateName(host, table, existing, deleted)
     for placement, requests in _group_by_placement(result, endpoints, table, existing, waited, private=private):
         pipeline = placement.pipeline
         zone = placement.zone
@@ -62,7 +63,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         asked, over_limit = limit_members(requests, live)
         result.findings += over_limit
         merged = merge_members(relative, note_flattening(placement, relative, asked), rejoined(asked), live)
-        answering = live + standing_in(pipeline.key, zone.key, deleted)
+        answering = live + standing_in(pipeline.key, zone.key, deleted_members)
         drop_incomplete_families(merged, asked, answering, _waiting_members(result, pipeline), complete=complete)
         result.findings += merged.findings
         result.unreplaced_types |= merged.refused

@@ -5,6 +5,7 @@
 Only the provider knows whether ExternalDNS, or this cluster before a rebuild, has left such a record. So the public
 Zone then gets a *probe*: a RecordSet that can take a record over, but cannot create one. A probe that becomes live
 turns into an ordinary RecordSet. If it finds nothing, the private RecordSet remembers that, and the probe is deleted.
+A probe also takes back a record that waits for its deletion in a protected Zone, when its object returns.
 """
 
 from collections.abc import Iterator, Sequence
@@ -17,7 +18,7 @@ from libdnsapi._sources.pipelines.private_domains import PrivateDomain, find_win
 from libdnsapi._sources.pipelines.routing import ZonePlacement
 from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi._sources.records.object_names import has_own_name
-from libdnsapi._sources.records.probes import as_probe, has_found_nothing, is_probe, may_take_record
+from libdnsapi._sources.records.probes import as_probe, has_found_nothing, is_probe
 from libdnsapi._sources.records.published import (
     comes_from,
     is_live,
@@ -40,9 +41,12 @@ _PRIVATE_ROLES = (PrivateNameRole.PRIVATE, PrivateNameRole.CHECKED)
 class PrivateName:
     """Decides for one name. Call `admits` for all its placements, then `list_probes`, and last `mark`."""
 
-    def __init__(self, host: HostKey, table: PipelineTable, existing: Sequence[RecordSet]) -> None:
-        """Find the private domains around the name. Most names have none."""
+    def __init__(
+        self, host: HostKey, table: PipelineTable, existing: Sequence[RecordSet], deleted: Sequence[RecordSet]
+    ) -> None:
+        """Find the private domains around the name. Most names have none. The records of `deleted` still answer."""
         self._existing = existing
+        self._waiting = {_place_of(old) for old in deleted if is_kept_public(old)}
         self._domains = [
             *list_private_domains(host.hostname, table.candidates(host.namespace)),
             *_list_former_domains(host.hostname, table, existing),
@@ -78,8 +82,8 @@ class PrivateName:
             place = placement.zone.key, interchangeable(endpoint.type)
             if place in self._requested or place in self._kept:
                 continue  # That RecordSet creates its record, so it must not get the private values.
-            is_wanted = winner.is_certain and _may_have_earlier_record(placement) and not self._is_checked()
-            if is_wanted or any(_place_of(old) == place and may_take_record(old) for old in self._existing):
+            is_unknown = winner.is_certain and _may_have_earlier_record(placement) and not self._is_checked()
+            if is_unknown or place in self._waiting:
                 self._probed.add(place)
                 probes.append((endpoint, placement))
         return probes
@@ -127,6 +131,11 @@ class PrivateName:
             return bool(self._kept)  # So no probe brings back a kept record that somebody deletes.
         probes = [old for old in self._existing if is_probe(old)]
         return self._probed <= set(map(_place_of, probes)) and all(map(has_found_nothing, probes))
+
+
+def is_kept_public(record_set: RecordSet) -> bool:
+    """Return True for a public RecordSet of a private name that exists only because its record was published before."""
+    return _role_of(record_set) is PrivateNameRole.KEPT
 
 
 def _list_former_domains(name: str, table: PipelineTable, existing: Sequence[RecordSet]) -> Iterator[PrivateDomain]:

@@ -1,14 +1,18 @@
 """Probes: RecordSets that take over a record if the provider has one, and never create it. Pure.
 
-`private_names` decides when a name gets one.
+`private_names` decides when a name gets one. A status is always a little old, so a probe that is no longer wanted is
+first stopped from adopting, and deleted only if the provider then refuses it.
 """
 
 from dataclasses import replace
 
-from libdnsapi._sources.records.published import has_record
+from libdnsapi._sources.patches import replacing
+from libdnsapi._sources.pipelines.model import Pipeline
+from libdnsapi._sources.records.plan import Update
+from libdnsapi._sources.records.published import has_record, is_live, sources_of
 from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns._adoption import LAST_LOOK, OWN_RECORD_ONLY, is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole, is_adopt_only
 from libdnsapi.api.meta import JsonObject
@@ -33,9 +37,9 @@ def as_probe(new: DesiredRecordSet) -> DesiredRecordSet:
 
 
 def _read_adoption(spec: JsonObject) -> JsonObject:
-    """Return a copy of a spec's adoption. A pipeline that adopts nothing needs one for a record with a receipt."""
+    """Return a copy of a spec's adoption. A pipeline that adopts nothing must not get an equal hand-made record."""
     adoption = spec.get("adoption")
-    return dict(adoption) if isinstance(adoption, dict) else {"enabled": True}
+    return dict(adoption if isinstance(adoption, dict) else OWN_RECORD_ONLY)
 
 
 def is_probe(record_set: RecordSet) -> bool:
@@ -43,16 +47,43 @@ def is_probe(record_set: RecordSet) -> bool:
     return is_adopt_only(record_set.metadata.annotations)
 
 
-def may_take_record(record_set: RecordSet) -> bool:
-    """Return True for a probe that may own a record before its status says so. Deleting it would delete that record."""
-    if not is_probe(record_set) or is_preview(record_set.spec.adoption) or record_set.metadata.deleting:
-        return False
-    return has_record(record_set) and _read_refusal(record_set) not in _NOT_TAKEN
+def is_searching(record_set: RecordSet) -> bool:
+    """Return True for a probe whose status shows no record."""
+    return is_probe(record_set) and not is_live(record_set)
 
 
 def is_empty_probe(record_set: RecordSet) -> bool:
-    """Return True for a probe that is known to own no record. No policy keeps it, or keeps it unchanged."""
-    return is_probe(record_set) and not may_take_record(record_set)
+    """Return True for a probe that has not asked the provider, or was refused. It may get a record at any moment."""
+    if not is_probe(record_set):
+        return False
+    if is_preview(record_set.spec.adoption) or record_set.metadata.deleting:
+        return True
+    return not has_record(record_set) or _read_refusal(record_set) in _NOT_TAKEN
+
+
+def may_own_record(record_set: RecordSet) -> bool:
+    """Return True for a probe that may own a record before its status says so. Deleting it would delete that record."""
+    if not is_searching(record_set) or not has_record(record_set):
+        return False
+    return record_set.spec.adoption != LAST_LOOK or _read_refusal(record_set) not in _NOT_TAKEN
+
+
+def plan_last_look(probe: RecordSet, pipeline: Pipeline) -> Update | None:
+    """Stop a probe from adopting, unless that is done. The provider's answer to this edit is then final."""
+    if probe.spec.adoption == LAST_LOOK:
+        return None
+    meta = probe.metadata
+    stopped = DesiredRecordSet(
+        key=probe.key,
+        pipeline=pipeline,
+        zone=probe.zone_key,
+        contributors=tuple(sorted(sources_of(probe), key=str)),
+        labels=meta.labels,
+        annotations=meta.annotations,
+        spec={**probe.spec.to_json(), "adoption": LAST_LOOK},
+    )
+    patch: JsonObject = {"spec": {"adoption": replacing(probe.spec.adoption, LAST_LOOK)}}
+    return Update(probe.key, patch, meta.resource_version, stopped)
 
 
 def has_found_nothing(record_set: RecordSet) -> bool:

@@ -9,6 +9,11 @@ from libdnsapi.api.schema import rule, validations
 
 AFFIX_PATTERN = r"^([-A-Za-z0-9_.]|%\{record_type\})*$"
 
+# No marker can name these owners, because a comma ends an owner id there. So these adoptions neither create a record
+# nor take one by themselves. They get only what a receipt, the ledger or a confirmation gives to any RecordSet.
+OWN_RECORD_ONLY: JsonObject = {"enabled": True, "marker": {"txtOwnerId": "nobody, only its own record"}}
+LAST_LOOK: JsonObject = {"enabled": True, "marker": {"txtOwnerId": "nobody, about to be deleted"}}
+
 
 class MarkerSettings(WireModel):
     """The flags with which an ExternalDNS deployment wrote its TXT markers."""
@@ -51,4 +56,6 @@ def is_preview(adoption: JsonObject | None) -> bool:
 
 def needs_permission(adoption: JsonObject | None) -> bool:
     """Return True if this `adoption` can take over a record that differs, or one that ExternalDNS has marked."""
-    return adoption is not None and (adoption.get("whenDifferent") == "Overwrite" or "marker" in adoption)
+    if adoption is None or adoption in (OWN_RECORD_ONLY, LAST_LOOK):
+        return False
+    return adoption.get("whenDifferent") == "Overwrite" or "marker" in adoption

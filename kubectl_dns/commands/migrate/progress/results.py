@@ -10,6 +10,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.shared.takeovers.takeovers import Takeover
+from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
 from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.externaldns._differences import Difference
@@ -149,12 +150,13 @@ def _describe_unmanaged(record: MarkedRecord, zone: ObjectKey) -> Row:
 def _describe_claim(claim: RecordSet, domains: Mapping[ObjectKey, str], zones: Mapping[ObjectKey, Zone]) -> Row:
     record = claims.describe_record(claim, domains)
     zone = zones.get(record.zone)
-    needs_permission = record.owner.namespace != record.zone.namespace and "marker" in (claim.spec.adoption or {})
+    takes_marked_records = "marker" in (claim.spec.adoption or {}) and needs_permission(claim.spec.adoption)
+    must_be_permitted = record.owner.namespace != record.zone.namespace and takes_marked_records
     has_permission = zone is not None and permits_adoption(zone.metadata.annotations, claim.spec.adoption)
     return Row(
         name=record.name,
         type=record.type,
-        result=result_of(record.summary, lacks_permission=needs_permission and not has_permission),
+        result=result_of(record.summary, lacks_permission=must_be_permitted and not has_permission),
         zone=record.zone,
         owner=record.owner,
         reason=record.summary.reason,
