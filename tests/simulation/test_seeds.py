@@ -17,7 +17,7 @@ SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-togeth
 """The kinds that reach most lines for their time."""
 PROVIDERS = {"route53", "rfc2136", "cloudflare", "google", "azure", "bridge"}
 FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "rebuilds", "route53-groups"}
-TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd"}
+TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd", "sources-private"}
 IN_CI = PROVIDERS | FEATURES | TROUBLES
 """`make test-more` plays the first story of these kinds. Most safety rules without a saved story name one of them."""
 WITH_SEVERAL_SEEDS = [kind for kind in KINDS if len(SEEDS[kind]) > 1 and kind not in SMOKE]

@@ -36,6 +36,7 @@ from tests.simulation.sources.authors import (
     SourcesAuthor,
     SourcesBulksAuthor,
 )
+from tests.simulation.sources.private_author import PrivateAuthor
 from tests.simulation.sources.protection import (
     ProtectedPipelinesAuthor,
     ProtectedRoutingAuthor,
@@ -80,6 +81,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),
     "sources-child": ("route53", ChildAuthor),
+    "sources-private": ("route53", PrivateAuthor),
     "sources-rebuilt": ("route53", RebuildAuthor),
     "route53-restores": ("route53", RestoresAuthor),
     "restores": (("cloudflare", "rfc2136", "google", "azure"), RestoresAuthor),

@@ -210,6 +210,24 @@
   new: pass
   provider: sources
   story: test_a_migration_takes_over_a_public_record_and_creates_none
+- rule: A probe is stopped before it is deleted
+  function: source_rules.records.probes:may_own_record
+  old: record_set.spec.adoption != LAST_LOOK
+  new: 'False'
+  provider: sources-private
+  story: test_a_probe_keeps_a_record_that_it_got_after_its_status_was_written
+- rule: A probe of a pipeline that adopts nothing takes no equal record
+  function: source_rules.records.probes:_read_adoption
+  old: OWN_RECORD_ONLY
+  new: '{"enabled": True}'
+  provider: sources-private
+  story: test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record
+- rule: A probe takes back a public record that waits for its deletion
+  function: source_rules.records.private_names:PrivateName.list_probes
+  old: place in self._waiting
+  new: 'False'
+  provider: sources-private
+  story: test_an_object_that_returns_gets_its_public_record_back_only_in_time
 - rule: An earlier public record of a private name follows its object
   function: source_rules.records.private_names:PrivateName.admits
   old: old.zone_key in public and _must_follow(old, endpoint)

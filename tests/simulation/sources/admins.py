@@ -105,13 +105,41 @@ class Pipeline:
                 spec |= {"adoption": {"hostedZoneId": zone.id}} if self._has_ids else {}
                 body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._zone_fields | self._quotas}
                 self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
+        if "takeOver" in self._spec:
+            self._permit_markers(self._spec["takeOver"])
+
+    def delete_child_zone(self) -> None:
+        """Delete the child's Zone. Its hosted zone stays."""
+        self._world.delete(ZONES, ObjectKey(HOME, self._world.child.domain))
+
+    @property
+    def is_child_zone_deleting(self) -> bool:
+        zone = self._world.api.read(ZONES, ObjectKey(HOME, self._world.child.domain))
+        return zone is not None and "deletionTimestamp" in zone["metadata"]
+
+    def release_child_zone(self) -> None:
+        """Delete the RecordSets that the deletion of the child's Zone waits for."""
+        world = self._world
+        if not self.is_child_zone_deleting:
+            return
+        for made in [*world.judge.published.made.values()]:
+            if made.domain == world.child.domain:
+                made.by_hand = True
+                world.delete(RECORD_SETS, ObjectKey(made.namespace, made.document["metadata"]["name"]))
+
+    def allow_adoption(self) -> None:
+        for key in self._world.api.keys(ZONES):
+            self._world.annotate(ZONES, key, "allow-adoption", "true")
 
     def take_over(self, owner: str, *, preview: bool = False) -> None:
         """Migrate from the ExternalDNS with this owner id."""
         settings = {"txtOwnerId": owner}
+        self._permit_markers(settings)
+        self.apply(takeOver=settings, preview=preview or None)
+
+    def _permit_markers(self, settings: JsonValue) -> None:
         for key in self._world.api.keys(ZONES):
             self._world.annotate(ZONES, key, "allow-marker-adoption", json.dumps([settings]))
-        self.apply(takeOver=settings, preview=preview or None)
 
     def confirm(self) -> None:
         """Confirm the deletions that the Zones hold."""

@@ -31,6 +31,8 @@ class Loss:
     """Whether the same write gives the name another record."""
     when_due: list[Moment]
     """In a protected Zone: all that they may have taken for the present when the record was due."""
+    is_private: bool = False
+    """Whether the name belongs to a private zone."""
 
     def findings(self) -> Iterator[Finding]:
         owner = self.owner
@@ -56,6 +58,9 @@ class Loss:
     def _is_back(self, moment: Moment) -> bool:
         """Return True if one namespace, whichever, asks for the name, and a pipeline covers it."""
         wishes = [each for each in moment.wishes if each.targets and each.host == self.owner.key.name]
+        is_stranger = any(each.namespace != self.owner.namespace for each in wishes)
+        if self.is_private and (self.owner.by_hand or is_stranger):
+            return False  # A person has withdrawn it, or another team's internal address would become public.
         is_covered = len({each.namespace for each in wishes}) == 1 and moment.policies(
             wishes[0].namespace, wishes[0].host
         )

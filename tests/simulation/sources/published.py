@@ -35,6 +35,11 @@ class Made:
         return ORPHANED in self.document["metadata"]["labels"]
 
     @property
+    def is_probe(self) -> bool:
+        """Whether it only looks for an earlier public record of a private name."""
+        return self.document["metadata"]["annotations"].get("sources.dns.appthrust.io/private-name") == "AdoptOnly"
+
+    @property
     def is_refused(self) -> bool:
         return condition(self.document.get("status", {}), "Programmed")["reason"] == "ProviderInvalidRequest"
 

@@ -33,10 +33,23 @@ class Neighbour(Stranger):
 
     def write_as_external_dns(self, name: str, owner: str) -> None:
         """Write an address and its marker. A migration may take the address over, so it is no stranger's."""
+        if self._is_taken(name):
+            return
+        judge = self._world.judge
         self.write("put", f"a-{name}", "TXT", value=marker(owner))
-        strangers = set(self._world.judge.strangers)
+        strangers = set(judge.strangers)
         self.write("put", name, "A")
-        self._world.judge.strangers = strangers
+        judge.marked |= judge.strangers - strangers
+        judge.strangers -= judge.marked
+
+    def write_equal(self, name: str, balancer: str) -> None:
+        """Write by hand, at a free name, the address that an object with this balancer asks for."""
+        if not self._is_taken(name):
+            (address,) = BALANCERS[balancer]
+            self.write("put", name, "A", value=address)
+
+    def _is_taken(self, name: str) -> bool:
+        return any(record.key.name == f"{name}.{DOMAIN}" for record in self._zone.records.values())
 
     def write_unless_live(self, name: str) -> None:
         """Replace an address record, unless a RecordSet has it, for which that would be drift."""
@@ -89,6 +102,7 @@ class SourcesSimulation(Simulation):
         self.platform.install_kinds()
         if network.admission.is_down:
             self.time.wait(network.admission.back_at - judge.now + 1)
+        self._finish_zone_deletion()
         self.pipeline.add_zones()
         self.time.wait(max(0, network.works_again_at - judge.now) + COMPARISON + 2 * GRACE)
         self._check_end()
@@ -101,6 +115,14 @@ class SourcesSimulation(Simulation):
         self.teams.delete(*self.teams.apps)
         self.time.wait(GRACE + 120)
         self._check_end()
+
+    def _finish_zone_deletion(self) -> None:
+        """A Zone that is being deleted publishes nothing, and cannot be applied again before it is gone."""
+        for _ in range(5):
+            if self.pipeline.is_child_zone_deleting:
+                self.pipeline.release_child_zone()
+                self.pipeline.confirm()
+                self.time.wait(2 * GRACE)
 
     def _change_all_addresses(self) -> None:
         """A name that gets no more updates looks right until its address changes."""

@@ -207,3 +207,57 @@ def test_deleting_the_private_zone_makes_no_name_public() -> None:
         s.world.processes["sources"].kill(1)
         s.time.wait(60)
         assert not list_public_record_sets(s)
+
+
+@pytest.mark.parametrize("policy", ["sync", pytest.param("upsert-only", marks=pytest.mark.repetition)])
+def test_a_probe_keeps_a_record_that_it_got_after_its_status_was_written(policy: str) -> None:
+    with story(policy=policy) as s:
+        add_private_child(s)
+        s.pipeline.take_over("blue")
+        s.time.wait(60)
+        s.teams.apply(WEB, hosts=HOST)
+        s.time.wait(0.1)
+        s.machine.kill("sources", down_for=20)
+        s.time.wait(10)
+        s.machine.kill("core", down_for=90)
+        s.stranger.write_as_external_dns(HOST, "blue")
+        s.machine.kill("engine")
+        s.time.wait(240)
+        s.world.judge.check()
+        assert read(s.world.zone) == OLD
+
+
+@pytest.mark.parametrize("proof", ["receipt", pytest.param("backup", marks=pytest.mark.repetition)])
+def test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record(proof: str) -> None:
+    in_zones_namespace = f"Ingress/{HOME}/web"
+    with story(rebuildable=proof == "receipt") as s:
+        s.stranger.write_equal(HOST, "one")
+        add_private_child(s)
+        s.teams.apply(NEXT, hosts="www")
+        s.teams.apply(in_zones_namespace, hosts=HOST, balancer="two")
+        s.time.wait(180)
+        if proof == "backup":
+            s.operator.back_up()
+        s.teams.apps.pop(NEXT)  # Its record stays as a left-over.
+        s.operator.rebuild()
+        if proof == "backup":
+            s.operator.finish()
+        assert read(s.world.child) == OLD
+
+        s.teams.delete(in_zones_namespace)
+        s.time.wait(120)
+        s.world.judge.check()
+        assert read(s.world.zone) == OLD
+
+
+@pytest.mark.parametrize(("pause", "answer"), [(100, OLD), pytest.param(500, [], marks=pytest.mark.repetition)])
+def test_an_object_that_returns_gets_its_public_record_back_only_in_time(pause: int, answer: list[str]) -> None:
+    with story(protected=True) as s:
+        s.teams.apply(WEB, hosts=HOST)
+        s.time.wait(60)
+        add_private_child(s)
+        s.teams.reinstall(WEB, WEB, pause=pause)
+        s.time.wait(600)
+        s.world.judge.check()
+        assert (read(s.world.zone), read(s.world.child)) == (answer, OLD)
+        assert len(list_public_record_sets(s)) == len(answer)
