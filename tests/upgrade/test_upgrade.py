@@ -89,6 +89,17 @@ def without_advice(objects: list[Document]) -> list[Document]:
     return found
 
 
+def hide_strangers_values(objects: list[Document]) -> list[Document]:
+    """Return the objects with each conflict in today's words. Up to 0.8.0, only a protected Zone hid the value."""
+    found = deepcopy(objects)
+    for claim_ in found:
+        for condition in conditions_of(claim_):
+            if claim_["kind"] == "RecordSet" and condition["reason"] == "ProviderConflict":
+                result, _, _ = condition["message"].partition("; this one asks for")
+                condition["message"] = result.replace("(TTL 300, 203.0.113.1)", "(value not shown)")
+    return found
+
+
 def without_values(objects: list[Document]) -> dict[str, Document]:
     """Return the statuses of the RecordSets, without the one field that an upgrade from 0.4.0 adds."""
     return {title(one): one["status"] | {"shortValues": None} for one in objects if one["kind"] == "RecordSet"}
@@ -202,7 +213,7 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
     if released.version == "0.3.0":
         expected += count_late_warnings(kube, before, after)
     assert writes(kube) - written == expected, "a claim's status and its annotations are each written once at most"
-    old = without_advice(before)
+    old = hide_strangers_values(without_advice(before))
     new = without_advice(after)
     if released.version == "0.4.0":
         assert without_values(new) == without_values(old)
