@@ -3,8 +3,8 @@
 Each endpoint is routed alone, before the endpoints of a name are merged. A pipeline that an annotation names has
 priority. Otherwise exactly one domain filter must match. A pipeline that selects other Gateways, classes or networks
 does not match, so several pipelines can publish one route, each with its own addresses. Pipelines that all have object
-filters count as separate deployments, and each publishes into its own Zone. Last, a pin to a hosted zone excludes all
-other Zones.
+filters count as separate deployments, and each publishes into its own Zone. So do the pipelines of a public Zone and
+of a private one below it. Last, a pin to a hosted zone excludes all other Zones.
 """
 
 from dataclasses import dataclass, replace
@@ -188,7 +188,8 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
             takers.append(pipeline)
             taken_values.append(set(taken.values))
 
-    if _meet(taken_values) and not _are_separate(takers, name):
+    is_ambiguous = _meet(taken_values) and not _are_separate(takers, name) and not _has_private_winner(takers, name)
+    if is_ambiguous:
         # The records are held, so that a second pipeline does not take down what the first has published.
         return Routing(held=True, findings=(_report_ambiguity(name, takers),))
 
@@ -232,6 +233,16 @@ def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
     """Return True if each pipeline has an object filter, and no two would publish a name into the same Zone."""
     zones = [zone.key for pipeline in pipelines for zone in choose_zones(pipeline, name).chosen]
     return all(pipeline.selection.objects.fields for pipeline in pipelines) and len(zones) == len(set(zones))
+
+
+def _has_private_winner(pipelines: list[Pipeline], name: str) -> bool:
+    """Return True for the pipelines of a public Zone and of a private one below it. `private_domains` then decides."""
+    zones = [zone for pipeline in pipelines for zone in choose_zones(pipeline, name).chosen]
+    if len(zones) != len(pipelines):
+        return False
+    zones.sort(key=lambda zone: len(zone.domain))
+    is_pair = [zone.visibility for zone in zones] == [Visibility.PUBLIC, Visibility.PRIVATE]
+    return is_pair and zones[0].domain != zones[1].domain
 
 
 def _meet(values: list[set[str]]) -> bool:

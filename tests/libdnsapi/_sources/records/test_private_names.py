@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION
+from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -36,11 +36,14 @@ def refs(*names: str) -> Document:
 
 
 def put_pipelines(world: World, form: str, **public: object) -> None:
-    """Put the two Zones, and `one` pipeline for both or `two` that select objects alike."""
+    """Put the two Zones, and `one` pipeline for both or `two` that select objects alike, or two `bare` ones."""
     put_zone(world, PUBLIC)
     put_zone(world, PRIVATE)
     if form == "one":
         world.cluster_provider("main", "", zones=refs(PUBLIC, PRIVATE), **public)
+    elif form == "bare":
+        world.cluster_provider("main", "", zones=refs(PUBLIC), **public)
+        world.cluster_provider("inside", "", zones=refs(PRIVATE))
     else:
         world.cluster_provider("main", PUBLIC, sources=KINDS, **public)
         world.cluster_provider("inside", PRIVATE, sources=KINDS)
@@ -69,6 +72,8 @@ def read_public(world: World) -> list[tuple[str, list[str]]]:
     ("form", "annotations", "zones"),
     [
         ("one", {}, {PRIVATE}),
+        ("bare", {}, {PRIVATE}),
+        ("bare", {"cluster_provider": "main"}, {PUBLIC}),
         ("two", {}, {PRIVATE}),
         ("one", {"cluster_provider": "main"}, {PRIVATE}),
         ("two", {"cluster_provider": "main"}, {PUBLIC}),
@@ -88,6 +93,22 @@ async def test_the_public_zone_gets_the_name_only_if_the_object_asks_for_it(
     assert used(world) == zones
     assert (("Service/web", "PrivateName") in world.events()) is (PUBLIC not in zones)
     assert not warnings(world)
+
+
+async def test_a_name_that_was_public_before_the_second_pipeline_is_marked_and_gets_its_private_record(
+    world: World,
+) -> None:
+    put_zone(world, PUBLIC)
+    world.cluster_provider("main", "", zones=refs(PUBLIC))
+    put_service(world)
+    await world.start()
+    await world.settle(11)
+
+    put_pipelines(world, "bare")
+    await world.settle(11)
+
+    assert used(world) == {PUBLIC, PRIVATE}
+    assert read_public(world) == [(PrivateNameRole.KEPT, [INSIDE])]
 
 
 @pytest.mark.parametrize(

@@ -89,6 +89,7 @@ def test_plan_promises_only_the_private_record(tmp_path: Path, monkeypatch: pyte
             zones = [change["zone"]["name"] for change in json.loads(ended.out)["changes"]]
             assert zones == [f"sub.{DOMAIN}"]
             assert "belongs to the private Zone" in ended.out
+            assert ("the name becomes public" in ended.out) is (rights is not ADMIN)
 
 
 def test_a_new_private_zone_takes_no_public_answer_away() -> None:
