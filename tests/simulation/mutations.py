@@ -30,6 +30,7 @@ PACKAGES = {
     "followers": "core_controller.followers",
     "contract": "libdnsapi.contract",
     "rfc2136": "rfc2136_controller",
+    "api": "libdnsapi.api",
     "dns": "libdnsapi.dns",
     "azure": "azure_controller",
     "cloudflare": "cloudflare_controller",

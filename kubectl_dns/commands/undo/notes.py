@@ -130,8 +130,8 @@ class Step(Enum):
     DELAYED = "The Zone is protected, so a record that you delete and do not replace stays for a while. To end that:"
     STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
     OVERWRITE = (
-        "These records stayed with other content when their RecordSets were deleted. To replace it, add "
-        "`whenDifferent: Overwrite` to the adoption in their manifests. The Zone may have to allow that:"
+        "These records stayed with other content when their RecordSets were deleted. To replace it, apply their "
+        "manifests. The Zone's owner then confirms that with `kubectl dns restore`:"
     )
     PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "These records follow other objects, which would overwrite a manifest:"

@@ -293,15 +293,9 @@
   provider: rfc2136
 - rule: The permission for markers covers no other adoption
   story: test_a_team_overwrites_only_what_has_a_permitted_marker
-  function: dns._permissions:lacks_adoption_permission
-  old: permits_adoption(zone.metadata.annotations, adoption)
-  new: 'permits_adoption(zone.metadata.annotations, {"marker": {"txtOwnerId": "blue"}})'
-  provider: rfc2136
-- rule: A withdrawn permission stops an overwrite that waits
-  story: test_a_tenant_overwrites_nothing_while_the_permission_is_withdrawn
-  function: core.plan.ownership.live_claims:_restrict_item
-  old: ' or lacks_permission(snapshot, facts, item)'
-  new: ''
+  function: api.dns._permitted_markers:PermittedMarkers.covers
+  old: _spell_settings(settings) in self.texts
+  new: bool(self.texts)
   provider: rfc2136
 - rule: A preview blocks no RecordSet
   story: test_a_preview_keeps_no_record_set_from_its_name

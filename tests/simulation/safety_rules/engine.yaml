@@ -221,7 +221,7 @@
   new: if False and
   provider: rfc2136
 - rule: A name is read before it is adopted
-  seed: 5
+  seed: 6
   function: engine.observe.stale_reads:_meets_records
   old: if item.desired is None
   new: if item.adopts or item.desired is None

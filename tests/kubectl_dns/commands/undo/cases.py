@@ -179,7 +179,7 @@ CASES = {
     "a deletion": Case([DELETION], [], {"www": a(1)}),
     "a deletion by object name": Case([DELETION], [], {"www": a(1)}, typed="team-a/www"),
     "a deletion without a clear answer": Case(
-        [write(11, a(1), None, unconfirmed=True)], [], {"www": a(1) | {"adoption": ADOPTION}}
+        [write(11, a(1), None, unconfirmed=True)], [], {"www": a(1) | {"adoption": ADOPTION}}, {Step.CARE}
     ),
     "a deletion with the Zone": Case([DELETION], [], {"www": a(1)}, {Step.NO_ZONE}, WINDOW, None),
     "a deletion in a Zone that has another domain now": Case(
@@ -201,10 +201,10 @@ CASES = {
         {Remark.RENAMED, Step.SUCCESSOR},
         WINDOW,
     ),
-    "a retained record": Case([EDIT], [], {"www": a(2) | {"adoption": ADOPTION}}, {Remark.ADOPTS}),
+    "a retained record": Case([EDIT], [], {"www": a(2) | {"adoption": ADOPTION}}, {Remark.ADOPTS, Step.CARE}),
     "a record that was retained at an unknown time": Case([write(1, None, a(1))], [], {}, {Step.VANISHED}, WINDOW),
     "an edit of a record that was then retained": Case(
-        [EDIT], [], {"www": a(1) | {"adoption": ADOPTION}}, {Step.OVERWRITE}, WINDOW
+        [EDIT], [], {"www": a(1) | {"adoption": ADOPTION}}, {Step.OVERWRITE, Step.CARE}, WINDOW
     ),
     "a change of type": Case(TO_CNAME, [live(CNAME, "alias", "CNAME")], {"www": a(1)}, {Step.DELETE}),
     "a change of type by object name": Case(
@@ -227,7 +227,7 @@ CASES = {
         [*TO_CNAME, write(12, CNAME, None, type="CNAME", recordSet=ref("alias"))], [], {"alias": CNAME}, typed=DELETIONS
     ),
     "a namespace's kept record": Case(
-        [write(1, None, a(1))], [], {"www": a(1) | {"adoption": ADOPTION}}, {Remark.ADOPTS}, DELETIONS
+        [write(1, None, a(1))], [], {"www": a(1) | {"adoption": ADOPTION}}, {Remark.ADOPTS, Step.CARE}, DELETIONS
     ),
     "a namespace's record in an earlier Zone of that name": Case(
         [write(1, None, a(1))],

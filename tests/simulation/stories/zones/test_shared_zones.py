@@ -13,9 +13,9 @@ def test_a_second_cluster_adopts_nothing_without_permission() -> None:
     with Simulation("route53", clusters=2) as s:
         publish(s, "www")
         join(s)
-        s.green.tenants.adopt("team-a", "www", "A")
+        s.green.tenants.adopt("dns", "www", "A")  # a team needs the permission in any zone
         s.time.wait(90)
-        assert status(s.green).startswith("ProviderConflict")
+        assert status(s.green, "dns/www-a").startswith("ProviderConflict")
 
 
 def test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successor_alone() -> None:
