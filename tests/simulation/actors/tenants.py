@@ -50,6 +50,12 @@ class Tenants:
             body = contents.copy_of(found) | ({"setIdentifier": member} if member else {})
             self._create(namespace, name, type_, {**body, "adoption": adoption}, twin)
 
+    def probe(self, namespace: str, name: str, type_: str, adoption: JsonValue) -> None:
+        """Create a RecordSet with this adoption. If the provider has a record, it asks for an equal one."""
+        found = at(self._world.zone.records, contents.key(name, type_))
+        body = contents.copy_of(found) if found else contents.body(type_, 300, contents.values(type_, 1, 1))
+        self._create(namespace, name, type_, {**body, "adoption": adoption}, "")
+
     def take_over(
         self,
         claim: str,

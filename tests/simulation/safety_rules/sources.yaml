@@ -227,7 +227,7 @@
   old: place in self._waiting
   new: 'False'
   provider: sources-private
-  story: test_an_object_that_returns_gets_its_public_record_back_only_in_time
+  story: test_an_object_that_returns_in_time_gets_its_public_record_back
 - rule: An earlier public record of a private name follows its object
   function: source_rules.records.private_names:PrivateName.admits
   old: old.zone_key in public and _must_follow(old, endpoint)

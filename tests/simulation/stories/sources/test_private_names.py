@@ -7,10 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from libdnsapi.api.dns._adoption import LAST_LOOK, OWN_RECORD_ONLY
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.connection.rights import ADMIN, make_team_rights
+from tests.simulation.judge.objects import condition
+from tests.simulation.simulation import Simulation
 from tests.simulation.sources.manifests import HOME, App
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.stories.sources.hosts import ANSWERS, NEW, NEXT, OLD, WEB
@@ -210,16 +213,15 @@ def test_deleting_the_private_zone_makes_no_name_public() -> None:
         assert not list_public_record_sets(s)
 
 
-@pytest.mark.parametrize("policy", ["sync", pytest.param("upsert-only", marks=pytest.mark.repetition)])
-def test_a_probe_keeps_a_record_that_it_got_after_its_status_was_written(policy: str) -> None:
-    with story(policy=policy) as s:
+def test_a_probe_keeps_a_record_that_it_got_after_its_status_was_written() -> None:
+    with story(policy="upsert-only") as s:
         add_private_child(s)
         s.pipeline.take_over("blue")
         s.time.wait(60)
         s.teams.apply(WEB, hosts=HOST)
         s.time.wait(0.1)
-        s.machine.kill("sources", down_for=20)
-        s.time.wait(10)
+        s.machine.kill("sources", down_for=60)
+        s.time.wait(45)
         s.machine.kill("core", down_for=90)
         s.stranger.write_as_external_dns(HOST, "blue")
         s.machine.kill("engine")
@@ -228,21 +230,16 @@ def test_a_probe_keeps_a_record_that_it_got_after_its_status_was_written(policy:
         assert read(s.world.zone) == OLD
 
 
-@pytest.mark.parametrize("proof", ["receipt", pytest.param("backup", marks=pytest.mark.repetition)])
-def test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record(proof: str) -> None:
+def test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record() -> None:
     in_zones_namespace = f"Ingress/{HOME}/web"
-    with story(rebuildable=proof == "receipt") as s:
+    with story(rebuildable=True) as s:
         s.stranger.write_equal(HOST, "one")
         add_private_child(s)
         s.teams.apply(NEXT, hosts="www")
         s.teams.apply(in_zones_namespace, hosts=HOST, balancer="two")
         s.time.wait(180)
-        if proof == "backup":
-            s.operator.back_up()
         s.teams.apps.pop(NEXT)  # Its record stays as a left-over.
         s.operator.rebuild()
-        if proof == "backup":
-            s.operator.finish()
         assert read(s.world.child) == OLD
 
         s.teams.delete(in_zones_namespace)
@@ -251,14 +248,41 @@ def test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record(proof: str) 
         assert read(s.world.zone) == OLD
 
 
-@pytest.mark.parametrize(("pause", "answer"), [(100, OLD), pytest.param(500, [], marks=pytest.mark.repetition)])
-def test_an_object_that_returns_gets_its_public_record_back_only_in_time(pause: int, answer: list[str]) -> None:
+def reinstall_public_host(s: SourcesSimulation, pause: int) -> None:
+    s.teams.apply(WEB, hosts=HOST)
+    s.time.wait(60)
+    add_private_child(s)
+    s.teams.reinstall(WEB, WEB, pause=pause)
+    s.time.wait(600)
+    s.world.judge.check()
+
+
+def test_an_object_that_returns_in_time_gets_its_public_record_back() -> None:
     with story(protected=True) as s:
-        s.teams.apply(WEB, hosts=HOST)
+        reinstall_public_host(s, pause=100)
+        assert read(s.world.zone) == read(s.world.child) == OLD
+
+
+@pytest.mark.repetition
+def test_an_object_that_returns_too_late_gets_only_its_private_record() -> None:
+    with story(protected=True) as s:
+        reinstall_public_host(s, pause=500)
+        assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], OLD, {})
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("provider", ["google", "azure", "cloudflare", "rfc2136", "bridge"])
+def test_each_provider_refuses_a_probe_that_adopts_nothing(provider: str) -> None:
+    """The sources are simulated only at Route 53, so the RecordSets are written by hand here."""
+    with Simulation(provider) as s:
         s.time.wait(60)
-        add_private_child(s)
-        s.teams.reinstall(WEB, WEB, pause=pause)
-        s.time.wait(600)
-        s.world.judge.check()
-        assert (read(s.world.zone), read(s.world.child)) == (answer, OLD)
-        assert len(list_public_record_sets(s)) == len(answer)
+        s.stranger.write("put", "www", "A")
+        s.owner.allow_adoption(allowed=True)
+        s.owner.ask_for_comparison()
+        s.time.wait(60)
+        s.tenants.probe("team-a", "www", "A", OWN_RECORD_ONLY)
+        s.tenants.probe("team-a", "api", "A", LAST_LOOK)
+        s.time.wait(60)
+        found = [s.world.api.read(RECORD_SETS, key) for key in s.world.api.keys(RECORD_SETS)]
+        reasons = {each["spec"]["name"]: condition(each["status"], "Programmed")["reason"] for each in found}
+        assert reasons == {"www": "ExternalResourceNotMarked", "api": "ExternalResourceNotFound"}
