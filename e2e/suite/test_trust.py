@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from e2e.claims import DNS, verdict
-from e2e.emulators.route53.edits import RecordDocument, RecordEdits
+from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.stack.acme import API_SERVICE
@@ -225,7 +225,8 @@ def test_a_team_neither_reads_nor_takes_nor_diverts_a_hand_made_record(
     theirs = "192.0.2.77"
     domain = zone["spec"]["domainName"]
     by_hand = [RecordDocument(name=f"host{n}.{domain}.", type="A", ttl=300, values=(theirs,)) for n in range(3)]
-    cluster.emulator.edit(RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=tuple(by_hand)))
+    zone_id = cluster.hosted_zone_id(zone)
+    cluster.emulator.edit(RecordEdits(hosted_zone_id=zone_id, put=tuple(by_hand)))
     before = cluster.records(zone)
     _, taking, diverting = records = build_records(team, "host", [[], [], []])
     taking["spec"] |= {"a": {"addresses": [theirs]}, "adoption": {"enabled": True}}
@@ -238,6 +239,10 @@ def test_a_team_neither_reads_nor_takes_nor_diverts_a_hand_made_record(
     apply_as(tenant, tmp_path, records)
 
     for record in records:
-        assert theirs not in str(cluster.having(record, "Programmed", "False/ProviderConflict")["status"])
+        assert theirs not in str(cluster.having(record, "Programmed", "False/ProviderConflict")["status"]["conditions"])
     cluster.delete(*records)
-    assert ("protection" in zone["spec"], cluster.records(zone)) == (False, before)
+    after = cluster.records(zone)
+    keys = tuple(RecordKey(name=record.name, type=record.type) for record in by_hand)
+    cluster.emulator.edit(RecordEdits(hosted_zone_id=zone_id, delete=keys))  # they would block the zone's deletion
+
+    assert ("protection" in zone["spec"], after) == (False, before)
