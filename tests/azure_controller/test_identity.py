@@ -226,7 +226,8 @@ async def test_failures_say_what_happened_and_show_no_secret_or_id(
             shown.append(world.unit.status.to_json())
             return f"{world.programmed(item['recordSetName'])}: {world.message(item['recordSetName'])}"
 
-        assert "alias to trafficmanagerprofiles/shop" in await said(a("taken"))
+        assert "already has A (value not shown)" in await said(a("taken"))
+        assert "alias to trafficmanagerprofiles/shop" in world.offered("taken")
         assert "The referenced resource '…' was not found" in await said(
             alias("a", f"{PROVIDERS}/dnszones/{DOMAIN}/A/no")
         )

@@ -78,12 +78,13 @@ async def test_a_zone_that_is_listed_in_unicode_is_adopted_by_its_name_in_punyco
     }
 
 
-async def test_a_name_of_a_worker_is_a_conflict_until_the_worker_is_removed() -> None:
+@pytest.mark.parametrize(("namespace", "told"), [(UNIT.namespace, "Worker"), ("app", "use another name")])
+async def test_a_name_of_a_worker_is_a_conflict_until_the_worker_is_removed(namespace: str, told: str) -> None:
     here = await adopted(WORKER)
-    app = a("app", ttl=None, options={"ttl": "Auto", "proxied": True})
+    app = a("app", ttl=None, options={"ttl": "Auto", "proxied": True}) | {"recordSetNamespace": namespace}
     await here.publish(app, a("www"))
     assert here.world.all_programmed() == {"app": "False ProviderConflict", "www": "True Programmed"}
-    assert "Worker" in here.world.message("app")
+    assert told in here.world.message("app", namespace)
     here.cf.zone.records = {key: one for key, one in here.cf.zone.records.items() if one["type"] == "A"}
     await here.world.pass_time(timedelta(minutes=15))
     here.world.check_programmed(app, a("www"))
