@@ -94,7 +94,8 @@ def judge_published(claim: RecordSet, around: Surroundings, servers: Sequence[st
     namespace = claim.key.namespace
     zone = around.zone(claim.zone_key)
     own_zone = {zone.key: zone} if zone else {}
-    targets = [target for target in claims.list_targets(claim) if around.places(namespace).find_closest(target.name)]
+    all_targets = claims.list_targets(claim, claims.list_values(claim))
+    targets = [target for target in all_targets if around.places(namespace).find_closest(target.name)]
     # Other objects can excuse a problem, but they cause one only through a target. So most records need no view.
     if not targets and not claims.describe_record(claim, {}, own_zone).problem:
         return Outlook()

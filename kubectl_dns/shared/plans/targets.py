@@ -8,7 +8,7 @@ from typing import NamedTuple, TypeAlias
 
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
+from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, values_of
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import ManifestKey
@@ -44,7 +44,8 @@ def add_dangling_notes(draft: PlanDraft) -> None:
 
     notes: dict[ManifestKey, list[str]] = {}
     for _, claim in sorted(remaining.items()):
-        for target in claims.list_targets(claim):
+        values = values_of(claims.spec_document(claim))  # a manifest may have the wrong form
+        for target in claims.list_targets(claim, values):
             for deleted in _list_lost_answers(target, claim.zone_key, gone, staying, draft):
                 notes.setdefault(deleted, []).append(DANGLES.format(claim.key, target.name))
     for change in changes:
