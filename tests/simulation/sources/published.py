@@ -4,6 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 from math import inf
 
+from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from tests.simulation.judge.objects import Document, condition, deletion_delay
 from tests.simulation.sources.manifests import ORPHANED
 from tests.simulation.sources.wishes import Wish
@@ -72,6 +73,11 @@ class Published:
         """Return the shortest deletion delay that its Zone had from this time until a RecordSet was gone."""
         history = [each for each in self._delays[made.domain] if each[0] <= made.gone_at]
         return min(delay for _, delay in history[max(0, sum(time <= since for time, _ in history) - 1) :])
+
+    def ends_with_namespace(self, made: Made) -> bool:
+        """Return True if the end of its namespace removes a RecordSet. One that made way may have waited until then."""
+        made_way = YIELDS_TO_ANNOTATION in made.document["metadata"]["annotations"] and not made.by_hand
+        return made.with_namespace or (made_way and made.namespace in self.terminating)
 
     def has(self, wish: Wish) -> bool:
         return any(each.deleted_at == inf and each.comes_from(wish.source) for each in self.at(wish.host))

@@ -139,6 +139,7 @@ def test_a_record_that_made_way_for_a_blocked_successor_outlives_its_namespace()
         after(s, 60)
         s.teams.delete_namespace("team-a")
         assert after(s, 120) == (ANSWERS["one"], [])
+        s.world.judge.check_end()
 
 
 def test_a_name_that_gets_an_undelegated_zone_answers_all_the_time() -> None:
