@@ -38,14 +38,4 @@ RELEASED_DELEGATION = Cause(
     "It ends",
     (r"parent\.delegate", r'backups\.recover\("velero', r"(blue|green)\.delete\("),
 )
-FORGOTTEN_PUBLIC_RECORD = Cause(
-    "The sources restart while the public record of a private name waits for its deletion",
-    "A wanted name keeps working",
-    (r"protected=True", r"create_private_child", r'"sources"|platform\.forbid'),
-)
-RETYPED_PUBLIC_RECORD = Cause(
-    "The object of a private name returns with another type than its public record",
-    "A wanted name keeps working",
-    (r"protected=True", r"create_private_child", r'"host"'),
-)
-CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION, FORGOTTEN_PUBLIC_RECORD, RETYPED_PUBLIC_RECORD)
+CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION)

@@ -2,30 +2,13 @@
 
 import pytest
 
-from tests.simulation.causes import (
-    CAUSES,
-    FORGOTTEN_PUBLIC_RECORD,
-    LOST_DELEGATION,
-    RELEASED_DELEGATION,
-    RETYPED_PUBLIC_RECORD,
-    UNREADABLE_KEYS,
-    Cause,
-)
+from tests.simulation.causes import CAUSES, LOST_DELEGATION, RELEASED_DELEGATION, UNREADABLE_KEYS, Cause
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
 from tests.simulation.search import Failure
 from tests.simulation.story import Story, step
 
-_PUBLIC_RECORD_WAITS = [
-    step("teams.apply", "Ingress/team-a/web", hosts="db.sub"),
-    step("time.wait", 60),
-    step("stranger.create_private_child"),
-    step("pipeline.add_zones"),
-    step("time.wait", 60),
-    step("teams.delete", "Ingress/team-a/web"),
-    step("time.wait", 60),
-]
 STORIES = {
     LOST_DELEGATION: Story(
         "route53",
@@ -66,25 +49,6 @@ STORIES = {
             step("blue.delete"),
             step("backups.recover", "velero"),
             step("rest"),
-        ],
-    ),
-    FORGOTTEN_PUBLIC_RECORD: Story(
-        "route53",
-        {"pipeline": "cluster", "protected": True},
-        [
-            *_PUBLIC_RECORD_WAITS,
-            step("machine.kill", "sources"),
-            step("teams.apply", "Ingress/team-a/web", hosts="db.sub"),
-            step("time.wait", 400),
-        ],
-    ),
-    RETYPED_PUBLIC_RECORD: Story(
-        "route53",
-        {"pipeline": "cluster", "protected": True},
-        [
-            *_PUBLIC_RECORD_WAITS,
-            step("teams.apply", "Ingress/team-a/web", hosts="db.sub", balancer="host"),
-            step("time.wait", 400),
         ],
     ),
 }

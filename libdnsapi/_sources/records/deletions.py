@@ -11,6 +11,7 @@ from libdnsapi._sources.records.keepers import Keepers, is_pinned
 from libdnsapi._sources.records.object_names import is_as_made
 from libdnsapi._sources.records.partial_reads import find_replaceable
 from libdnsapi._sources.records.plan import Create, Delete, HostPlan, HostSnapshot, Orphan
+from libdnsapi._sources.records.private_names import is_kept_public
 from libdnsapi._sources.records.probes import is_searching, may_own_record, plan_last_look
 from libdnsapi._sources.records.published import contributors_of, pipeline_key, set_key
 from libdnsapi._sources.records.replacements import find_objects_without_replacement
@@ -114,6 +115,7 @@ def _decide_unwanted(
         snapshot.host.hostname,
         why_gone(record_set, wanted),
         identifier=set_key(record_set).identifier,
+        is_kept_public=is_kept_public(record_set),
     )
 
 

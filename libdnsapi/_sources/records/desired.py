@@ -45,16 +45,17 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
     *,
     complete: bool = True,
     deleted: Sequence[RecordSet] = (),
+    may_wait_in: frozenset[ObjectKey] = frozenset(),
 ) -> Desired:
     """Route the endpoints of a name, merge them per pipeline and Zone, and return the RecordSets.
 
     `existing` are the RecordSets of the name that we made, `naming` the hash of the settings that decide about names.
     `waited` are the waits that are over. `complete` says that all objects are evaluated. `deleted` are former
-    RecordSets whose records still answer.
+    RecordSets whose records still answer, and `may_wait_in` the Zones that may have more such records.
     """
     result = Desired()
     deleted_members = [old for old in deleted if old.spec.set_identifier]
-    private = PrivateName(host, table, existing, deleted)
+    private = PrivateName(host, table, existing, deleted, may_wait_in)
     for placement, requests in _group_by_placement(result, endpoints, table, existing, waited, private=private):
         pipeline = placement.pipeline
         zone = placement.zone

@@ -46,6 +46,7 @@ def plan_host(snapshot: HostSnapshot) -> HostPlan:
         snapshot.waited,
         complete=snapshot.complete,
         deleted=snapshot.deleted,
+        may_wait_in=snapshot.may_wait_in,
     )
 
     # A preview shows the state after the switch, so its RecordSets and all findings come from all pipelines together.

@@ -6,6 +6,7 @@ Only the provider knows whether ExternalDNS, or this cluster before a rebuild, h
 Zone then gets a *probe*: a RecordSet that can take a record over, but cannot create one. A probe that becomes live
 turns into an ordinary RecordSet. If it finds nothing, the private RecordSet remembers that, and the probe is deleted.
 A probe also takes back a record that waits for its deletion in a protected Zone, when its object returns.
+It cannot replace that record with one of another type: that would be a new public record.
 """
 
 from collections.abc import Iterator, Sequence
@@ -42,11 +43,17 @@ class PrivateName:
     """Decides for one name. Call `admits` for all its placements, then `list_probes`, and last `mark`."""
 
     def __init__(
-        self, host: HostKey, table: PipelineTable, existing: Sequence[RecordSet], deleted: Sequence[RecordSet]
+        self,
+        host: HostKey,
+        table: PipelineTable,
+        existing: Sequence[RecordSet],
+        deleted: Sequence[RecordSet],
+        may_wait_in: frozenset[ObjectKey],
     ) -> None:
         """Find the private domains around the name. Most names have none. The records of `deleted` still answer."""
         self._existing = existing
         self._waiting = {_place_of(old) for old in deleted if is_kept_public(old)}
+        self._may_wait_in = may_wait_in
         self._domains = [
             *list_private_domains(host.hostname, table.candidates(host.namespace)),
             *_list_former_domains(host.hostname, table, existing),
@@ -82,7 +89,10 @@ class PrivateName:
             place = placement.zone.key, interchangeable(endpoint.type)
             if place in self._requested or place in self._kept:
                 continue  # That RecordSet creates its record, so it must not get the private values.
-            is_unknown = winner.is_certain and _may_have_earlier_record(placement) and not self._is_checked()
+            # Only a private RecordSet can remember that a person has withdrawn the waiting record.
+            may_wait = placement.zone.key in self._may_wait_in and winner.zone is not None
+            may_have_record = may_wait or _may_have_earlier_record(placement)
+            is_unknown = winner.is_certain and may_have_record and not self._is_checked()
             if is_unknown or place in self._waiting:
                 self._probed.add(place)
                 probes.append((endpoint, placement))
@@ -136,6 +146,11 @@ class PrivateName:
 def is_kept_public(record_set: RecordSet) -> bool:
     """Return True for a public RecordSet of a private name that exists only because its record was published before."""
     return _role_of(record_set) is PrivateNameRole.KEPT
+
+
+def is_unchecked_private(record_set: RecordSet) -> bool:
+    """Return True for a private RecordSet whose name is not known to have, or to lack, a public record."""
+    return _role_of(record_set) is PrivateNameRole.PRIVATE
 
 
 def _list_former_domains(name: str, table: PipelineTable, existing: Sequence[RecordSet]) -> Iterator[PrivateDomain]:

@@ -228,6 +228,12 @@
   new: 'False'
   provider: sources-private
   story: test_an_object_that_returns_in_time_gets_its_public_record_back
+- rule: A probe takes back a public record that has waited since before a restart
+  function: source_rules.records.private_names:PrivateName.list_probes
+  old: placement.zone.key in self._may_wait_in
+  new: 'False'
+  provider: sources-private
+  story: test_an_object_gets_its_public_record_back_although_the_sources_have_restarted
 - rule: An earlier public record of a private name follows its object
   function: source_rules.records.private_names:PrivateName.admits
   old: old.zone_key in public and _must_follow(old, endpoint)

@@ -61,6 +61,10 @@ class Loss:
         is_stranger = any(each.namespace != self.owner.namespace for each in wishes)
         if self.is_private and (self.owner.by_hand or is_stranger):
             return False  # A person has withdrawn it, or another team's internal address would become public.
+        key = self.owner.key
+        is_same_record = any(each.member == key.member and key.type in dict(each.records) for each in wishes)
+        if self.is_private and not is_same_record:
+            return False  # Another type or member is a new public record, which a private name does not get.
         is_covered = len({each.namespace for each in wishes}) == 1 and moment.policies(
             wishes[0].namespace, wishes[0].host
         )

@@ -248,10 +248,14 @@ def test_a_rebuilt_cluster_does_not_adopt_an_equal_hand_made_record() -> None:
         assert read(s.world.zone) == OLD
 
 
-def reinstall_public_host(s: SourcesSimulation, pause: int) -> None:
+def publish_before_the_private_zone(s: SourcesSimulation) -> None:
     s.teams.apply(WEB, hosts=HOST)
     s.time.wait(60)
     add_private_child(s)
+
+
+def reinstall_public_host(s: SourcesSimulation, pause: int) -> None:
+    publish_before_the_private_zone(s)
     s.teams.reinstall(WEB, WEB, pause=pause)
     s.time.wait(600)
     s.world.judge.check()
@@ -268,6 +272,81 @@ def test_an_object_that_returns_too_late_gets_only_its_private_record() -> None:
     with story(protected=True) as s:
         reinstall_public_host(s, pause=500)
         assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], OLD, {})
+
+
+def test_an_object_gets_its_public_record_back_although_the_sources_have_restarted() -> None:
+    with story(protected=True) as s:
+        publish_before_the_private_zone(s)
+        s.teams.delete(WEB)
+        s.time.wait(60)
+        s.machine.kill("sources")
+        s.teams.apply(WEB, hosts=f"{HOST} {FRESH}", balancer="two")
+        s.time.wait(400)
+        s.world.judge.check()
+        assert read(s.world.zone) == read(s.world.child) == read(s.world.child, FRESH) == NEW
+        assert [*list_public_record_sets(s).values()] == [HOST]
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("skip", [0, 1])
+def test_an_object_gets_its_public_record_back_although_the_sources_died_while_they_deleted(skip: int) -> None:
+    with story(protected=True) as s:
+        publish_before_the_private_zone(s)
+        s.teams.delete(WEB)
+        s.machine.kill_at("sources", after=True, skip=skip, down_for=30)
+        s.time.wait(15)
+        s.teams.apply(WEB, hosts=HOST)
+        s.time.wait(400)
+        assert read(s.world.zone) == read(s.world.child) == OLD
+
+
+def withdraw_and_restart(s: SourcesSimulation) -> None:
+    (key,) = list_public_record_sets(s)
+    s.world.judge.published.note_by_hand(s.world.api.read(RECORD_SETS, key))
+    s.world.delete(RECORD_SETS, key)
+    s.time.wait(10)
+    s.machine.kill("sources")
+    s.time.wait(400)
+
+
+def test_a_restart_does_not_take_back_a_public_record_that_a_person_has_withdrawn() -> None:
+    with story(protected=True) as s:
+        publish_before_the_private_zone(s)
+        withdraw_and_restart(s)
+        assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], OLD, {})
+
+
+@pytest.mark.repetition
+def test_a_withdrawal_also_lasts_if_the_name_has_no_private_record_set() -> None:
+    with story(protected=True) as s:
+        publish_before_the_private_zone(s)
+        s.teams.apply(NEXT, hosts=FRESH)
+        s.time.wait(60)
+        s.pipeline.delete_child_zone()
+        s.time.wait(10)
+        for made in s.world.judge.published.at(f"{HOST}.{DOMAIN}"):
+            if made.domain != DOMAIN:
+                made.by_hand = True
+                s.world.delete(RECORD_SETS, ObjectKey(made.namespace, made.document["metadata"]["name"]))
+        s.time.wait(60)
+        withdraw_and_restart(s)
+        assert (read(s.world.zone), list_public_record_sets(s)) == ([], {})
+
+
+@pytest.mark.parametrize("restarts", [False, pytest.param(True, marks=pytest.mark.repetition)])
+def test_an_object_that_returns_with_another_type_gets_only_its_private_record(restarts: bool) -> None:
+    with story(protected=True) as s:
+        publish_before_the_private_zone(s)
+        s.teams.delete(WEB)
+        s.time.wait(60)
+        if restarts:
+            s.machine.kill("sources")
+        s.teams.apply(WEB, hosts=HOST, balancer="host")
+        s.time.wait(120)
+        assert read(s.world.zone) == OLD
+
+        s.time.wait(280)
+        assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], ANSWERS["host"], {})
 
 
 @pytest.mark.repetition
