@@ -5,12 +5,16 @@ import pytest
 
 from e2e.claims import DNS
 from e2e.kube import Document, KubeError
+from e2e.pages import commands
 from e2e.polling import eventually
 from e2e.repetitions import repeated
+from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.users import dns
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
+
+RETAIN_PAGE = ROOT / "docs" / "how-to" / "retain.md"
 
 
 def _published(cluster: Cluster, team: str, domain: str, **spec: Document) -> tuple[Document, Document]:
@@ -139,7 +143,9 @@ def test_an_adopted_record_outlasts_the_namespace_of_its_zone_class_and_identity
     [held] = cluster.wait([zone], lambda one: "heldDeletions" in one["status"], "the hold", WITHIN)
     assert held["status"]["heldDeletions"]["withNamespace"]
     token = ["--held", held["status"]["heldDeletions"]["token"]] if way_out == "confirm" else []
-    ended = dns(way_out, f"{team}/zone", "--yes", *token)
+    [command] = [line for line in commands(RETAIN_PAGE, "If the Zone's namespace is deleted") if way_out in line]
+    typed = command.replace("dns-platform/example.com", f"{team}/zone").partition(" > ")[0]
+    ended = dns(*typed.removeprefix("kubectl dns ").split(), "--yes", *token)
 
     assert ended.returncode == 0, ended.stderr
     eventually(lambda: cluster.is_gone(manifests.namespace(team)), within=WITHIN, what="the end of the namespace")

@@ -37,8 +37,10 @@ ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "many-teams.md", "Keep teams from hurting each other"))
 ON_THE_STACK |= frozenset(pasted(HOW_TO / "replace-a-cluster.md"))
 ON_THE_STACK |= frozenset(commands(HOW_TO / "retain.md", "Delete a Zone and keep all its records"))
+ON_THE_STACK |= frozenset(commands(HOW_TO / "retain.md", "If the Zone's namespace is deleted"))
+ON_THE_STACK |= frozenset(commands(HOW_TO / "rollback.md", "To 0.8.0"))
 ON_THE_STACK |= frozenset(pasted(HOW_TO / "team-recipes.md"))
-"""The end-to-end suite and the tests of the tutorial, of many teams, their recipes and of two clusters type these."""
+"""The end-to-end suite types these, or the tests of the tutorial, many teams, two clusters or the rollback."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
 """These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)
