@@ -102,12 +102,14 @@ def test_the_other_family_stays_while_ours_is_in_conflict() -> None:
 
 def test_another_type_that_a_record_set_wants_stays() -> None:
     with contested("AAAA", "A") as s:
+        theirs = answers(s, "www", "AAAA")
         s.owner.list_takeovers(other_types=True)
         s.tenants.create("team-a", "www", "AAAA")
         s.time.wait(60)
         s.owner.confirm_takeovers()
         s.time.wait(60)
-        assert list_types(s) == "A AAAA"
+        # The A still waits, because it would take that record's clients.
+        assert (list_types(s), answers(s, "www", "AAAA")) == ("AAAA", theirs)
 
 
 def test_a_text_keeps_a_cname_out() -> None:

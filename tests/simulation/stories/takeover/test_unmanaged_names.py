@@ -106,11 +106,17 @@ def test_a_record_that_was_deleted_since_the_last_comparison_keeps_nobody_waitin
         assert list_types(s) == "AAAA"
 
 
-@pytest.mark.parametrize(("namespace", "protected"), [("dns", True), ("team-a", False)])
-def test_the_owner_and_an_open_zone_do_not_wait(namespace: str, protected: bool) -> None:
+@pytest.mark.parametrize("protected", [True, False])
+def test_the_owner_does_not_wait(protected: bool) -> None:
     with in_use("A", protected=protected) as s:
-        want(s, "AAAA", namespace)
-        assert (list_types(s), read_warnings(s, f"{namespace}/www-aaaa")) == ("A AAAA", "")
+        want(s, "AAAA", "dns")
+        assert (list_types(s), read_warnings(s, "dns/www-aaaa")) == ("A AAAA", "")
+
+
+def test_a_team_waits_in_a_zone_without_protection_too() -> None:
+    with in_use("A", protected=False) as s:
+        want(s, "AAAA", "team-a")
+        assert (list_types(s), status(s, SIX).partition(":")[0]) == ("A", "ProviderConflict")
 
 
 def test_a_marker_of_another_owner_frees_no_other_family() -> None:
