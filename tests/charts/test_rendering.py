@@ -93,6 +93,7 @@ def test_settings_become_flags(render: Render) -> None:
         "--health-host=::",
         "--health-port=8080",
         "--lease-namespace=dns-system",
+        "--runtime-identity-namespaces=dns-system,dns-platform",
         "--allowed-role-arns=arn:aws:iam::123456789012:role/dns-*",
         "--controller-name=example.org/second",
         "--debug-page",

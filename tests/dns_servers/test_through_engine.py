@@ -155,6 +155,7 @@ async def test_a_name_can_be_used_again_while_reads_still_show_the_deleted_recor
 async def test_our_own_write_hides_no_deletion_by_a_stranger(server: NameServer) -> None:
     world = await settled(server, a("hidden"))
     other = await zone_on(server)
+    await other.annotate(allow_adoption="true")
     await other.set_items(a("hidden") | {"adoption": {"enabled": True}})
     await other.run()
     await other.set_items(leaving(a("hidden") | {"adoption": {"enabled": True}}))
