@@ -38,7 +38,7 @@ RECORD_SET = {
     *DELETIONS,
 }
 """Without one of these words, the RecordSet is live and has core's finalizer."""
-ZONE_WORDS = {"protected", "keep-records", "later"}
+ZONE_WORDS = {"protected", "keep-records", "later", "zone-ends"}
 RESULTS = {"unseen", "saved-result", "completed", "conflict"}
 """Without one of these words, the provider has the record and has seen the item."""
 OTHERS = {"successor", "invalid-successor", "other-team"}
@@ -101,6 +101,8 @@ def _zone(words: frozenset[str]) -> Zone:
     kept = "uid,2100-01-01T00:00:00Z" if "keep-records" in words else ""
     annotations = {"dns.appthrust.io/allow-retain": "true", "dns.appthrust.io/keep-records": kept}
     document["metadata"]["annotations"] = annotations
+    if "zone-ends" in words:
+        document["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     return Zone.model_validate(document)
 
 

@@ -68,7 +68,7 @@ WAYS = {
     ("Reserved", "Restored"): "live, deleted protected keep-records, restore, live",
     ("Reserved", "Delayed"): "live, deleted protected keep-records, missing protected successor",
     ("Reserved", "Deleting"): "live, deleted protected keep-records, recreated, misspelt, deleted",
-    ("Delayed", None): "live, deleted protected, missing keep-records",
+    ("Delayed", None): "live, deleted protected, missing keep-records zone-ends",
     ("Delayed", "Active"): "live, deleted protected, live",
     ("Delayed", "Suspended"): "live, deleted protected, misspelt",
     ("Delayed", "Restored"): "live, restore, deleted protected, misspelt",

@@ -50,6 +50,7 @@ CASES = [
 
 async def take_over(wanted: JsonObject, *there: RecordSet) -> World:
     world = await zone_with(*there)
+    await world.annotate(allow_adoption="true")
     world.route53.batches.clear()
     await world.set_items(wanted)
     await world.run()
@@ -80,7 +81,6 @@ async def test_the_ipv6_alias_beside_an_ipv4_one_is_not_taken_over_unless_it_is_
     """ExternalDNS makes both for every load balancer; here the second one is made where the target has IPv6."""
     both = (alias("app", "A"), alias("app", "AAAA"))
     world = await take_over(aliased("app"), *both)
-    await world.annotate(allow_adoption="true")
     await world.set_items(aliased("app"), aliased("app", "AAAA"))
     await world.run()
 
