@@ -132,7 +132,7 @@
   new: bool(uids)
   provider: route53
 - rule: A Zone gets a finalizer
-  seed: 48
+  seed: 39
   function: core.plan.passes:_zone_actions
   old: 'if ZONE_FINALIZER not in zone.metadata.finalizers:'
   new: 'if False:'
@@ -146,7 +146,7 @@
 
 # Admission by core
 - rule: The Zone's policy is checked
-  seed: 17
+  seed: 27
   function: core.plan.acceptance.record_sets:_zone_allows
   old: 'if zone is None:'
   new: 'if True:'

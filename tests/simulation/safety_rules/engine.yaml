@@ -39,6 +39,7 @@
   new: 'if False:'
   provider: rules
 - rule: An update requires the values that were read
+  seed: 1
   function: rfc2136.updates:_require
   old: update.present(name, *_content(standing))
   new: update.present(name, standing.key.type)
@@ -113,7 +114,7 @@
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
-  seed: 39
+  seed: 26
   function: engine.observe.polling:_count_lost_answers
   old: else snapshot.settings.unconfirmed_wait
   new: else timedelta()
@@ -144,7 +145,7 @@
   new: return False and
   provider: route53
 - rule: A mark stops counting with a deletion
-  seed: 33
+  seed: 37
   function: engine.plan.evidence.ownership:is_marked
   old: ' and not state.evidence.has_deletion'
   new: ''
@@ -238,7 +239,7 @@
   new: ''
   provider: cloudflare
 - rule: One empty list does not complete a deletion
-  seed: 5
+  seed: 24
   function: engine.plan.evidence.record:RecordState.absence_is_doubtful.fget
   old: return may_exist and
   new: return False and
