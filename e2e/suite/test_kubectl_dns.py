@@ -132,7 +132,8 @@ def test_a_zone_moves_out_and_in_again_and_a_record_to_its_owner_without_a_chang
     cluster.programmed(*records)
     last = max(batch.sequence for batch in cluster.emulator.log())
     exported = dns("export", key, "--output=bind")
-    allow = {"metadata": {"annotations": {"dns.appthrust.io/allow-retain": "true"}}}
+    permissions = {"dns.appthrust.io/allow-retain": "true", "dns.appthrust.io/allow-adoption": "true"}
+    allow = {"metadata": {"annotations": permissions}}
     cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
     retain = {"metadata": {"annotations": {"dns.appthrust.io/deletion-policy": "Retain"}}}
     for one in records:
