@@ -344,7 +344,7 @@ OF_THE_CLUSTER = {
     ),
     "no pod is ready": Story(
         "PodsWithoutAddress",
-        [endpoint_slice(is_ready=False), HEADLESS],
+        [pod(), endpoint_slice(is_ready=False), HEADLESS],
         "check their readiness",
         [endpoint_slice(is_ready=True)],
         "service",
