@@ -3,9 +3,10 @@
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.objects import claims, sharing, zone_facts
+from kubectl_dns.objects import claims, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.contents import content_of
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.plans import differences, holds
@@ -44,7 +45,7 @@ def add_protection_notes(draft: PlanDraft) -> None:
             draft.zone_notes.append(UNSEEN.format(zone=key))
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class _ZoneNotes:
     """Adds notes on one Zone's waiting, kept and adopted records to the planned changes."""
 
@@ -113,8 +114,19 @@ class _ZoneNotes:
         return [old for old in own if pairs.exclude(self.zone.key, make_keyed_spec(old), make_keyed_spec(new))]
 
     def _note_adoption(self, key: ManifestKey, claim: RecordSet) -> None:
-        if claim.spec.adoption and sharing.needs_permission(self.zone, key.namespace, claim.spec.adoption):
+        if not claim.spec.adoption or not sharing.needs_permission(self.zone, key.namespace, claim.spec.adoption):
+            return
+        # A record that `keep` has reserved for this namespace needs no adoption.
+        if not self._select_replaced(claim, self.reserved.get(claim.spec.name, ())):
             self.draft.warn(key, NEEDS_PERMISSION)
+
+    @cached_property
+    def reserved(self) -> Mapping[str, Sequence[RecordSet]]:
+        """The records that `keep` has reserved, by name."""
+        by_name = defaultdict[str, list[RecordSet]](list)
+        for kept in unclaimed.reserved(self.draft.context.ledger(self.zone.key)):
+            by_name[kept.spec.name].append(kept)
+        return by_name
 
     def _describe_delay(self, old: RecordSet) -> str:
         if old.due_at:
