@@ -51,4 +51,4 @@ def matches_anywhere(pattern: str, text: str) -> bool:
 
 @lru_cache(maxsize=CACHED_PATTERNS)
 def _compiled(pattern: str) -> "re2._Regexp[str]":
-    return compile_pattern(pattern, MAX_MEMORY)
+    return compile_pattern(pattern, MAX_MEMORY, captures=False)
