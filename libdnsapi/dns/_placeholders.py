@@ -102,14 +102,35 @@ def parse_pattern(pattern: str) -> ParsedPattern:
 
 
 def fill_entry(entry: AllowedRecords, find_value: Callable[[str | None], str | None]) -> AllowedRecords:
-    """Insert values, each as a group. `find_value` gets a label's key, or None for the namespace's name."""
-    pattern = entry.name.pattern
-    for placeholder in reversed(parse_pattern(pattern).placeholders):
-        if value := find_value(placeholder[1]):
-            pattern = f"{pattern[: placeholder.start()]}(?:{value}){pattern[placeholder.end() :]}"
+    """Return an entry with values for the placeholders of its pattern."""
+    pattern = fill_pattern(entry.name.pattern, find_value)
     if pattern == entry.name.pattern:
         return entry
     return entry.model_copy(update={"name": entry.name.model_copy(update={"pattern": pattern})})
+
+
+def fill_pattern(pattern: str, find_value: Callable[[str | None], str | None]) -> str:
+    """Insert values, each as a group. `find_value` gets a label's key, or None for the namespace's name."""
+    for placeholder in reversed(parse_pattern(pattern).placeholders):
+        if value := find_value(placeholder[1]):
+            pattern = f"{pattern[: placeholder.start()]}(?:{value}){pattern[placeholder.end() :]}"
+    return pattern
+
+
+@lru_cache(maxsize=CACHED_PATTERNS)
+def split_choices(pattern: str) -> tuple[str, ...]:
+    """Return the outermost choices of a pattern: `www` and `(a|b)[.]ns` for `www|(a|b)[.]ns`."""
+    choices = [""]
+    depth = 0
+    for token in _TOKEN.finditer(pattern):
+        sign = _read_sign(token)
+        if sign == "|" and depth == 0:
+            choices.append("")
+            continue
+        if sign in ("(", ")"):
+            depth += 1 if sign == "(" else -1
+        choices[-1] += token[0]
+    return tuple(choices)
 
 
 def find_parent_pattern(placeholder: re.Match[str]) -> str:

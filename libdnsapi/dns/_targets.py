@@ -60,15 +60,21 @@ class Target(NamedTuple):
 
 
 def targets_of(owner: str, type_: str, values: Iterable[str], aliases: Iterable[str] = ()) -> tuple[Target, ...]:
-    """Return the targets of a record set. A CNAME leads to a host, unless its name has an underscore (RFC 8552)."""
-    if is_acme_challenge(owner, "TXT"):  # The target of a delegated challenge is empty between renewals.
+    """Return the targets of an alias, CNAME, MX or SRV that must always have an answer."""
+    # The target of a delegated challenge is empty between renewals.
+    if type_ == "NS" or is_acme_challenge(owner, "TXT"):
         return ()
+    targets = list_all_targets(owner, type_, values, aliases)
+    return tuple(target for target in targets if not is_acme_challenge(target.name, "TXT"))
+
+
+def list_all_targets(owner: str, type_: str, values: Iterable[str], aliases: Iterable[str] = ()) -> tuple[Target, ...]:
+    """Return every name that a record set points to. A CNAME leads to a host, unless its name has an underscore."""
     found = [Target(normalized(name), frozenset({type_})) for name in aliases]
-    if not found and type_ in {"CNAME", "MX", "SRV"}:
+    if not found and type_ in {"CNAME", "MX", "SRV", "NS"}:
         types = _list_needed_types(owner, type_)
         found = [Target(normalized(last), types) for value in values for last in value.split()[-1:]]
-    hosts = [target for target in found if target.name and not is_acme_challenge(target.name, "TXT")]
-    return tuple(dict.fromkeys(hosts))
+    return tuple(dict.fromkeys(target for target in found if target.name))
 
 
 def _list_needed_types(owner: str, type_: str) -> frozenset[str]:

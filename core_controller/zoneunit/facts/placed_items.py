@@ -6,18 +6,11 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import UNPUBLISHABLE_REASONS, Reason
+from libdnsapi.dns._waiting_teams import yields_to_zone_owner
 from libdnsapi.ledger.edits import LedgerRef
 
-_NOT_PUBLISHED = frozenset(
-    {
-        Reason.PASSIVE,
-        Reason.PROVIDER_CONFLICT,
-        Reason.PROVIDER_INVALID_REQUEST,
-        Reason.EXTERNAL_RESOURCE_MISMATCH,
-        Reason.EXTERNAL_RESOURCE_NOT_FOUND,
-    }
-)
+_NOT_PUBLISHED = UNPUBLISHABLE_REASONS | {Reason.PASSIVE}
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +97,12 @@ class PlacedItem:
     def is_clean(self) -> bool:
         """Whether the provider has deleted the record set, so that the item can be removed."""
         return not self.foreign and self.status is not None and bool(self.status.deletion_completed)
+
+    def yields_to(self, zone_namespace: str) -> bool:
+        """Return whether this is a team's item that does not hold its name against the Zone's own namespace."""
+        return (
+            self.item is not None and not self.foreign and yields_to_zone_owner(self.item, self.status, zone_namespace)
+        )
 
 
 def is_item_of(item: RecordSetItem, claim: RecordSet) -> bool:

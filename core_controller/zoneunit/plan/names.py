@@ -34,6 +34,7 @@ from core_controller.zoneunit.plan.ownership.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership.quotas import store_totals
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.ownership.waiting_line import tell_who_is_next
+from core_controller.zoneunit.plan.ownership.waiting_teams import evict_waiting_teams, offer_names_of_waiting_teams
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
@@ -125,12 +126,14 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     decide_kept_records,
     reserve_delayed_items,
     offer_due_records,
+    offer_names_of_waiting_teams,
     # What happens to each RecordSet?
     _decide_claims_without_item,
     tell_who_is_next,
     hand_over_pipeline_records,
     _decide_claims_with_item,
     annotate_displaced_copies,
+    evict_waiting_teams,
     # What happens to the records that wait?
     decide_delayed_items,
     # Which records do the guard and the quotas count from now on?

@@ -108,7 +108,8 @@ def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
 def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem]:
     """Return the items that lose their name to another item; this happens after a ledger was restored or edited.
 
-    The published record set has priority, then the older claim. An item without its claim keeps its name.
+    The published record set has priority, then one that does not wait for the Zone's owner, then the older claim. An
+    item without its claim keeps its name.
     """
     claims = {facts.claim.key: facts for facts in group.claims if not facts.claim.metadata.deleting}
     owners = []
@@ -123,7 +124,12 @@ def displaced_items(snapshot: UnitSnapshot, group: NameGroup) -> list[PlacedItem
     if len(owners) < 2:  # noqa: PLR2004 — nobody to lose the name to
         return []
 
-    owners.sort(key=lambda owner: (owner.place is None or not owner.place.is_marked, age(claims[owner.key])))
+    def rank(owner: ItemOwner) -> tuple[object, ...]:
+        is_marked = owner.place is not None and owner.place.is_marked
+        only_waits = owner.place is not None and owner.place.yields_to(snapshot.key.namespace)
+        return not is_marked, only_waits, age(claims[owner.key])
+
+    owners.sort(key=rank)
     rules = _rules(snapshot)
     # Without the Provider's rules any pair may be allowed, so each item is then spared like a published one.
     lost = displaced(owners, rules, lambda owner: not rules.are_known or _is_published(owner.place))

@@ -8,6 +8,7 @@ from libdnsapi.engine._zone.model.actions import Plan, ReadAgain, StatusPlan, Zo
 from libdnsapi.engine._zone.model.hosts import HostIndex, Parents
 from libdnsapi.engine._zone.model.items import Item, ItemFacts
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex
+from libdnsapi.engine._zone.model.name_index import NameIndex
 from libdnsapi.engine._zone.model.observation import (
     Observation,
     ObservedActiveRecord,
@@ -85,6 +86,7 @@ def blank_observation(**fields: object) -> Observation:
         edited_from={},
         markers=None,
         marker_index=MarkerIndex(),
+        name_index=NameIndex(),
         suspects_first=False,
         copies_asked_at={},
         members_edited_at={},

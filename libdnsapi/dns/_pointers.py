@@ -1,0 +1,46 @@
+"""Which names of a zone point to which of its other names. All names are full and canonical. Pure."""
+
+from collections.abc import Iterable, Iterator
+
+from libdnsapi.api._domains import is_subdomain
+from libdnsapi.dns._targets import Target
+from libdnsapi.dns.name_order import NameOrder
+
+
+class Pointers:
+    """An origin is a name with a CNAME, MX, SRV, NS or alias. A search does not grow with the rest of the zone."""
+
+    def __init__(self, domain: str) -> None:
+        """Start with a zone in which nothing points anywhere."""
+        self._domain = domain
+        self._targets_by_origin: dict[str, set[str]] = {}
+        self._origins_by_target: dict[str, set[str]] = {}
+        self._targets = NameOrder()
+
+    def put(self, origin: str, targets: Iterable[Target]) -> None:
+        """Replace the targets of all record sets at a name. Those outside the zone are left out."""
+        old = self._targets_by_origin.pop(origin, set())
+        new = {target.name for target in targets if is_subdomain(target.name, self._domain)}
+        if new:
+            self._targets_by_origin[origin] = new
+
+        for name in old - new:
+            self._origins_by_target[name].remove(origin)
+            if not self._origins_by_target[name]:
+                del self._origins_by_target[name]
+                self._targets.remove(name)
+        for name in new - old:
+            if name not in self._origins_by_target:
+                self._origins_by_target[name] = set()
+                self._targets.add(name)
+            self._origins_by_target[name].add(origin)
+
+    def list_targets(self, top: str) -> Iterator[str]:
+        """Yield the names at or below `top` that something points to, in DNS order."""
+        if top in self._origins_by_target:
+            yield top
+        yield from self._targets.below(top)
+
+    def list_origins(self, target: str) -> list[str]:
+        """Return the names that point to a name, sorted."""
+        return sorted(self._origins_by_target.get(target, ()))
