@@ -20,7 +20,6 @@ from tests.libdnsapi.engine._zone.plan.warnings.neighbours import DRIFT, theirs,
         (theirs("sub", "NS"), a("*.sub"), True),
         (theirs("sub", "NS"), a("sub"), True),
         (theirs("sub", "NS"), rdata("sub", "DS", f"1 13 2 {'ab' * 32}"), False),
-        (theirs("sub", "NS", f"NS.sub.{DOMAIN}."), a("ns.sub"), False),
         (theirs("sub", "NS", f"ns.sub.{DOMAIN}."), txt("ns.sub"), True),
     ],
 )
@@ -35,6 +34,16 @@ async def test_only_names_that_resolvers_do_not_see_get_the_warning(
         text.startswith("HiddenByDelegation: ") and f": {cut.key.name} " in text for text in warned(world).values()
     ]
     assert named == [True] * hidden
+
+
+async def test_glue_gets_no_warning() -> None:
+    world, memory = await zone_with()
+    await world.set_items(a("ns.sub"))  # a team's new record would wait at the target of that delegation
+    await world.run()
+    memory.put(world.zone_id, theirs("sub", "NS", f"NS.sub.{DOMAIN}."))
+    await world.pass_time(DRIFT)
+    world.check_programmed(a("ns.sub"))
+    assert warned(world) == {}
 
 
 async def test_the_warning_comes_and_goes_with_the_dname_and_costs_no_write_meanwhile() -> None:
