@@ -23,7 +23,7 @@ from libdnsapi.api.dns import bodies
 from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.api.dns.zone import MAX_QUOTAS
+from libdnsapi.api.dns.zone import MAX_EXCEPTIONS, MAX_QUOTAS
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
@@ -128,6 +128,8 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("names in an Order for an ACME account with dnsapi's solver", f"{orders.MAX_NAMES:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused"),
         Limit("rules in a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused; use a placeholder"),
+        Limit("exceptions in one `name.except`", f"{MAX_EXCEPTIONS:,}", "refused; join names with `\\|`"),
+        Limit("characters in all exceptions of a Zone", f"{zones.MAX_EXCEPTION_CHARACTERS:,}", "refused"),
         Limit("entries in a Zone's [`quotas`](quotas.md)", str(MAX_QUOTAS), "refused"),
         Limit("ACME record sets of a namespace that a quota limits", str(MAX_CHALLENGE_RECORDS), "further ones wait"),
         Limit("compiled RE2 patterns in the cache", f"{patterns.CACHED_PATTERNS:,}", "others are compiled again"),

@@ -43,7 +43,7 @@ export interface Content {
 }
 
 export interface Rule {
-  name: { pattern: string };
+  name: { pattern: string; except?: string[] };
   types: string[];
 }
 

@@ -19,7 +19,10 @@ function referenced({ namespace, name }: Reference, from: Resource): string {
 }
 
 function allowed(rules: Rule[] = []): string[] {
-  return rules.map((rule) => `${rule.name.pattern} (${rule.types.join(", ")})`);
+  return rules.map(({ name, types }) => {
+    const exceptions = name.except?.length ? `, except ${name.except.join(", ")}` : "";
+    return `${name.pattern}${exceptions} (${types.join(", ")})`;
+  });
 }
 
 function dnsName(record: RecordSet): string {

@@ -18,7 +18,7 @@ from libdnsapi.dns._open_rules import selects_all
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import target_name_problem
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.dns.policy import NAME_EXCEPTED, zone_refusal
 
 MAX_TOKENS = 60
 """The maximum number of ACME tokens at one name.
@@ -153,8 +153,8 @@ def _choose_place(
         return Unsolvable(
             f"Zones {names} contain {record.fqdn}. Choose one with config.zoneRef in the issuer's solver."
         )
-    if refusals[best.zone.key]:
-        return _not_allowed(best)
+    if refusal := refusals[best.zone.key]:
+        return _not_allowed(best, is_excepted=refusal == NAME_EXCEPTED)
     return best
 
 
@@ -218,10 +218,15 @@ def _why_missing(record: ChallengeRecord, better: Zone | None) -> str:
     return ""
 
 
-def _not_allowed(place: PlacedRecord) -> Unsolvable:
+def _not_allowed(place: PlacedRecord, *, is_excepted: bool) -> Unsolvable:
     namespace, pattern = place.record.namespace, place.name.replace(".", r"\.")
     request = "Ask the Zone's owner for this rule in spec.allowedRecordSets"
-    if any(selects_all(rule.namespaces) for rule in place.zone.spec.allowed_record_sets or ()):
+    if is_excepted:
+        request = (
+            "The rule for this namespace has an exception for that name. If the host is yours, ask the Zone's owner "
+            "for this rule in spec.allowedRecordSets"
+        )
+    elif any(selects_all(rule.namespaces) for rule in place.zone.spec.allowed_record_sets or ()):
         request = (
             "Its rule for all namespaces must not allow that, or every team could get this certificate. Use an issuer "
             "with HTTP-01. Or ask the Zone's owner for your own subdomain (kubectl dns init --subdomains), or for this "

@@ -7,14 +7,18 @@ certificates for `shop`, and NS or DS at `shop` decides whether that host answer
 import re
 from collections.abc import Collection, Iterator
 
-from libdnsapi.api.dns.zone import AllowedNamespaces, ZoneSpec
+from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern, ZoneSpec
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProviderSpec
+from libdnsapi.dns._exceptions import is_excepted
 from libdnsapi.dns._team_names import NAME_LABEL
 from libdnsapi.dns.patterns import matches_fully
+from libdnsapi.dns.policy import covers
 
 _CHALLENGE = "_acme-challenge"
 _CHALLENGE_TYPES = frozenset({"TXT", "CNAME"})
 """A certificate authority follows a CNAME to the token."""
+_ANY_HOSTS = ("x", "0-any-host.9z.y")
+"""Hosts that nobody lists. Exceptions that have their challenges are meant for the challenges of all hosts."""
 _DANGERS = {
     "NS": "delegate another team's name with NS",
     "DS": "take another team's signed zone offline with DS",
@@ -41,7 +45,7 @@ def warn_of_open_rules(spec: ZoneSpec) -> Iterator[str]:
         if not selects_all(rule.namespaces):
             continue
         for number, entry in enumerate(rule.records):
-            if danger := _describe_danger(entry.name.pattern, entry.types):
+            if danger := _describe_danger(entry.name, entry.types):
                 yield (
                     f"spec.allowedRecordSets[{position}].records[{number}] {danger}. "
                     "Give that in a rule that selects one team, or put {namespace} into the pattern."
@@ -53,24 +57,27 @@ def warn_of_open_pipeline(spec: ClusterDNSProviderSpec) -> Iterator[str]:
     records = spec.allowed_records
     if records is None or spec.allowed_namespaces is None or not selects_all(spec.allowed_namespaces):
         return
-    pattern = ORDINARY_NAMES if records.name is None else records.name.pattern
-    if danger := _describe_danger(pattern, records.types or DEFAULT_TYPES):
+    names = records.name or NamePattern(pattern=ORDINARY_NAMES)
+    if danger := _describe_danger(names, records.types or DEFAULT_TYPES):
         yield f"spec.allowedRecords {danger}. Narrow its pattern and types, or spec.allowedNamespaces."
 
 
-def _describe_danger(pattern: str, types: Collection[str]) -> str:
+def _describe_danger(names: NamePattern, types: Collection[str]) -> str:
     """Return what any namespace can do with an entry, or ""."""
     dangers = []
-    if not _CHALLENGE_TYPES.isdisjoint(types) and _matches_a_challenge(pattern):
+    if not _CHALLENGE_TYPES.isdisjoint(types) and _covers_a_challenge(names):
         dangers.append(f"get certificates for another team's name with {_CHALLENGE}")
     for type_, danger in _DANGERS.items():
-        if type_ in types and _matches_a_name_that_begins(pattern, ""):
+        if type_ in types and _matches_a_name_that_begins(names.pattern, ""):
             dangers.append(danger)
     return f"lets every namespace {', and '.join(dangers)}" if dangers else ""
 
 
-def _matches_a_challenge(pattern: str) -> bool:
-    return matches_fully(pattern, _CHALLENGE) or _matches_a_name_that_begins(pattern, f"{_CHALLENGE}.")
+def _covers_a_challenge(names: NamePattern) -> bool:
+    if covers(names, _CHALLENGE):
+        return True
+    excepts_all_hosts = all(is_excepted(names, f"{_CHALLENGE}.{host}") for host in _ANY_HOSTS)
+    return not excepts_all_hosts and _matches_a_name_that_begins(names.pattern, f"{_CHALLENGE}.")
 
 
 def _matches_a_name_that_begins(pattern: str, beginning: str) -> bool:

@@ -1,15 +1,10 @@
 """Warnings about a Zone's spec that is valid but probably wrong."""
 
-import re
 from collections.abc import Iterator
 
-from libdnsapi.api._domains import is_below
 from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns.zone import ZoneSpec
-from libdnsapi.dns._placeholders import parse_pattern
-
-_GLOB = re.compile(r"[a-z0-9-]\*", re.IGNORECASE)
-"""Finds a star after a normal character. It repeats that character, but users usually mean any text."""
+from libdnsapi.dns._pattern_advice import warn_of_names
 
 
 def zone_advice(spec: ZoneSpec) -> Iterator[str]:
@@ -25,14 +20,7 @@ def zone_advice(spec: ZoneSpec) -> Iterator[str]:
 
 
 def _warn_of_patterns(spec: ZoneSpec) -> Iterator[str]:
-    """Yield warnings for patterns of full names, patterns that look like file name patterns, and risky placeholders."""
     for position, rule in enumerate(spec.allowed_record_sets or ()):
         for number, records in enumerate(rule.records):
-            pattern = records.name.pattern
-            path = f"spec.allowedRecordSets[{position}].records[{number}].name.pattern"
-            yield from (f"{path} {text}" for text in parse_pattern(pattern).advice)
-            if is_below(pattern.replace("\\", "").rstrip("$"), spec.domain_name):
-                full = f"www.{spec.domain_name}"
-                yield f"{path} ends with the Zone's domain; patterns match relative names: www, not {full}"
-            elif _GLOB.search(pattern):
-                yield f"{path} is a regular expression, in which * repeats the character before it; any text is .*"
+            path = f"spec.allowedRecordSets[{position}].records[{number}].name"
+            yield from warn_of_names(path, records.name, (spec.domain_name,))

@@ -45,3 +45,4 @@ sections:
     CORE-BY-013: Unlike the specification, every Zone gives the A, AAAA, HTTPS and SVCB of a name to one namespace
     CORE-BY-014: Unlike the specification, a namespace other than the Zone's adopts a record only with the owner's consent
     CORE-BY-015: Unlike the specification, a conflict shows an unmanaged record's values only to the Zone's namespace
+    CORE-BY-016: An entry of a rule can except names. Rules and entries are still alternatives

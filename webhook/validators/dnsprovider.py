@@ -16,7 +16,7 @@ from libdnsapi.api.reasons import ReasonTable
 from libdnsapi.contract._pipeline_config import idle_settings
 from libdnsapi.contract._specs.pipelines import OWNER, pipeline_problems
 from libdnsapi.dns._open_rules import warn_of_open_pipeline
-from libdnsapi.dns._placeholders import parse_pattern
+from libdnsapi.dns._pattern_advice import warn_of_names
 from libdnsapi.dns._quota_advice import warn_of_idle_limits, warn_of_kept_records
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
@@ -94,7 +94,9 @@ def _idle_types(spec: PipelineSpec) -> Iterator[str]:
 def _list_grant_advice(spec: ClusterDNSProviderSpec) -> Iterator[str]:
     if spec.is_managed:
         if spec.allowed_records is not None and (names := spec.allowed_records.name) is not None:
-            yield from (f"spec.allowedRecords.name.pattern {text}" for text in parse_pattern(names.pattern).advice)
+            included = spec.domain_filter.include if spec.domain_filter is not None else None
+            domains = tuple(domain.strip(".") for domain in included or ())
+            yield from warn_of_names("spec.allowedRecords.name", names, domains)
         yield from warn_of_open_pipeline(spec)
         yield from warn_of_idle_limits(spec.quotas, [spec.allowed_namespaces] if spec.allowed_namespaces else [])
         if spec.never_deletes:

@@ -2,18 +2,27 @@
 
 from bisect import bisect_left, insort
 from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from core_controller.zoneunit.snapshot import NameInUse, NameUse
 from libdnsapi.api._active_passive import Role
-from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zone import NamePattern, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneTargetStatus
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.dns._exceptions import is_excepted
 from libdnsapi.dns._team_names import NAME_LABEL, TeamPattern, list_team_patterns, read_team_pattern
 from libdnsapi.runtime.store import Store
 
 SHOWN = 3
 """How many names the warning has. It has no count, so that a bulk of such records does not rewrite the status."""
+
+
+class _Entry(NamedTuple):
+    """An entry with a placeholder, and the selector of its rule."""
+
+    names: NamePattern
+    selector: LabelSelector
 
 
 class NamesInUse:
@@ -23,11 +32,11 @@ class NamesInUse:
         """Start with no names."""
         self._zone = zone
         self._namespaces = namespaces
-        self._selectors: dict[str, list[LabelSelector]] = {pattern: [] for pattern in list_team_patterns(zone.spec)}
+        self._entries: dict[str, list[_Entry]] = {pattern: [] for pattern in list_team_patterns(zone.spec)}
         for rule in zone.spec.allowed_record_sets or ():
             for entry in rule.records:
-                if entry.name.pattern in self._selectors:
-                    self._selectors[entry.name.pattern].append(rule.namespaces.selector)
+                if entry.name.pattern in self._entries:
+                    self._entries[entry.name.pattern].append(_Entry(entry.name, rule.namespaces.selector))
         self._by_name: dict[str, NameInUse] = {}
         self._ordered: list[NameInUse] = []
         self._reported: tuple[str, ...] = ()
@@ -36,7 +45,7 @@ class NamesInUse:
     @property
     def has_patterns(self) -> bool:
         """False for a Zone without placeholders, in which there is nothing to find."""
-        return bool(self._selectors)
+        return bool(self._entries)
 
     def is_for(self, zone: Zone) -> bool:
         """Return True while the Zone has the same rules."""
@@ -67,20 +76,20 @@ class NamesInUse:
 
     def _judge(self, name: str, holder: Mapping[str, str] | None, use: NameUse) -> NameInUse | None:
         """Return a finding if the rules give this name to a team other than its holder, who has these labels."""
-        for text, selectors in self._selectors.items():
+        for text, entries in self._entries.items():
             pattern = read_team_pattern(text)
-            if _exposes_wildcard(pattern, selectors, name):
+            if _exposes_wildcard(pattern, entries, name):
                 return NameInUse(NameUse.WILDCARD, name)
-            if holder is not None and self._gives_away(pattern.read_team(name), selectors, holder):
+            if holder is not None and self._gives_away(name, pattern.read_team(name), entries, holder):
                 return NameInUse(use, name)
         return None
 
-    def _gives_away(self, team: Mapping[str, str], selectors: list[LabelSelector], holder: Mapping[str, str]) -> bool:
+    def _gives_away(self, name: str, team: Mapping[str, str], entries: list[_Entry], holder: Mapping[str, str]) -> bool:
         is_holders_own = team.items() <= holder.items()
         is_owners_own = team.get(NAME_LABEL) == self._zone.key.namespace
         if is_holders_own or is_owners_own:
             return False
-        return any(_may_select(selector, team) for selector in selectors)
+        return any(_may_select(entry.selector, team) and not is_excepted(entry.names, name) for entry in entries)
 
     def _read_labels(self, namespace: str) -> Mapping[str, str] | None:
         """Return a namespace's labels, or None if it is gone: nobody knows then which team it belonged to."""
@@ -103,10 +112,10 @@ def _list_unmanaged(zone: Zone, target: ZoneTargetStatus) -> tuple[str, ...]:
     return tuple(name for name in names if any(pattern.list_keys_beside(name) for pattern in patterns))
 
 
-def _exposes_wildcard(pattern: TeamPattern, selectors: list[LabelSelector], name: str) -> bool:
+def _exposes_wildcard(pattern: TeamPattern, entries: list[_Entry], name: str) -> bool:
     """Return True if a team could be named like any host of a wildcard. An owner who lists the teams prevents that."""
     for key in pattern.list_keys_beside(name):
-        if not all(_lists_values(selector, key) for selector in selectors):
+        if not all(_lists_values(entry.selector, key) for entry in entries):
             return True
     return False
 

@@ -12,7 +12,7 @@ from kubectl_dns.commands.zones.listing import Grant, ListedZone, Rule
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive, grants, problems
-from kubectl_dns.objects.zone_rules import describe_pattern
+from kubectl_dns.objects.zone_rules import describe_names
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import ProblemList
@@ -148,7 +148,7 @@ def _say_followers(listed: Sequence[ListedZone], granted: Sequence[Grant]) -> No
 
 
 def _grant_row(grant: Grant, rule: Rule) -> tuple[str, ...]:
-    return grant.domain, str(grant.key), grant.visibility, describe_pattern(rule.pattern), ",".join(rule.types)
+    return grant.domain, str(grant.key), grant.visibility, describe_names(rule.names), ",".join(rule.types)
 
 
 def _row(zone: ListedZone) -> tuple[str, ...]:

@@ -26,7 +26,7 @@ from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
-from libdnsapi.api.dns.zone import AllowedRecords
+from libdnsapi.api.dns.zone import AllowedRecords, NamePattern
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
@@ -39,7 +39,7 @@ _SHOWN_ELSEWHERE = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 class Rule:
     """Names and types that may be used. `namespaces` is a label selector as kubectl writes it."""
 
-    pattern: str
+    names: NamePattern
     types: Sequence[str]
     namespaces: str = ""
 
@@ -231,7 +231,7 @@ def _copy_role(zone: Zone) -> Document:
 
 
 def _list_rules(records: Sequence[AllowedRecords], namespaces: str = "") -> list[Rule]:
-    return [Rule(entry.name.pattern, list(entry.types), namespaces) for entry in records]
+    return [Rule(entry.name, list(entry.types), namespaces) for entry in records]
 
 
 def _ask_for_delegations(zones: Sequence[Zone]) -> dict[ObjectKey, bool | None]:

@@ -79,6 +79,8 @@ def _list_differing(path: str, old: object, new: object) -> Iterator[tuple[str, 
         after = new or {}
         for name in before | after:
             yield from _list_differing(f"{path}.{name}" if path else name, before.get(name), after.get(name))
+    elif path.endswith(".name.except"):
+        yield from _list_differing_entries(path, old, new)
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for number, pair in enumerate(zip(old, new, strict=True)):
             yield from _list_differing(f"{path}[{number}]", *pair)

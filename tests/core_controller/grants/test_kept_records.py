@@ -23,3 +23,18 @@ async def test_a_team_learns_how_many_kept_records_answer_among_its_names() -> N
     assert await count_kept() == 2
     unit(world)
     assert await count_kept() is None
+
+
+async def test_a_grant_shows_the_exceptions_and_counts_no_kept_record_among_them() -> None:
+    narrowed = zone(a=r"(.+\.)?{namespace}")
+    narrowed["spec"]["allowedRecordSets"][0]["records"][0]["name"]["except"] = [r"admin\..+"]
+    world = World()
+    world.zone(narrowed)
+    world.namespace("a", labels={"team": "a"})
+    unit(world, *(live("gone", host) | {"name": f"{host}.a", "kept": True} for host in ("www", "admin")))
+
+    await world.settle()
+
+    grant = world.read(A)["spec"]
+    assert grant["records"][0]["name"] == {"pattern": r"(.+\.)?(?:a)", "except": [r"admin\..+"]}
+    assert grant["keptRecordSets"] == 1

@@ -114,6 +114,17 @@ def test_beside_a_rule_for_all_namespaces_a_refusal_names_the_safe_ways() -> Non
     assert isinstance(placed(widened, team="team-b"), Unsolvable)
 
 
+def test_a_refusal_by_an_exception_says_so_and_its_rule_helps() -> None:
+    narrowed = rule(pattern=".*")
+    narrowed["records"][0]["name"]["except"] = [r"(_acme-challenge\.)?team-a"]
+
+    message = placed([zone(rules=[narrowed])]).message
+    asked = yaml.safe_load(message.partition("allowedRecordSets: ")[2])
+
+    assert "has an exception for that name" in message
+    assert placed([zone(rules=[narrowed, asked])]).name == "_acme-challenge.team-a"
+
+
 @pytest.mark.parametrize("team", ["team-b", "123", "true"])
 def test_the_rule_in_a_refusal_allows_that_name_and_no_other(team: str) -> None:
     asked = yaml.safe_load(placed([zone()], team=team).message.partition("allowedRecordSets: ")[2])

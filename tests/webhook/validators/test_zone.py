@@ -214,7 +214,7 @@ def test_patterns_that_take_too_long_are_refused(snapshot: Snapshot) -> None:
         (r"[a-z]+\.example", False),
         ("www", False),
         (".*", False),
-        ("example.com", False),
+        ("myexample.com", False),
     ],
 )
 def test_a_pattern_of_full_names_is_warned_about(pattern: str, warned: bool, snapshot: Snapshot) -> None:

@@ -26,8 +26,7 @@ def names_in_use_advice(snapshot: UnitSnapshot, zone: Zone) -> Iterator[Advice]:
     if snapshot.names_in_use[0].use is NameUse.WILDCARD:
         step = "Give the teams their names below another, unused name"
     else:
-        selector = "the pipeline's spec.allowedNamespaces" if is_pipelines else "the rule's selector"
-        step = f"Exclude such teams in {selector}"
+        step = "Add these names to name.except, beside that placeholder's pattern"
     message = (
         f"A placeholder in {rule} covers names that others use, such as {', '.join(examples)}. A team that is "
         f"named like one of them can change or end its answers. {step}; see docs/how-to/team-recipes.md#reserve-names."

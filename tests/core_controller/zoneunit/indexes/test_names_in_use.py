@@ -25,6 +25,11 @@ def narrow(rule: JsonObject, key: str, operator: str, *values: str) -> JsonObjec
     return rule | {"namespaces": {"selector": {"matchLabels": {"dns": "yes"}, "matchExpressions": [term]}}}
 
 
+def except_names(rule: JsonObject, *exceptions: str) -> JsonObject:
+    (entry,) = rule["records"]
+    return rule | {"records": [entry | {"name": entry["name"] | {"except": [*exceptions]}}]}
+
+
 async def publish(world: World, rules: list[JsonObject], *records: str) -> None:
     """Each record is NAMESPACE/NAME."""
     world.put(zone(allowedRecordSets=[*rules]))
@@ -62,6 +67,8 @@ CASES = {
         "api.b.staging.apps",
     ),
     "a reserved name": ([narrow(OWN, NAME_LABEL, "NotIn", "grafana")], ["platform/db.grafana.apps"], ""),
+    "an excepted name": ([except_names(OWN, r"c\.apps")], ["platform/c.apps", "platform/d.apps"], "d.apps"),
+    "a second rule without the exception": ([except_names(OWN, r"c\.apps"), OWN], ["platform/c.apps"], "c.apps"),
     "a reserved label": ([narrow(SHARED, "team", "NotIn", "sso")], ["platform/sso.teams"], ""),
     "a second rule without the reservation": (
         [narrow(OWN, NAME_LABEL, "NotIn", "grafana"), OWN],
@@ -155,7 +162,7 @@ async def test_the_advice_for_a_pipelines_zone_names_the_fields_of_the_pipeline(
     await world.edit(ZONES, ZONE, {"metadata": {"labels": {MANAGED_BY_LABEL: MANAGED_BY}}})
     await world.settle()
 
-    assert "Exclude such teams in the pipeline's spec.allowedNamespaces" in read_warning(world)
+    assert "A placeholder in its pipeline's spec.allowedRecords" in read_warning(world)
 
 
 async def test_the_copies_in_a_follower_are_no_strangers(world: World) -> None:

@@ -233,3 +233,17 @@ def test_a_changed_list_of_rules_shows_only_what_differs_in_words(tmp_path: Path
     assert f"allowedRecordSets[0] {words} -> unset" in show(with_rule, before)
     assert "www" not in show(before, with_rule)
     assert "records[1] unset -> api (A,TXT)" in show(before, changed(before, spec__allowedRecordSets=[more_names]))
+
+
+def test_a_plan_shows_a_new_exception_and_refuses_its_name(tmp_path: Path) -> None:
+    def except_names(*exceptions: str) -> Document:
+        zone = shared(".*")
+        zone["spec"]["allowedRecordSets"][0]["records"][0]["name"]["except"] = [*exceptions]
+        return zone
+
+    before, after = except_names("mail"), except_names("mail", TENANT["spec"]["name"])
+    shown = " ".join(planned(tmp_path, [after, TENANT], [before]).out.split())
+
+    assert f'name.except[1] unset -> "{TENANT["spec"]["name"]}"' in shown
+    assert "mail" not in shown
+    assert "has an exception for it" in shown

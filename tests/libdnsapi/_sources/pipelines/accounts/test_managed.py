@@ -244,3 +244,15 @@ async def test_the_zones_get_and_lose_the_quotas_of_their_pipeline(managed: Worl
 
         (zone,) = [managed.api.read(ZONES, one) for one in managed.api.keys(ZONES) if one.namespace == "infra"]
         assert zone["spec"].get("quotas") == more.get("quotas")
+
+
+async def test_a_managed_zone_follows_the_exceptions_of_its_pipeline(managed: World) -> None:
+    await discovered(managed)
+
+    for names in ({"pattern": ".+", "except": ["www"]}, {"pattern": ".+"}):
+        spec = {**SPEC, "allowedRecords": {"name": names}}
+        managed.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "prod"}, "spec": spec})
+        await managed.settle()
+
+        (zone,) = [managed.api.read(ZONES, one) for one in managed.api.keys(ZONES) if one.namespace == "infra"]
+        assert zone["spec"]["allowedRecordSets"][0]["records"][0]["name"] == names
