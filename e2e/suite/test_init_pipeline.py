@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from e2e.claims import DNS
+from e2e.claims import DNS, verdict
 from e2e.kube import Document, load_documents
 from e2e.polling import eventually
 from e2e.repetitions import repeated
@@ -85,6 +85,39 @@ def test_all_namespaces_are_admitted_to_host_names_and_to_nothing_else(
             assert "type is not allowed" in create(f"mail.{domain} TXT text")
         finally:
             cluster.delete(user.applied[-1])
+    cluster.emulator.delete_zone(*cluster.zone_ids(domain))
+
+
+@pytest.mark.parametrize("shared", repeated(["--all-namespaces", ""], first=["--all-namespaces"]))
+def test_the_owner_of_the_apex_and_the_wildcard_gets_no_other_teams_name(
+    cluster: Cluster, team: str, domain: str, shared: str
+) -> None:
+    edge = f"{team}-edge"
+    host = f"www.{domain}"
+
+    def create(record: str) -> str:
+        done = run(f"kubectl dns create {record} -n {edge} --dry-run=server")
+        return done.stdout + done.stderr
+
+    def read_edges_verdicts() -> list[str]:
+        return [verdict(record_set, "Accepted") for record_set in cluster.kube.list(DNS, "RecordSet", edge)]
+
+    cluster.apply(manifests.namespace(edge))
+    with user_of(cluster, "e2e-init-edge", ROUTE53) as user:
+        cluster.programmed(user.init(f"{domain} {shared} --owner {team}=www --owner '{edge}=@,*' --pipeline"))
+        try:
+            with deployed(cluster, "192.0.2.61", ingress(edge, host)):
+                eventually(lambda: "NotAllowedByZone" in str(read_edges_verdicts()), what="the refusal of edge")
+                with deployed(cluster, ADDRESS, ingress(team, host)):
+                    await_live(cluster, team, 1)
+
+            for name in (domain, f"'*.{domain}'"):
+                assert "created" in create(f"{name} A {ADDRESS}")
+            for name in ("_dmarc", "_acme-challenge.www"):
+                assert "name is not allowed" in create(f"{name}.{domain} TXT text")
+        finally:
+            cluster.delete(user.applied[-1])
+            demo.remove(cluster.kube, [manifests.namespace(edge)], print)
     cluster.emulator.delete_zone(*cluster.zone_ids(domain))
 
 

@@ -158,7 +158,7 @@ def _publish_ingresses(stack: Stack, kube: Kube, route53: NamedSite, cloudflare:
 def apply_init(stack: Stack, kube: Kube, site: NamedSite, options: str) -> None:
     """Apply the output of the release's `init`, and wait for its Zone."""
     line = f"init {site.backend.domain} --provider={site.backend.service.component} {options}"
-    line += f" --namespace=dns --name={site.name} --owner=app=* --pipeline"
+    line += f" --namespace=dns --name={site.name} --owner=app=** --pipeline"
     kube.apply_all(load_documents(run_command(stack.runner.source, line)))
     await_word(kube, site.zone, LIVE)
 

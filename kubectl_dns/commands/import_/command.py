@@ -41,8 +41,8 @@ from libdnsapi.api.reasons import Reason
     "owners",
     multiple=True,
     metavar="NAMESPACE[=NAMES]",
-    help="Put these names into another namespace, such as 'team-a=*.apps,www'. Without NAMES, it gets "
-    "NAMESPACE.DOMAIN and the names below that. Can be given several times.",
+    help="Put these names into another namespace, such as 'team-a=*.apps,www'. A lone * is all imported names. "
+    "Without NAMES, it gets NAMESPACE.DOMAIN and the names below that. Can be given several times.",
 )
 @click.option(
     "--format", "form", type=click.Choice(FORMATS), help="The file's format. Default: detected from the content."

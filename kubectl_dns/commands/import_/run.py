@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.import_ import dnssec_records, formats, protection, summary, terraform
+from kubectl_dns.commands.import_ import dnssec_records, formats, needed_rules, protection, summary, terraform
 from kubectl_dns.commands.import_.common_rules import apply_common_rules
 from kubectl_dns.commands.import_.manifests import ImportResult, make
 from kubectl_dns.objects import active_passive, zone_facts
@@ -132,6 +132,7 @@ def _list_notes(read: Read, result: ImportResult, target: ImportTarget, stored_z
         yield "if a public Zone has this domain too, --name-suffix private keeps the objects' names apart"
     yield from read.notes
     yield from sorted(result.notes)
+    yield from needed_rules.list_notes(result.manifests, target, stored_zone)
     yield from read.unread
     yield from dnssec_records.notes(read, adopts=target.adopt)
     if passive := active_passive.explain_passive(stored_zone):

@@ -56,8 +56,9 @@ def _provider_options(function: F) -> F:
     "owners",
     multiple=True,
     metavar="NAMESPACE[=NAMES]",
-    help="Let a team publish these names, such as 'team-a=*.apps,www'. Without NAMES, it gets NAMESPACE.DOMAIN and the "
-    "names below that. Can be given several times.",
+    help="Reserve these names for a team, such as 'team-a=*.apps,www'. @ is DOMAIN itself, a lone * its wildcard "
+    "record, and ** all names. Without NAMES, the team gets NAMESPACE.DOMAIN and the names below that. Can be given "
+    "several times; the more specific name wins.",
 )
 @click.option(
     "--subdomains",
@@ -69,7 +70,7 @@ def _provider_options(function: F) -> F:
     "--all-namespaces",
     is_flag=True,
     help="Let every namespace publish A, AAAA and CNAME records, except at DOMAIN itself, wildcards and names with an "
-    "underscore. A name belongs to the first namespace that asks for it.",
+    "underscore. A name belongs to the first namespace that asks for it, unless --owner reserves it.",
 )
 @click.option(
     "--pipeline",

@@ -5,6 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
+from pydantic import ValidationError
+
 from kubectl_dns.commands.init import teams
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.object_names import NAME_LENGTH, fitted_name
@@ -16,12 +18,14 @@ from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
+from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.contract._pipeline_config import PATH, config_problems
-from libdnsapi.contract._specs.zones import MAX_ENTRIES
+from libdnsapi.contract._specs.zones import MAX_ENTRIES, check_exceptions_size
 from libdnsapi.dns.names import LABEL_MAX_LENGTH, domain_name_problem
 
 _EXISTING_NAMESPACES = (manual.NAMESPACE, "default", "kube-system")
 """These are never printed: deleting the output must not delete them."""
+_TOO_MANY_NAMES = "--owner has too many names for a Zone's rules; give each team one name with *, such as '*.shop'"
 _HEX_KEY = re.compile(r"[0-9a-f]{32,}")
 """An API key in hexadecimal digits is also a valid name of a Secret."""
 
@@ -61,13 +65,25 @@ def read(options: InitOptions) -> ZoneRequest:
             problems.append(error.message)
     if row is None:
         raise _refusal([*problems, f"--provider must be one of {NAMES}"])
-    request = _request(options, row, domain, owners)
+    request = _request(options, row, domain, teams.merge_owners(owners))
     problems += [*_provider_problems(options, request), *_signing_problems(request), *_config_problems(request)]
     problems += _follower_problems(request)
     problems += _rebuild_problems(request)
     if problems:
         raise _refusal(problems)
+    _check_size_of_rules(request)
     return request
+
+
+def _check_size_of_rules(request: ZoneRequest) -> None:
+    """Raise CommandError if admission would refuse the rules, which grow with each overlap of two options."""
+    try:
+        rules = [AllowedRecordSetsRule.model_validate(rule) for rule in teams.build_rules(request)]
+    except ValidationError as error:
+        raise _refusal([_TOO_MANY_NAMES]) from error
+    entries = [entry.name for rule in rules for entry in rule.records]
+    if len(entries) > MAX_ENTRIES or check_exceptions_size(entries):
+        raise _refusal([_TOO_MANY_NAMES])
 
 
 def _domain(text: str) -> str:

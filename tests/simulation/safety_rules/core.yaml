@@ -151,6 +151,12 @@
   old: 'if zone is None:'
   new: 'if True:'
   provider: route53
+- rule: A rule's exception keeps its names from the rule's namespaces
+  story: test_no_other_namespace_takes_a_reserved_name_before_its_owner
+  function: dns.policy:covers
+  old: ' and not is_excepted(names, name)'
+  new: ''
+  provider: rfc2136
 - rule: A name has one owner
   function: core.plan.ownership.new_claims:decide_newcomer
   old: 'if lost is None:'

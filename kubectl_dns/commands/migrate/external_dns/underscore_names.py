@@ -13,6 +13,7 @@ from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.selection import WITHOUT_UNDERSCORE_LABELS
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import manifest
+from kubectl_dns.objects.zone_rules import escape_name
 from libdnsapi._sources.objects.endpoints import SourceEndpoint
 from libdnsapi._sources.pipelines.building import pipeline_of
 from libdnsapi._sources.pipelines.model import TargetZone
@@ -145,14 +146,9 @@ def _spell_alternatives(record_names: Collection[str]) -> Iterator[str]:
             groups.setdefault(("", f".{rest}"), []).append(first)
 
     for (start, end), middles in groups.items():
-        choice = "|".join(map(_escape, middles))
+        choice = "|".join(map(escape_name, middles))
         middle = f"({choice})" if len(middles) > 1 else choice
-        yield f"{_escape(start)}{middle}{_escape(end)}"
-
-
-def _escape(text: str) -> str:
-    """Escape the only two characters of a record name that mean something in a pattern."""
-    return text.replace(".", r"\.").replace("*", r"\*")
+        yield f"{escape_name(start)}{middle}{escape_name(end)}"
 
 
 def _report(draft: Draft, published: _Published, admitted: Sequence[str]) -> None:

@@ -183,7 +183,7 @@ def test_a_secret_that_is_given_by_mistake_is_not_repeated(option: str) -> None:
     assert (done.status, "c2VjcmV0" in done.out + done.err) == (2, False)
 
 
-@pytest.mark.parametrize("owner", ["a", "a=*.apps,WWW.", "a=*", "a=@,shop-*"])
+@pytest.mark.parametrize("owner", ["a", "a=*.apps,WWW.", "a=**", "a=@,shop-*"])
 def test_a_rule_admits_the_names_that_import_gives_to_the_same_owner(owner: str) -> None:
     (rule,) = printed(f"{AWS} --owner {owner}")["Zone"]["spec"]["allowedRecordSets"]
     owners = [given_owner(owner, "example.com")]
@@ -379,7 +379,7 @@ def test_subdomains_can_lie_directly_below_the_domain() -> None:
 
 
 @pytest.mark.parametrize(
-    ("owner", "warns"), [("web=*.apps", True), ("web=*", True), ("web", False), ("web=apps", False)]
+    ("owner", "warns"), [("web=*.apps", True), ("web=**", True), ("web=*", False), ("web", False), ("web=apps", False)]
 )
 def test_an_owner_of_the_wildcard_beside_subdomains_gets_a_warning(owner: str, *, warns: bool) -> None:
     said = " ".join(init(f"{AWS} --subdomains apps --owner '{owner}'").err.split())

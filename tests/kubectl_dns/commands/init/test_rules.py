@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
+from libdnsapi.dns.policy import policy_refusal, zone_refusal
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.init.options import AWS, CLOUDFLARE, init, printed
 from tools.generated import ROOT
@@ -35,7 +35,7 @@ def test_an_owner_keeps_its_further_types_beside_all_namespaces() -> None:
     options = "--all-namespaces --owner shop"
 
     assert "TXT" in list_allowed_types(options, "shop", "_dmarc.shop")
-    assert list_allowed_types(options, "anybody", "www.shop") == {"A", "AAAA", "CNAME"}
+    assert list_allowed_types(options, "anybody", "www.shop") == set()
 
 
 def test_the_guide_shows_the_rule_for_all_namespaces() -> None:
@@ -53,6 +53,14 @@ def test_the_proxy_is_a_setting_of_the_pipeline_and_changes_no_other_object() ->
     assert proxied == plain
 
 
+def test_the_guide_shows_the_exceptions_of_reserved_names() -> None:
+    section = (ROOT / "docs" / "how-to" / "zones.md").read_text().partition("### Reserve some names")[2]
+    options = section.split("```")[1].partition("--all-namespaces")[2].partition(">")[0]
+    shown = yaml.safe_load(section.split("```")[3].removeprefix("yaml"))
+
+    assert printed(f"{AWS} --all-namespaces {options}")["Zone"]["spec"]["allowedRecordSets"][-1:] == shown
+
+
 def import_zone(folder: Path, owner: str) -> Ended:
     file = folder / "example.com.zone"
     names = ("shop", "www.shop", "workshop")
@@ -66,6 +74,21 @@ def test_import_gives_a_namespace_alone_its_subdomain(tmp_path: Path) -> None:
 
     namespaces = {manifest["spec"]["name"]: manifest["metadata"]["namespace"] for manifest in manifests}
     assert namespaces == {"shop": "shop", "www.shop": "shop", "workshop": "dns"}
+
+
+def test_a_lone_star_gives_all_imported_names_and_the_printed_rule_allows_exactly_those(tmp_path: Path) -> None:
+    imported = import_zone(tmp_path, "shop=*")
+    rule = yaml.safe_load(imported.err.partition("allows no others: ")[2].partition("\n")[0])
+    rules = [AllowedRecordSetsRule.model_validate(rule)]
+
+    def allows(name: str, type_: RecordType = RecordType.A) -> bool:
+        return policy_refusal(rules, {"kubernetes.io/metadata.name": "shop"}, name, type_) is None
+
+    assert [manifest["metadata"]["namespace"] for manifest in yaml.safe_load_all(imported.out)] == ["shop"] * 3
+    assert all(map(allows, ("shop", "www.shop", "workshop")))
+    assert not any(map(allows, ("@", "*", "blog", "www-shop", "api.shop")))
+    assert not allows("shop", RecordType.TXT)
+    assert "allowedRecordSets" not in import_zone(tmp_path, "dns=*").err
 
 
 @pytest.mark.parametrize("owner", ["shop=", "=www", "Shop", "a.b=www", "shop=www.example.com"])
