@@ -197,17 +197,18 @@ def _list_misled(new: Record, zone: ZoneNames, patterns: tuple[str, ...]) -> Ite
                 yield from _list_unmanaged_origins(pointer, new, zone)
 
 
-def _list_targets_in_reach(new: Record, zone: ZoneNames) -> Iterator[str]:
-    """Yield the names that something points to, and whose answers a new record may change."""
-    if new.name == zone.domain:
-        yield new.name
-        return
+def _list_targets_in_reach(new: Record, zone: ZoneNames) -> Iterable[str]:
+    """Return the names that something points to, and whose answers a new record may change."""
     _, highest_new_name = _find_place(new, zone)
     top = highest_new_name.removeprefix("*.")
-    for name in zone.pointers.list_targets(top):
-        # Only a delegation above it changes the answers of another name that has records of its own.
-        if name == new.name or new.type == "NS" or not zone.has_records(name):
-            yield name
+    if new.type == "NS":
+        return zone.pointers.list_targets(top)
+    if highest_new_name == zone.domain:
+        return [new.name]  # the apex always exists, so no wildcard begins or ends with its records
+
+    # Another name that has records of its own keeps its answers.
+    empty_targets = zone.pointers.list_empty_targets(top, zone.has_records)
+    return [new.name, *empty_targets] if zone.has_records(new.name) else empty_targets
 
 
 def _list_pointers(name: str, zone: ZoneNames) -> Iterator[tuple[Record, Target]]:
@@ -227,7 +228,8 @@ def _list_unmanaged_origins(last: Record, new: Record, zone: ZoneNames) -> Itera
             yield record
             continue
         is_wildcard = record.name.startswith("*.")
-        names = zone.pointers.list_targets(record.name.removeprefix("*.")) if is_wildcard else [record.name]
+        top = record.name.removeprefix("*.")
+        names = zone.pointers.list_empty_targets(top, zone.has_records) if is_wildcard else [record.name]
         for pointer, target in chain.from_iterable(_list_pointers(name, zone) for name in names):
             is_earlier_hop = (record.name, record.namespace) in _resolve(target, pointer, zone)
             # Clients follow only a CNAME or an alias further, and an alias leads to its own type.

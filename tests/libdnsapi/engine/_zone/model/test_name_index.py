@@ -33,3 +33,5 @@ def test_the_index_follows_reads(seed: int) -> None:
         links = {(origin, name) for name in pointers.list_targets(top) for origin in pointers.list_origins(name)}
         all_links = {(origin, value[3:-1]) for origin, (mx,) in records.items() for value in mx.values}
         assert links == {link for link in all_links if f".{link[1]}".endswith(f".{top}")}
+        empty_targets = pointers.list_empty_targets(top, records.__contains__)
+        assert set(empty_targets) == {name for _, name in links} - records.keys()
