@@ -7,6 +7,7 @@ import pytest
 from libdnsapi._acme.issuers import CLUSTER_ISSUERS, AcmeIssuer
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ResourceType
+from tests.kubectl_dns.commands.init.options import AWS, printed
 from tests.libdnsapi._acme.objects import FQDN, NAME, order, solver, zone
 from tests.libdnsapi._acme.world import AcmeWorld
 from tests.sources_controller.world import Document
@@ -100,3 +101,20 @@ async def test_admission_refuses_each_name_that_the_zones_do_not_give_to_the_nam
     async with running(world.api, tmp_path) as webhook:
         answer = await webhook.review(PATH, creation(ordered))
     assert ("admitted" if answer["allowed"] else answer["status"]["message"]).count(words) == 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("others", ["team-b=@,*", "team-b=**"])
+async def test_only_its_owner_orders_a_certificate_for_a_reserved_name(
+    world: AcmeWorld, tmp_path: Path, others: str
+) -> None:
+    options = f"{AWS} --all-namespaces --owner team-a=www,_acme-challenge.www --owner '{others}'"
+    world.put(ZONES, zone(rules=printed(options)["Zone"]["spec"]["allowedRecordSets"]))
+    world.put(CLUSTER_ISSUERS, {"metadata": {"name": "acme"}, "spec": {"acme": {"solvers": [solver()]}}})
+
+    async with running(world.api, tmp_path) as webhook:
+        owners = await webhook.review(PATH, creation(order("www.example.com")))
+        rivals = await webhook.review(PATH, creation(order("www.example.com", team="team-b")))
+
+    assert owners["allowed"]
+    assert "does not allow namespace team-b" in rivals["status"]["message"]
