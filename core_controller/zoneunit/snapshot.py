@@ -3,10 +3,11 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from enum import Enum, IntEnum, auto
+from enum import Enum, IntEnum
 from functools import cached_property
 from typing import NamedTuple
 
+from core_controller.zoneunit.facts.acme_copies import WildcardCopy
 from core_controller.zoneunit.facts.follower_partners import ServingPartner, ServingPartners
 from core_controller.zoneunit.facts.object_usage import ObjectUsage
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
@@ -27,13 +28,6 @@ from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.visibility import Visibility
-
-
-class WildcardCopy(Enum):
-    """How the content of a wildcard's copy compares with the wildcard's."""
-
-    EQUAL = auto()
-    DIFFERENT = auto()
 
 
 @dataclass(frozen=True, slots=True)

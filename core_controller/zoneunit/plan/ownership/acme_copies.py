@@ -1,7 +1,8 @@
 """The copy of a wildcard, which is published during an ACME challenge, never takes the place of another record."""
 
+from core_controller.zoneunit.facts.acme_copies import WildcardCopy
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from core_controller.zoneunit.snapshot import ClaimFacts, WildcardCopy
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview

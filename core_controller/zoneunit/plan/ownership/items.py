@@ -3,9 +3,10 @@
 from collections.abc import Iterable
 from typing import Any
 
+from core_controller.zoneunit.facts.acme_copies import WildcardCopy
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values
-from core_controller.zoneunit.snapshot import ClaimFacts, WildcardCopy
+from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
