@@ -114,6 +114,15 @@ def test_the_permission_to_overwrite_can_come_with_the_same_plan(
     assert [(done.status, "allow-adoption" in done.out) for done in plans] == [(1, True), (0, False)]
 
 
+def test_a_team_needs_no_confirmation_for_a_record_that_is_kept_for_it(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    adopting = [changed(WWW, spec__adoption={"enabled": True})]
+    plans = [online(tmp_path, monkeypatch, adopting, ZONE, stored) for stored in (RESERVED, published(0))]
+
+    assert ["It adopts nothing until" in done.out for done in plans] == [False, True]
+
+
 class WithoutZones(WithoutLedgers):
     def __init__(self, monkeypatch: pytest.MonkeyPatch, *objects: Document) -> None:
         super().__init__(monkeypatch, *objects)
