@@ -1,12 +1,14 @@
 """Which TXT markers of ExternalDNS are genuine, and what they say."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.objects import Claim
 from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write
 
 HERITAGE = "heritage=external-dns,external-dns/owner="
+TYPE_WORDS = ("a", "aaaa", "cname", "mx", "ns", "srv", "txt")
 
 
 class Markers:
@@ -14,11 +16,24 @@ class Markers:
 
     def __init__(self) -> None:
         self._genuine: set[Record] = set()
+        self.outlived: dict[Record, tuple[float, Claim]] = {}
+        """The markers whose record we deleted: when, and for which RecordSet."""
 
     def note(self, write: Write, *, by_stranger: bool) -> None:
         kept = {(each.key, each.value) for each in write.before.values() if each in self._genuine}
         new = (each for each in write.after.values() if write.before.get(each.id) != each)
         self._genuine.update(each for each in new if by_stranger or (each.key, each.value) in kept)
+
+    def note_own_write(self, write: Write, key: Key, owners: Collection[Claim]) -> None:
+        """Remember the marker of a record that goes for good. Any later record of ours gives it a use again."""
+        places = {f"{type_}-{key.name}" for type_ in TYPE_WORDS}
+        if any(created.name == key.name for created in write.creates):
+            self.outlived = {each: why for each, why in self.outlived.items() if each.key.name not in places}
+        elif len(owners) == 1 and not key.member and not at(write.after, key):
+            (claim,) = owners
+            for marker in markers_at(marker_names(key)[0], write.after):
+                if claim.deleting and self.owner(marker) == claim.marked_by:
+                    self.outlived[marker] = (write.sent_at, claim)
 
     def disown(self, records: Iterable[Record]) -> None:
         """Count records as a stranger's: the ledger that knew them is gone, or reads showed them too late."""

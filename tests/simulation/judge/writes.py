@@ -6,7 +6,7 @@ from math import inf
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.delays import came_back_in_time, is_protected
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.judge.markers import marker_names, markers_at
+from tests.simulation.judge.markers import TYPE_WORDS, marker_names, markers_at
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects, Version, is_copy
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.ranking import has_lost_name, is_outranked
@@ -55,7 +55,7 @@ class KeyWrite:
 
     @property
     def removes_markers(self) -> bool:
-        """True if only genuine markers go, whose removal the Zone's owner asked for.
+        """True if only genuine markers go, whose removal the Zone's owner asked for, or whose record we deleted.
 
         Where the provider does not compare contents, what counts is the read right before the call.
         """
@@ -73,9 +73,37 @@ class KeyWrite:
         is_repair = self.added and self.writers and self.owners and has_had_it
         if not going or is_repair or not content(self.added) <= content(there):
             return False
-        asked = self.objects.believable(self.objects.removals, sent_at)
+        asked = {*self.objects.believable(self.objects.removals, sent_at), *self._owners_of_deleted_records()}
         are_markers = all(ownership.markers.owner(each) in asked and each.id not in ownership.ours for each in going)
         return are_markers and (set(there) == set(self.removed) or Excuse.MARKER_EDITED_AFTER_READ.covers())
+
+    def _owners_of_deleted_records(self) -> Iterator[str]:
+        """Yield the owner ids of a migration whose marker here may follow a deleted record."""
+        objects, sent_at = self.objects, self.write.sent_at
+        recent = (old for old in objects.former if old.gone_at > sent_at - PREPARATION)
+        for claim in (*objects.claims.values(), *recent):
+            is_about_it = self.key.name in (claim.key.name, *(f"{type_}-{claim.key.name}" for type_ in TYPE_WORDS))
+            is_deleted = claim.may_be_deleted and claim.placed_at < inf
+            if is_about_it and is_deleted and not self._marks_a_live_record(claim.key):
+                yield from filter(None, [claim.marked_by])
+                for permission in objects.believable(objects.permissions, sent_at):
+                    yield from permission.marker_owners
+
+    def _marks_a_live_record(self, deleted: Key) -> bool:
+        """Return True if an address or CNAME has this marker, other than a stranger's in the old place.
+
+        One that came after a read right before the call cannot be known.
+        """
+        sent_at = self.write.sent_at
+        if not self.ownership.was_read(deleted.name, sent_at - PREPARATION, sent_at):
+            return True
+        known = self.ownership.shown_at(sent_at)
+        for record in self.write.before.values():
+            is_marked = record.key.type in ("A", "AAAA", "CNAME") and self.key.name in marker_names(record.key)
+            is_new_in_old_place = record.key == deleted and record.id not in self.ownership.ours
+            if is_marked and record.key.member == self.key.member and record.id in known and not is_new_in_old_place:
+                return True
+        return False
 
     @property
     def is_unconfirmed_deletion(self) -> bool:
