@@ -135,7 +135,8 @@ ANNOTATIONS: dict[str, Marking] = {
         "Zone",
         'a pipeline\'s `takeOver` as JSON, such as `{"txtOwnerId":"prod"}`, or a list of them',
         "Like `allow-adoption`, but only for RecordSets whose `adoption.marker` has exactly these settings. So only "
-        "the records that this ExternalDNS has marked are taken over. A pipeline sets and removes it on its own Zones.",
+        "the records that this ExternalDNS has marked are taken over, and a deleted record's markers go with it. A "
+        "pipeline sets and removes it on its own Zones.",
     ),
     names.CONFIRM_ADOPTIONS_ANNOTATION: Marking(
         "Zone",

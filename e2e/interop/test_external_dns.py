@@ -1,6 +1,7 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """A real ExternalDNS writes the zone, dnsapi takes it over, and ExternalDNS gets it back."""
 
+import json
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -9,11 +10,12 @@ import pytest
 
 from e2e.claims import verdict
 from e2e.interop.external_dns import run_once
+from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources_examples import Applied
-from e2e.switch.installation import LOAD_BALANCER, Installation
+from e2e.switch.installation import LOAD_BALANCER, NAME, Installation
 from e2e.switch.providers import PROVIDERS
 from e2e.switch.queries import same_answers
 from e2e.switch.reader import Reader
@@ -22,12 +24,14 @@ from e2e.switch.steps import (
     PROGRAMMED,
     await_verdicts,
     leave,
+    pipeline_label,
     preview,
     previews,
     record_sets,
     ttl_corrections,
     verdicts,
     written_records,
+    zones_of,
 )
 from e2e.switch.workloads import publish, publish_usual
 from e2e.switch.zones import Route53Zone
@@ -36,6 +40,7 @@ pytest_plugins = ("e2e.suite.sources_process", "e2e.switch.fixtures")
 pytestmark = pytest.mark.usefixtures("sources")
 
 SOURCE = "--source=ingress"
+SHORT_DELAY = json.dumps({"spec": {"protection": {"deletionDelay": "1s"}}})
 
 
 @pytest.mark.parametrize("installation", PROVIDERS, indirect=True)
@@ -68,6 +73,51 @@ def test_external_dns_finds_its_records_as_it_left_them(
     run_once(installation, kubeconfig, SOURCE)
     assert zone.records()["www", "A"].value == "192.0.2.99"
     assert ("www", "AAAA") not in zone.records()
+
+
+@pytest.mark.parametrize("installation", PROVIDERS, indirect=True)
+def test_a_host_comes_back_by_itself_and_the_status_lists_what_external_dns_does_not_resume(
+    cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
+) -> None:
+    zone, kubeconfig = installation.zone, cluster.kube.kubeconfig
+
+    def ask_for(name: str, address: str) -> Document:
+        return publish(applied, team, f"{name}.{zone.domain}", address)
+
+    def read_addresses() -> dict[str, str]:
+        return {key[0]: record.value for key, record in zone.records().items() if key[1] == "A"}
+
+    def list_names_of(host: str) -> list[str]:
+        return [key[0] for key in zone.records() if host in key[0]]
+
+    ask_for("stays", "192.0.2.1")
+    ingress = ask_for("wiki", "192.0.2.2")
+    run_once(installation, kubeconfig, SOURCE)
+    migrated = {key: record for key, record in zone.records().items() if key[1] == "A"}
+    assert len(list_names_of("wiki")) > 1
+    cluster.apply(*installation.manifests(SOURCE))
+    preview(cluster, reader, previews(migrated))
+    reader.follow("Switch")
+    await_verdicts(cluster, dict.fromkeys(migrated, PROGRAMMED))
+    assert "If you go back" not in reader.follow("Check")
+
+    reader.run(f"kubectl patch clusterdnsprovider {NAME} --type merge --patch '{SHORT_DELAY}'")
+    eventually(lambda: "1s" in str(zones_of(cluster, pipeline_label(cluster))[0]["spec"]), what="a short delay")
+    cluster.delete(ingress)
+    eventually(lambda: list_names_of("wiki"), [].__eq__, what="neither the record nor its markers", within=120)
+    ask_for("wiki", "192.0.2.2")
+    ask_for("new", "192.0.2.3")
+    hosts = ("new", "stays", "wiki")
+    await_verdicts(cluster, {(host, "A"): PROGRAMMED for host in hosts})
+
+    status = json.loads(reader.run(f"kubectl dns migrate status {NAME} --output json 2>/dev/null"))
+    listed = {row["name"].partition(".")[0] for row in status["notResumed"]}
+    leave(cluster, reader, "Go back")
+    for host in hosts:
+        ask_for(host, "192.0.2.99")
+    run_once(installation, kubeconfig, SOURCE)
+    not_resumed = {name for name, address in read_addresses().items() if name in hosts and address != "192.0.2.99"}
+    assert listed == not_resumed == {"new", "wiki"}
 
 
 def test_dual_stack_aliases_with_markers_need_no_command_and_those_of_the_apex_need_two(

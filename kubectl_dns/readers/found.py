@@ -71,6 +71,8 @@ class ImportedRecordSet:
     """The namespace that a table gives it."""
     is_stored: bool = False
     """True if `manifest` is a RecordSet of the cluster, of which only the content may change."""
+    is_marked: bool = False
+    """True if the Zone's list of unmanaged records says that ExternalDNS has marked it."""
 
     @property
     def key(self) -> ImportKey:

@@ -12,6 +12,7 @@ class Obstacle(Enum):
     NOT_PERMITTED = auto()
     NOT_ASKED = auto()
     NOT_PROVEN = auto()
+    MARKED = auto()
     DIFFERS = auto()
     OTHER_IDS = auto()
 
@@ -34,6 +35,10 @@ class AdoptionFacts:
     """True for a record set without values, which some providers have."""
     is_proven: bool = True
     """False if the adoption asks for a marker of ExternalDNS, and none proves the record's owner."""
+    is_marked: bool = False
+    """True if the record has a marker of ExternalDNS for its name and type, whatever the owner id."""
+    needs_marker: bool = False
+    """True if the adoption names the ExternalDNS that it takes over from."""
     is_same: bool = True
     """True if the record can be taken over without a write."""
     has_named_ids: bool = True
@@ -56,6 +61,9 @@ def find_obstacle(facts: AdoptionFacts) -> Obstacle | None:
     # The record may belong to a person, or to another deployment of ExternalDNS that is still running.
     if not facts.is_proven:
         return Obstacle.NOT_PROVEN
+    # That ExternalDNS may still run, and both would then write the record. Overwrite says that this is meant.
+    if facts.is_marked and not facts.needs_marker and not facts.overwrites:
+        return Obstacle.MARKED
     # The takeover would change what DNS answers, and nobody has asked for that.
     if not facts.overwrites and not facts.is_same:
         return Obstacle.DIFFERS

@@ -59,6 +59,7 @@ class ZoneTerms:
         return AdoptionFacts(
             is_asked=wish.is_asked,
             overwrites=wish.overwrites,
+            needs_marker=wish.needs_marker,
             is_shared=self.is_shared,
             may_adopt_in_shared_zone=not self.is_closed_to(change),
             namespace_may_adopt=not needs_permission,
@@ -125,6 +126,7 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
     lacks_values = change.lacks_address or (claim is not None and claim.child_key is not None)
     facts = replace(
         terms.collect_facts(change),
+        is_marked=bool(existing.marker),
         is_same=lacks_values or (mismatch.is_equal and existing.is_usable),
         has_named_ids=wish.record_ids in (0, len(existing.record.values)),
     )
@@ -154,7 +156,7 @@ def _mark_adoption(
     """Say what happens to a record that nothing keeps a RecordSet from adopting."""
     wish = read_wish(change.new_record_set)
     has = describe_record(existing)
-    if wish.needs_marker:  # the list of unmanaged records has no markers
+    if wish.needs_marker:  # the list of unmanaged records has no owner ids
         change = change.with_notes(
             "Cannot tell whether a marker of ExternalDNS names the owner. Without one, it fails."
         )
@@ -230,6 +232,8 @@ def _without_warning(change: PlannedChange) -> PlannedChange:
 def _explain_obstacle(obstacle: Obstacle, facts: AdoptionFacts, existing: Unmanaged, mismatch: Mismatch) -> str:
     if obstacle is Obstacle.OTHER_IDS:
         return "It has more or fewer records than spec.adoption has ids, so it is not adopted."
+    if obstacle is Obstacle.MARKED:
+        return f"ExternalDNS has marked it in {existing.marker} and may still write it, so it is not adopted."
     if facts.is_same or facts.overwrites or not facts.is_asked:
         return ""
     if existing.has_ttl_zero:

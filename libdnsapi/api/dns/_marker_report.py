@@ -11,6 +11,7 @@ from libdnsapi.api.meta import WireModel
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION, REMOVE_MARKERS_ANNOTATION
 
 MAX_UNMANAGED = 500
+MAX_UNMARKED = 500
 MAX_KEPT = 50
 MAX_OWNERS = 10
 MAX_REQUEST = 1024
@@ -34,7 +35,7 @@ class KeptReason(StrEnum):
 
 
 class MarkedRecord(WireModel):
-    """A record set that has the owner's marker."""
+    """A record set in a report about markers."""
 
     name: str = Field(max_length=MAX_NAME)
     """The full name."""
@@ -70,6 +71,10 @@ class MarkerReport(WireModel):
     """Marked record sets that no RecordSet asks for, at most 500. They are never deleted."""
     unmanaged_count: int = Field(default=0, ge=0)
     """The total number of unmanaged record sets."""
+    unmarked: tuple[MarkedRecord, ...] | None = Field(default=None, max_length=MAX_UNMARKED)
+    """Record sets of this migration that lack the owner's marker, at most 500. ExternalDNS would not resume them."""
+    unmarked_count: int | None = Field(default=None, ge=1)
+    """The total number of those."""
     kept: tuple[KeptMarker, ...] | None = Field(default=None, max_length=MAX_KEPT)
     """Markers that a removal leaves in place, at most 50."""
     kept_count: int = Field(default=0, ge=0)

@@ -25,6 +25,11 @@ class PermittedMarkers:
     texts: frozenset[str] = frozenset()
     """Each as JSON, in the one spelling that equal settings have."""
 
+    @property
+    def settings(self) -> tuple[MarkerSettings, ...]:
+        """The permitted settings, in a fixed order."""
+        return tuple(MarkerSettings.model_validate_json(text) for text in sorted(self.texts))
+
     def covers(self, settings: MarkerSettings | None) -> bool:
         """Return True if these settings are among the permitted ones."""
         return settings is not None and _spell_settings(settings) in self.texts

@@ -60,7 +60,7 @@ class TestTakeOver:
 
     @pytest.mark.parametrize("name", ["a-www", "www"])
     async def test_a_marked_record_set_is_taken_over_without_a_change(self, provider: ProviderSetup, name: str) -> None:
-        """A marker in either of ExternalDNS's formats permits a takeover, and outlives the record set."""
+        """A marker in either of ExternalDNS's formats permits a takeover, and is deleted with the record set."""
         world = await _zone_with(provider, a("www"), marker(name))
         await world.set_items(a("www", adoption=BY_MARKER))
         await world.run()
@@ -69,7 +69,7 @@ class TestTakeOver:
 
         await world.set_items(leaving(a("www", generation=2, adoption=BY_MARKER)))
         await world.run()
-        await world.check(marker(name))
+        await world.check()
 
     @pytest.mark.parametrize(
         "markers",

@@ -453,6 +453,54 @@
   old: relied_on += fallbacks
   new: pass
   provider: route53
+- rule: A deleted record's marker goes with it
+  story: test_a_team_does_not_overwrite_what_was_made_by_hand_after_a_deletion
+  function: engine.plan.markers.deletions:remove_left_markers
+  old: 'if not finished:'
+  new: 'if True:'
+  provider: route53
+- rule: A deleted record's marker is not left to a newer record
+  story: test_a_record_that_is_made_by_hand_during_a_crash_does_not_inherit_the_marker
+  function: engine.plan.markers.left_behind:has_lost_record
+  old: 'if state.evidence.has_deletion:'
+  new: 'if False:'
+  provider: route53
+- rule: A deleted record's marker proves nothing for its successor
+  story: test_a_record_that_is_made_by_hand_during_a_crash_does_not_inherit_the_marker
+  function: engine.plan.names.adoptions:_unproven
+  old: 'if _follows_deletion(state.item, context):'
+  new: 'if False:'
+  provider: route53
+- rule: A deleted record's marker stays for a successor
+  story: test_the_marker_outlasts_a_hand_over_and_goes_with_the_successor
+  function: engine.plan.markers.left_behind:find_left_markers
+  old: _list_staying(item, written, context)
+  new: '[]'
+  provider: route53
+- rule: A deleted record's marker is not that of another type
+  story: test_the_marker_of_another_type_stays
+  function: engine.plan.markers.left_behind:find_left_markers
+  old: 'if marker.key.name not in needed'
+  new: 'if True'
+  provider: rfc2136
+- rule: A deleted record's marker is not a RecordSet's text
+  story: test_a_record_set_that_only_looks_like_the_marker_stays
+  function: engine.plan.markers.deletions:_Remover._is_of_record_set
+  old: 'if marker.key in self._context.adoption.own_markers:'
+  new: 'if False:'
+  provider: rfc2136
+- rule: A deleted record's marker does not go on an old read
+  story: test_a_missing_record_is_read_again_before_its_marker_goes
+  function: engine.plan.markers.deletions:_follow_record
+  old: missing=missing
+  new: missing=()
+  provider: route53
+- rule: A plain adoption waits beside a marker
+  story: test_a_plain_adoption_does_not_undo_what_external_dns_writes
+  function: engine.plan.names.adoptions:_check_adoption
+  old: 'is_marked=_has_other_writer(state, observed, context)'
+  new: 'is_marked=False'
+  provider: route53
 - rule: Values beside a removed marker stay
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
   function: engine.plan.markers.changes:removal_of
@@ -461,9 +509,9 @@
   provider: route53
 - rule: A marker that a RecordSet wrote is not removed
   story: test_a_removal_leaves_other_values_the_markers_of_others_and_forged_ones
-  function: engine.plan.evidence.markers:OwnMarkers.__contains__
-  old: ' or _hash(key) in stored'
-  new: ''
+  function: engine.plan.evidence.markers:WrittenMarkers.__contains__
+  old: 'if _hash(key) in self.snapshot.state.own_marker_hashes:'
+  new: 'if False:'
   provider: route53
 - rule: An adoption waits for a removal that may still arrive
   story: test_a_marker_is_not_adopted_while_its_removal_may_still_arrive

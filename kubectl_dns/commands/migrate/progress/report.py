@@ -7,6 +7,7 @@ from itertools import chain
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.progress.comparison import Comparison
 from kubectl_dns.commands.migrate.progress.results import CHANGING, WORDS, Result, Row
+from kubectl_dns.commands.migrate.progress.way_back import describe_way_back, list_not_resumed
 from kubectl_dns.objects import active_passive, zone_facts
 from kubectl_dns.shared.takeovers import folding, lines
 from kubectl_dns.shared.takeovers.codes import Codes
@@ -41,6 +42,7 @@ def as_json(found: Comparison) -> Document:
         "summary": {result.value: counts[result] for result in Result},
         "markers": found.marker_count,
         "items": [row.as_json() for row in found.rows],
+        "notResumed": [row.as_json() for row in list_not_resumed(found)],
         "message": _pipeline_says(found),
         "warnings": list(warnings(found)),
         "problems": list(problems(found)),
@@ -243,6 +245,7 @@ def _conclusion(found: Comparison, *, everything: bool) -> Iterator[str]:
     if stale := counts[Result.BLOCKED] + counts[Result.UNMANAGED]:
         yield f"dnsapi does not update the {output.count(stale, 'record')} listed as blocked or no longer managed."
     yield from _unmarked(found, everything=everything)
+    yield from describe_way_back(found, everything=everything)
     if found.is_preview:
         where = ["-n", ref.namespace] if ref.namespace else []
         patch = ["patch", ref.kind.lower(), ref.name, *where, "--field-manager=dnsapi"]

@@ -20,7 +20,8 @@ async def select_unchanged(
     is_guarded = dialect.traits.guard is Guard.CONTENT
     unguarded = {group.name for group in batch if not is_guarded or _begins_group(group)}
     markers = _collect_markers(batch)
-    names = unguarded.union(marker.key.name for marker in markers)
+    missing = {key for group in batch for key in group.missing}
+    names = unguarded.union((marker.key.name for marker in markers), (key.name for key in missing))
     if not names:
         return batch
 
@@ -31,16 +32,20 @@ async def select_unchanged(
         found = await content.lists.before_write(service, zone_id, names)
 
     changed_markers = {marker for marker in markers if marker_at(marker.key, found) != marker}
+    returned = {key for key in missing if any(record_set.key == key for record_set in found.get(key.name, ()))}
     unchanged = []
     for group in batch:
         if not changed_markers.isdisjoint(group.markers):
             continue  # the record may have another owner now
+        if not returned.isdisjoint(group.missing):
+            continue  # the record needs its marker again
         if group.name in unguarded and set(found.get(group.name, ())) != {*group.before, *group.beside}:
             continue  # somebody has written to the name, and the provider would not refuse our change
         unchanged.append(group)
 
     content.names_in_doubt(unguarded - {group.name for group in unchanged})
     content.names_in_doubt(marker.key.name for marker in changed_markers)
+    content.names_in_doubt(key.name for key in returned)
     return tuple(unchanged)
 
 

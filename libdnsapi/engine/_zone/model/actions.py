@@ -220,6 +220,8 @@ class Plan:
     open_names: frozenset[str] | None
     """The owner names that are not settled. None: there was no decision about records."""
     read_again: ReadAgain
+    left_markers: frozenset[str] = frozenset()
+    """The names of the markers that deleted records have left, and that are still to be removed."""
     signing: SigningCall | None = None
     """A call to make once the status is stored. No record waits for it."""
     settles_role: bool = False

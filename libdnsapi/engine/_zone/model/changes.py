@@ -13,7 +13,7 @@ from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.record_sets import Seen
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.model.state import NOTHING, item_hash
-from libdnsapi.engine.adapter import NameChange
+from libdnsapi.engine.adapter import NameChange, RecordKey
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +36,8 @@ class Affected:
     """If the change takes over a record set that differs: a description of that record set for messages."""
     markers: tuple[Marker, ...] = field(default=(), kw_only=True)
     """The markers that the change depends on. It is sent only if a read right before the call shows the same."""
+    missing: tuple[RecordKey, ...] = field(default=(), kw_only=True)
+    """The record sets that this read must not show either."""
     undoes: tuple[tuple[ObjectKey, str], ...] | None = field(default=None, kw_only=True)
     """If the change puts an old record set back: the items and digests that failed to replace it."""
     unguarded: bool = field(default=False, kw_only=True, compare=False)
@@ -104,6 +106,11 @@ class ChangeGroup:
     def markers(self) -> tuple[Marker, ...]:
         """The ExternalDNS markers that the changes depend on."""
         return tuple(marker for affected in self.affected for marker in affected.markers)
+
+    @property
+    def missing(self) -> tuple[RecordKey, ...]:
+        """The record sets on whose absence the changes depend."""
+        return tuple(key for affected in self.affected for key in affected.missing)
 
     @property
     def change(self) -> NameChange:

@@ -1,10 +1,11 @@
 """Finds the ExternalDNS markers of a name without knowing their prefix or suffix. Pure."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from libdnsapi.dns._markers import marked_names, owner_of, owners_in
+from libdnsapi.dns._marked_records import MarkerReading, read_markers
+from libdnsapi.dns._markers import owner_of, owners_in
 from libdnsapi.engine.adapter import RecordSet
 
 
@@ -16,15 +17,36 @@ class MarkerIndex:
 
     def places(self, name: str) -> tuple[str, ...]:
         """Return the names of the markers that may be about this name."""
-        return tuple(self._by_name.get(name, ()))
+        return tuple(reading.marker for reading in self.list_readings(name))
+
+    def list_readings(self, name: str) -> Sequence[MarkerReading]:
+        """Return those markers, each with the types that it is about."""
+        return self._by_name.get(name, ())
+
+    def list_marked_names(self, marker: str) -> Collection[str]:
+        """Return the names that the marker at this name may be about."""
+        return self._by_marker.get(marker, ())
 
     @cached_property
-    def _by_name(self) -> Mapping[str, list[str]]:
+    def _readings(self) -> Sequence[MarkerReading]:
+        markers = [name for name, found in self.records.items() if any(map(_is_marker, found))]
+        if not markers:
+            return ()
         ordinary = {name for name, found in self.records.items() if not all(map(_is_marker, found))}
+        return read_markers(markers, ordinary)
+
+    @cached_property
+    def _by_name(self) -> Mapping[str, list[MarkerReading]]:
+        index: dict[str, list[MarkerReading]] = {}
+        for reading in self._readings:
+            index.setdefault(reading.name, []).append(reading)
+        return index
+
+    @cached_property
+    def _by_marker(self) -> Mapping[str, list[str]]:
         index: dict[str, list[str]] = {}
-        for place in (name for name, found in self.records.items() if any(map(_is_marker, found))):
-            for name in marked_names(place, ordinary):
-                index.setdefault(name, []).append(place)
+        for reading in self._readings:
+            index.setdefault(reading.marker, []).append(reading.name)
         return index
 
 

@@ -54,6 +54,8 @@ class ZoneWork:
     read_again: ReadAgain = field(default_factory=ReadAgain)
     markers: MarkerSurvey | None = None
     """The survey of markers. None if no annotation asks for it, or if there was no decision about records."""
+    left_markers: frozenset[str] = field(default=frozenset(), kw_only=True)
+    """The names of the markers that deleted records have left, and that are still to be removed."""
     chains: dict[str, Chain] = field(default_factory=dict, kw_only=True)
     """The delegations to child Zones that concern DNSSEC, by domain."""
     apex: ApexServers | None = field(default=None, kw_only=True)

@@ -58,7 +58,7 @@ metadata: {name: shop, namespace: team-a}
 spec:
   endpoints:
     - {dnsName: Shop.example.com., recordTTL: 60, recordType: A, targets: [192.0.2.1]}
-    - {dnsName: a-shop.example.com, recordType: TXT, targets: ['"heritage=external-dns,external-dns/owner=x"']}
+    - {dnsName: a-gone.example.com, recordType: TXT, targets: ['"heritage=external-dns,external-dns/owner=x"']}
     - {dnsName: w.example.com, recordType: A, targets: [192.0.2.1], setIdentifier: blue}
 """
 PUBLIC, PRIVATE = Zone("example.com"), Zone("example.com", private=True)

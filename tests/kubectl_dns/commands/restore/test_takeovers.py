@@ -6,7 +6,6 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
-from libdnsapi.dns._markers import marked_names
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.restore.ledgers import (
@@ -81,21 +80,6 @@ def test_an_answer_does_not_cover_a_rival_that_came_while_the_question_was_open(
     monkeypatch.setattr("sys.stdin.isatty", lambda: True)
     monkeypatch.setattr("click.confirm", agree)
     assert (called("restore", "--timeout=0").status, cluster.writes) == (1, [])
-
-
-@pytest.mark.parametrize(
-    ("marker", "name"),
-    [
-        ("a-my-app.x.test", "my-app.x.test"),
-        ("k8s.cname-www.x.test", "www.x.test"),
-        ("external-dns-a-www.x.test", "www.x.test"),
-        ("a-www-txt.x.test", "www.x.test"),
-        ("_owner.a.x.test", "x.test"),
-        ("a-gone.x.test", None),
-    ],
-)
-def test_a_marker_is_found_whatever_its_prefix_or_suffix(marker: str, name: str | None) -> None:
-    assert marked_names(marker, {"x.test", "www.x.test", "my-app.x.test", "app.x.test"}) == ([name] if name else [])
 
 
 @pytest.mark.parametrize(("later", "status"), [(None, 0), ("six", 4), ("edited", 1)], ids=["gone", "waits", "changed"])

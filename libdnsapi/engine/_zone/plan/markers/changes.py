@@ -14,7 +14,7 @@ from libdnsapi.engine._zone.plan.evidence.fingerprints import has_ids
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 
 TXT = "TXT"
-_ALIASED = ("A", "AAAA", "CNAME")
+ALIASED = ("A", "AAAA", "CNAME")
 """Types that can be aliases. The marker of one may also cover an alias of another type."""
 _MESSAGES = {
     KeptReason.STILL_NEEDED: (
@@ -51,6 +51,11 @@ class MarkerRemoval(ChangeGroup):
     def parts(self) -> tuple[ChangeGroup, ...]:
         """The removal as a single part, because all markers of a name share one key."""
         return (self,)
+
+    @property
+    def guarded_part(self) -> ChangeGroup:
+        """The whole removal, or nothing if the markers only follow their record."""
+        return ChangeGroup(self.name, (), (), ()) if self.affected[0].unguarded else self
 
 
 def kept(key: RecordKey, reason: KeptReason, message: str = "") -> KeptMarker:
@@ -107,7 +112,7 @@ def needed_keys(snapshot: ZoneSnapshot, owner: str) -> set[RecordKey]:
         if settings is None or settings.txt_owner_id != owner or item.leaving:
             continue
         if item.facts.mark != item.mark_in(snapshot.state.zone_id):
-            for type_ in _ALIASED if item.type in _ALIASED else (item.type,):
+            for type_ in ALIASED if item.type in ALIASED else (item.type,):
                 names = marker_names(item.name, type_, settings)
                 keys.update(RecordKey(name, TXT, item.set_identifier) for name in names)
     return keys

@@ -11,6 +11,7 @@ from libdnsapi.api.dns._marker_report import (
     MAX_NAME,
     MAX_OWNERS,
     MAX_UNMANAGED,
+    MAX_UNMARKED,
     KeptReason,
     MarkedRecord,
     MarkerReport,
@@ -21,6 +22,7 @@ from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owners_in
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
+from libdnsapi.engine._zone.model.record_sets import same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, Records, first_marker, markers_of
 from libdnsapi.engine._zone.plan.markers.changes import TXT, has_marker, is_claimed, kept, removal_of
@@ -53,12 +55,16 @@ def survey(request: MarkerRequest, snapshot: ZoneSnapshot, records: Records) -> 
             lasting.append((key, reason))
 
     unmanaged = sorted(_unmanaged(settings, snapshot, records), key=_order)
+    # A removal of the markers gives up the way back.
+    unmarked = [] if request.removes else sorted(_list_unmarked(settings, snapshot, records), key=_order)
     report = MarkerReport(
         request=request.text,
         removing=request.removes or None,
         count=len(markers),
         unmanaged=tuple(map(_marked, unmanaged[:MAX_UNMANAGED])) or None,
         unmanaged_count=len(unmanaged),
+        unmarked=tuple(map(_marked, unmarked[:MAX_UNMARKED])) or None,
+        unmarked_count=len(unmarked) or None,
         other_owners=_other_owners(texts, owner) or None,
         encrypted_count=_count_encrypted(texts, fits) or None,
     )
@@ -148,6 +154,21 @@ def _unmanaged(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Record
         # A marker without a type is not about the MX, NS or SOA that happens to have the same name.
         if key.type in _DEFAULT_TYPES or marker.key.name == marker_names(key.name, key.type, settings)[0]:
             yield key
+
+
+def _list_unmarked(settings: MarkerSettings, snapshot: ZoneSnapshot, records: Records) -> Iterator[RecordKey]:
+    """Yield the record sets that this migration's items own, and that ExternalDNS would not take for its own."""
+    owner = settings.txt_owner_id
+    for item in snapshot.items.values():
+        is_of_migration = item.marker is not None and item.marker.txt_owner_id == owner
+        if not is_of_migration or item.facts.mark is None or item.leaving or item.waiting:
+            continue
+        record_set = same_set(item, records.get(item.name, ()))
+        if record_set is None:
+            continue
+        marker = first_marker(markers_of(record_set, settings, records, snapshot.dialect))
+        if marker is None or owner not in marker.owners:
+            yield record_set.key
 
 
 def _records(records: Records) -> Iterator[RecordSet]:

@@ -258,7 +258,12 @@ def _follow_up(
     for attempt in map(context.attempt, refused):
         if attempt.rejection is not None:
             work.wake_at = earliest(work.wake_at, attempt.rejection.retry_at)
-    if found.lagging:
+    read_lagging_markers(found.lagging, work)
+
+
+def read_lagging_markers(names: set[str], work: ZoneWork) -> None:
+    """Schedule another read of markers that are still listed after the provider accepted their removal."""
+    if names:
         again = work.read_again
         pause = again.pause if again.lagging else LAG_PAUSE
-        work.read_again = replace(again, lagging=again.lagging | found.lagging, pause=pause)
+        work.read_again = replace(again, lagging=again.lagging | names, pause=pause)

@@ -122,6 +122,7 @@ def assemble(
         again=again,
         waiting=work.waiting,
         open_names=work.open_names,
+        left_markers=work.left_markers,
         read_again=work.read_again,
         receipts=receipts if snapshot.role is not None and snapshot.role.effective is Role.ACTIVE else None,
     )

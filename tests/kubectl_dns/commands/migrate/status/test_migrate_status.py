@@ -504,3 +504,20 @@ def test_a_passive_cluster_reports_no_finished_switch_and_removes_no_marker(worl
 
     assert (shown.status, removal.status, world.markers["count"]) == (2, 1, 2)
     assert all("cluster blue publishes" in ended.err for ended in (shown, removal))
+
+
+def test_the_way_back_lists_the_pipelines_records_without_a_marker(world: World) -> None:
+    world.switch()
+    world.record_sets.append(record_set("new", "Programmed"))
+    assert "If you go back" not in migrate("status").err
+
+    unmarked = [{"name": f"{name}.example.com", "type": "A"} for name in ("new", "of-another-pipeline")]
+    world.markers |= {"unmarked": unmarked, "unmarkedCount": 2}
+    ended = migrate("status")
+
+    assert ended.status == 0
+    assert "resume 1 record without a marker of owner prod:\n  new.example.com A\nAfter going back, delete" in ended.err
+    assert [row["name"] for row in json.loads(migrate("status", "-ojson").out)["notResumed"]] == ["new.example.com"]
+
+    world.markers["unmarkedCount"] = 5
+    assert "and 3 more; a Zone lists only the first ones" in migrate("status").err

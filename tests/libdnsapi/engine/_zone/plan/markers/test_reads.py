@@ -46,6 +46,7 @@ async def test_overwriting_many_records_with_both_formats_reads_each_page_a_few_
     names = [f"n{number * 7919 % 600}" for number in range(600)]
     there = [each for name in names for each in (record(name, "A", "198.51.100.9"), marker(name), marker(f"a-{name}"))]
     world = await zone_with(*there)
+    await world.annotate(allow_adoption="true")
     world.route53.calls.clear()
     await world.set_items(*(a(name, adoption=BY_MARKER) for name in names))
     await world.run()

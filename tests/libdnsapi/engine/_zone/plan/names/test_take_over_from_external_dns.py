@@ -1,9 +1,11 @@
-"""Taking over what ExternalDNS wrote: equal records become ours without a write, its markers are nobody's business.
+"""Taking over what ExternalDNS wrote: a plain adoption waits for the marker's removal, and then needs no write.
 
 It keeps a TXT record beside each record. For `app.example.com A` that is `a-app`, or `app` itself before v0.18,
 has a prefix or suffix in its first label, or is encrypted; for wildcards the asterisk may be replaced.
 Source: ExternalDNS, docs/registry/txt.md.
 """
+
+from datetime import timedelta
 
 import pytest
 
@@ -34,7 +36,6 @@ CASES = [
     (a("app", adoption=MATCHING), APP, [marker("a-app")]),
     (a("app", adoption=MATCHING), APP, [marker("app")]),
     (a("app", adoption=MATCHING), APP, [marker("app"), marker("a-app")]),
-    (a("app", adoption=MATCHING), APP, [marker("a-app", ENCRYPTED)]),
     (a("app", adoption=MATCHING), APP, [marker("xdns-a-app"), marker("xdns-app")]),
     (a("app", adoption=MATCHING), APP, [marker("a-app-xdns")]),
     (a("app", adoption=MATCHING), APP, [marker("a-registry.app")]),
@@ -60,20 +61,33 @@ async def take_over(wanted: JsonObject, *there: RecordSet) -> World:
 @pytest.mark.slow
 @pytest.mark.parametrize(("wanted", "there", "markers"), CASES)
 @pytest.mark.spec("R53-RO-005")
-async def test_a_record_of_external_dns_is_taken_over_without_a_write_and_goes_without_its_markers(
+async def test_a_record_of_external_dns_is_taken_over_without_a_write_once_its_markers_are_gone(
     wanted: JsonObject, there: RecordSet, markers: list[RecordSet]
 ) -> None:
     world = await take_over(wanted, there, *markers)
     claim = str(wanted["recordSetName"])
+    assert world.programmed(claim) == "False ProviderConflict"
+
+    for each in markers:
+        del world.route53.zones[world.zone_id].records[each.key]
+    await world.pass_time(timedelta(minutes=15))
     assert world.programmed(claim) == "True Programmed"
     assert world.route53.batches == []
+
+
+@pytest.mark.spec("R53-RO-005")
+async def test_a_marker_that_cannot_be_read_stops_no_adoption_and_outlives_the_record() -> None:
+    wanted = a("app", adoption=MATCHING)
+    encrypted = marker("a-app", ENCRYPTED)
+    world = await take_over(wanted, APP, encrypted)
+    assert world.programmed("app") == "True Programmed"
 
     await world.set_items(leaving(wanted))
     await world.run()
 
     left = list(world.route53.records(world.zone_id).values())
-    assert there not in left
-    assert all(one in left for one in markers)
+    assert APP not in left
+    assert encrypted in left
 
 
 @pytest.mark.spec("R53-RO-005")
