@@ -121,6 +121,25 @@ def test_a_confirmation_covers_only_the_harm_that_the_owner_saw() -> None:
         assert waits(s, claim)
 
 
+def test_a_delegation_whose_call_was_lost_waits_for_a_host_that_came_meanwhile() -> None:
+    with zone_with() as s:
+        s.provider.lose_call("write")
+        claim = want(s, "eu", "NS", wait=2)
+        want(s, "shop.eu", namespace="team-b", wait=120)
+        assert (waits(s, claim), answers(s, "eu", "NS"), answers(s, "shop.eu")) == (True, [], ["192.0.1.1"])
+
+
+def test_a_record_whose_answer_was_lost_stays_although_a_pointer_came_meanwhile() -> None:
+    with zone_with() as s:
+        s.provider.lose_answer()
+        s.provider.lag(100)
+        claim = want(s, "app", wait=2)
+        write_by_hand(s, ("www", "CNAME", "app.example.com"))
+        s.time.wait(900)
+        assert status(s, claim).startswith("Programmed")
+        s.end()
+
+
 def test_an_ingress_is_told_whom_to_ask() -> None:
     s = SourcesSimulation("route53", pipeline="cluster", protected=True)
     with closing(s.time):

@@ -50,7 +50,8 @@ def _brings_new_record(state: RecordState, draft: NameDraft, context: ZoneContex
     item = state.item
     if state.key not in draft.creates or not context.adoption.tenancy.hides_from(item) or item.acme_tokens:
         return False
-    if item.facts.mark is not None or state.evidence.contents:
+    # A call without an answer has published nothing for sure. Others may depend on the name by the next attempt.
+    if item.facts.mark is not None or state.evidence.applied_content:
         return False
 
     # Without transactions, a name is empty for a moment while its type changes. The new type must not wait then.
