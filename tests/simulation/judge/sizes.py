@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
-from tests.simulation.judge.objects import Claim, Objects
+from tests.simulation.judge.objects import PREPARATION, Claim, Objects
 from tests.simulation.judge.ownership import Ownership
 from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.world.records import Key
@@ -30,6 +30,8 @@ class SizeJudge:
             return
         ownership, sent_at = parts[0].ownership, parts[0].write.sent_at
         counted = {each for each in objects.claims.values() if self._counts(each, ownership)}
+        # The deletion may have been planned before the newest records were known to exist.
+        counted = {each for each in counted if self._created_at.get(each.key, -inf) < sent_at - PREPARATION}
         self._deletions.append((sent_at, {each.key for each in counted}, deleted & counted))
         if any(not each.may_pass_the_hold for each in deleted & counted):
             waiting = {each for each in counted if objects.noticed(each.waits_since, sent_at)}
