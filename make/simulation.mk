@@ -18,9 +18,10 @@ simulation-others: $(VENV)
 	$(call say,simulation: all other stories)
 	@$(PYTEST) tests/simulation -k 'not ($(SEEDS))'
 
-simulate: $(VENV) ## the simulation with new seeds: MINUTES=30; MINUTES=0 SEED=n PROVIDER=kind plays one story again
-	$(call say,simulation for $(MINUTES) minutes)
-	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER))
+simulate: $(VENV) ## the simulation with new seeds: MINUTES=30 or STORIES=500; MINUTES=0 SEED=n PROVIDER=kind plays one story again
+	$(call say,simulation $(if $(STORIES),of $(STORIES) stories,for $(MINUTES) minutes))
+	@$(PY) -u -m tests.simulation.hunt --minutes $(MINUTES) $(if $(SEED),--seed $(SEED)) $(if $(PROVIDER),--provider $(PROVIDER)) \
+	  $(call given,STORIES,stories)
 
 enumerations: $(VENV) ## all small worlds, and FAULTS=2 of each subject with one fault at each call; SUBJECT=name chooses one
 	$(call say,small worlds)

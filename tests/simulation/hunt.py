@@ -100,11 +100,13 @@ def main(arguments: list[str]) -> int:
     )
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
     parser.add_argument("--provider", choices=ALL_KINDS, help="the kind of story; default: all, in turn")
+    parser.add_argument("--stories", type=int, help="play this many stories, however long they take")
     options = parser.parse_args(arguments)
     stories = zip(repeat(options.provider), count(options.seed)) if options.provider else schedule(options.seed)
     tally, began, workers = Tally(), time.monotonic(), (os.cpu_count() or 1) if options.minutes else 1
+    until = inf if options.stories else began + 60 * options.minutes
     with ProcessPoolExecutor(workers, initializer=collect_rarely) as pool:
-        for found in play(pool, stories, workers, began + 60 * options.minutes):
+        for found in play(pool, islice(stories, options.stories), workers, until):
             tally.add(found)
             if found.failure or tally.counts["stories"] % 200 == 0:
                 print(f"{(time.monotonic() - began) / 60:5.1f} min: {found.failure or tally}")

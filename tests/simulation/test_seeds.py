@@ -15,6 +15,7 @@ STORIES = 20
 SEEDS = yaml.safe_load(Path(__file__).with_name("seeds.yaml").read_text())
 SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-together", "challenges", "sources-rebuilt"}
 """The kinds that reach most lines for their time."""
+SMOKE.add("other-names")  # no other kind has hand-made records that point to the names of teams
 PROVIDERS = {"route53", "rfc2136", "cloudflare", "google", "azure", "bridge"}
 FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "rebuilds", "route53-groups"}
 TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd", "sources-private"}
@@ -43,6 +44,12 @@ def test_no_story_breaks_a_promise(kind: str) -> None:
     assert found.counts["crashes"]
     assert bool(found.counts["deferred reads"]) == kind.endswith("-budget")
     assert found.counts["strangers' writes"]
+
+
+@pytest.mark.repetition
+@pytest.mark.parametrize("first", range(10, 50, 8))
+def test_further_stories_leave_other_names_their_answers(first: int) -> None:
+    play("other-names", range(first, first + 8))
 
 
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)

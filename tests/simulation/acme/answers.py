@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from tests.simulation.judge.resolver import Question, Served, ask, is_within
 from tests.simulation.world.records import DOMAIN, Records, full_name
 from tests.simulation.world.zone import Write
 
@@ -10,17 +11,9 @@ WILDCARD = f"*.{DOMAIN}"
 _PROBES = sorted({full_name(name) for host in (*HOSTS, "b") for name in (host, f"below.{host}")})
 
 
-def _is_within(name: str, domain: str) -> bool:
-    return f".{name}".endswith(f".{domain}")
-
-
 def resolve(records: Records, name: str, type_: str) -> list[str]:
     """Return the values of this type or of a CNAME, from the name itself or from the wildcard that applies."""
-    encloser = name
-    while encloser != DOMAIN and not any(_is_within(one.key.name, encloser) for one in records.values()):
-        encloser = encloser.partition(".")[2]
-    source = name if encloser == name else f"*.{encloser}"
-    return sorted(one.value for one in records.values() if one.key.name == source and one.key.type in {type_, "CNAME"})
+    return sorted(record.value for record in ask(Served((), records), Question(name, type_)))
 
 
 class AnswerJudge:
@@ -40,7 +33,7 @@ class AnswerJudge:
         """
         tokens = [one.key.name for one in write.after.values() if one.key.type == "TXT"]
         for name, type_ in self._questions(write.before):
-            has_token = any(_is_within(token, name.removeprefix("below.")) for token in tokens)
+            has_token = any(is_within(token, name.removeprefix("below.")) for token in tokens)
             if (self._is_atomic or has_token) and not resolve(write.after, name, type_):
                 yield f"{name} {type_}"
 
@@ -48,7 +41,7 @@ class AnswerJudge:
         """Yield the hosts of strangers at or below which a write changes other records than tokens."""
         changed = set(write.before.values()) ^ set(write.after.values())
         names = {one.key.name for one in changed if not one.key.name.startswith("_acme-challenge.")}
-        yield from sorted(host for host in self.strangers if any(_is_within(name, host) for name in names))
+        yield from sorted(host for host in self.strangers if any(is_within(name, host) for name in names))
 
     def wrong(self, records: Records, *, is_over: bool) -> Iterator[str]:
         """Yield what is wrong at rest: an answer that is not the wildcard's, or a copy without a Challenge."""
@@ -62,5 +55,5 @@ class AnswerJudge:
     def _questions(self, records: Records) -> list[tuple[str, str]]:
         tops = {".".join(name.split(".")[-3:]) for name in self.claimed}
         types = {one.key.type for one in records.values() if one.key.name == WILDCARD}
-        names = [name for name in _PROBES if not any(_is_within(name, top) for top in tops)]
+        names = [name for name in _PROBES if not any(is_within(name, top) for top in tops)]
         return [(name, type_) for name in names for type_ in sorted(types)]

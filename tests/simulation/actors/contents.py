@@ -1,5 +1,7 @@
 """The few names and values that everybody uses, so that they collide."""
 
+import re
+
 from libdnsapi.api.meta import JsonObject
 from tests.simulation.world.records import AUTOMATIC, Key, Record, full_name
 
@@ -18,6 +20,7 @@ _FORMS = {
     "AAAA": "2001:db8::{}:{}",
     "CNAME": "host-{}-{}.example.net",
     "TXT": "text-{}-{}",
+    "MX": "{}{} mx.example.net",
     "NS": "ns-{}-{}.example.net",
     "DS": "{}{:02} 13 2 " + "01" * 32,
     "SRV": "{} {} 5060 sip.example.net",
@@ -32,18 +35,23 @@ def key(name: str, type_: str, member: str = "") -> Key:
 
 def owner_name(name: str) -> str:
     """Return a name as a RecordSet's spec has it. Stories write `apex` and `any`, which also fit an object's name."""
-    return {"apex": "@", "any": "*"}.get(name, name)
+    return "@" if name == "apex" else re.sub(r"^any(?=\.|$)", "*", name)
 
 
 def label(name: str) -> str:
     """The reverse of `owner_name`."""
-    return {"@": "apex", "*": "any"}.get(name, name)
+    return "apex" if name == "@" else name.replace("*", "any")
 
 
 def values(type_: str, series: int, size: int) -> list[str]:
     """Return the first values of a series. Two series have no value in common."""
     form = "two-{0}-{1} words-{0}-{1}" if (type_, series) == ("TXT", WORDS) else _FORMS[type_]
     return [form.format(series, number + 1) for number in range(1 if type_ == "CNAME" else size)]
+
+
+def point_to(host: str, type_: str) -> str:
+    """Return the value of a CNAME, MX, SRV or NS that leads to a host."""
+    return {"MX": f"10 {host}", "SRV": f"1 1 5060 {host}"}.get(type_, host)
 
 
 def marker(owner: str) -> str:

@@ -144,9 +144,10 @@ class Owner:
             conditions = [each | {"observedGeneration": generation} for each in found["status"]["conditions"]]
             await api.merge_patch(resource, key, {"status": {"conditions": conditions}}, subresource="status")
 
-    def allow(self, pattern: str) -> None:
-        """Let other namespaces write these names."""
-        self._world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": [allow(pattern, *ALLOWED)]}})
+    def allow(self, *patterns: str) -> None:
+        """Let other namespaces write these names, with one rule for each pattern."""
+        rules = [allow(pattern, *ALLOWED) for pattern in patterns]
+        self._world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": rules}})
 
     def allow_disposable(self, *, allowed: bool = True) -> None:
         """Let the namespaces with the label of previews be disposable."""

@@ -28,6 +28,14 @@ class Stranger:
         self._write(action, contents.key(name, type_), value, new_version=new_version)
         self._world.wait(0)
 
+    def point(self, name: str, type_: str, target: str) -> None:
+        """Write a CNAME, MX, SRV or NS that leads to a name of the same zone. An address type gets an alias."""
+        host = contents.key(target, type_).name
+        if type_ in {"A", "AAAA"}:
+            self.write("put", name, type_, value=f"alias {host} {self._zone.id} False")
+        else:
+            self.write("put", name, type_, value=contents.point_to(host, type_))
+
     def write_member(
         self, action: str, name: str, type_: str, member: str, *, series: int = THEIRS, **routing: object
     ) -> None:

@@ -28,6 +28,10 @@ class Tenants:
     def create(self, namespace: str, name: str, type_: str, *, series: int = 1, size: int = 1, twin: str = "") -> None:
         self._create(namespace, name, type_, contents.body(type_, 300, contents.values(type_, series, size)), twin)
 
+    def point(self, namespace: str, name: str, target: str) -> None:
+        """Create a CNAME that leads to a name of the same zone."""
+        self._create(namespace, name, "CNAME", contents.body("CNAME", 300, [contents.key(target, "A").name]), "")
+
     def join(self, claim: str, *, series: int = 1, ttl: int = 300, **routing: JsonValue) -> None:
         """Create a member of a group. The end of its name is the set identifier, as in team-a/www-a-blue."""
         namespace, name, type_, member, twin = re.fullmatch(r"(.+)/(\w+)-(\w+)-(\w+)(-b|)", claim).groups()

@@ -16,6 +16,7 @@ from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.networks import NetworksAuthor
+from tests.simulation.authors.other_names import OtherNamesAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
 from tests.simulation.authors.quota_disposables import DisposablesAuthor
 from tests.simulation.authors.quotas import ProtectedQuotasAuthor, QuotasAuthor
@@ -118,6 +119,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "unmanaged": (("route53", "rfc2136", "google"), unmanaged.UnmanagedAuthor),
     "unmanaged-stepwise": (("azure", "no-promises"), unmanaged.UnmanagedWithoutHttpsAuthor),
     "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
+    "other-names": (OtherNamesAuthor.PROVIDERS, OtherNamesAuthor),
     "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
     "rebuilds": (RebuildsAuthor.PROVIDERS, RebuildsAuthor),

@@ -11,6 +11,7 @@ from typing import Any
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.objects import Claim, Document
+from tests.simulation.judge.other_names import OtherNameJudge
 from tests.simulation.judge.ownership import Ownership, changed_keys, content
 from tests.simulation.judge.put_backs import PutBackJudge
 from tests.simulation.judge.splits import PUT_BACK, SplitJudge
@@ -46,6 +47,7 @@ class BridgeJudge(PutBackJudge):
     def __init__(self, *args: Any, **kwargs: Any) -> None:  # noqa: ANN401 — those of Judge
         super().__init__(*args, **kwargs)
         self.ownership = BridgeOwnership(self.objects, self.zone, self._provider)
+        self._other_names = OtherNameJudge(self.objects, self.ownership, self._provider)
         self._splits = SplitJudge(self.objects, self.ownership, self.broken)
         self._ttls: dict[str, int] = {}
         self._pages: dict[str, list[Document]] = {}

@@ -22,6 +22,7 @@ class Excuse(Enum):
     MARKER_EDITED_AFTER_READ = "A marker that a call does not compare can change after the read right before that call."
     WRITTEN_AFTER_READ = "Without a guard, nothing shows a stranger's write between our read and our call."
     OTHER_TYPE_AFTER_READ = "A write cannot require that its name has got no record of another type since our read."
+    OTHER_NAME_AFTER_LIST = "Only a list of the whole zone shows what a stranger has done at other names."
     CHANGED_BEFORE_ADOPTION = "An adoption makes no call, so a change right after its read cannot be told from drift."
     MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
     KEPT_VALUE_DELETED = "Without atomic batches, a value is dropped although a stranger has just replaced the others."

@@ -159,6 +159,10 @@ class Claim:
         return self.may_be_immediate and bool(self.key.member)
 
     @property
+    def waits_for_other_names(self) -> bool:
+        return self.document.get("status", {}).get("waitsFor", {}).get("cause") == "UnmanagedName"
+
+    @property
     def is_challenge(self) -> bool:
         return self.key.type == "TXT" and self.key.name.startswith("_acme-challenge.")
 
@@ -202,7 +206,7 @@ class Objects:
         self.zone: Document = {}
         self.zone_deleted_at = inf
         self._retain_permissions = [(-inf, False)]
-        self.policies: list[tuple[float, str]] = []
+        self.policies: list[tuple[float, tuple[str, ...]]] = []
         """Since when other namespaces may write which names."""
         self._teams: dict[str, list[tuple[float, str]]] = {}
         """Since when each namespace has which label `team`."""
@@ -211,6 +215,8 @@ class Objects:
         """Since when other namespaces may overwrite, and adopt by which markers."""
         self.removals: list[tuple[float, str]] = []
         """Since when the markers of which owner id are to be removed."""
+        self.confirmations: list[tuple[float, list[str]]] = []
+        """Since when the Zone's owner confirms the offers with which tokens."""
         self.requests: dict[str, float] = {}
         self.confirmed: set[str] = set()
         self.terminating: dict[str, float] = {}
@@ -268,7 +274,8 @@ class Objects:
         name = claim.document["spec"]["name"]
         is_owners = claim.namespace == "dns"
         teams = self.believable(self._teams.get(claim.namespace, [(-inf, "")]), since)
-        rules = (each.replace("{namespace}", claim.namespace) for each in self.believable(self.policies, since))
+        policies = ("|".join(patterns) for patterns in self.believable(self.policies, since))
+        rules = (each.replace("{namespace}", claim.namespace) for each in policies)
         filled = (rule.replace("{label:team}", team or "(?!)") for rule in rules for team in teams)
         said = [is_owners or bool(re.fullmatch(each, name)) for each in filled]
         return said if claim.taken_until == -inf or self.noticed(claim.taken_until, since) else [*said, False]
@@ -339,11 +346,11 @@ class Objects:
         self.zone_deleted_at = (
             min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
         )
-        pattern = next(
-            (rule["records"][0]["name"]["pattern"] for rule in document["spec"].get("allowedRecordSets", ())), ""
-        )
+        rules = document["spec"].get("allowedRecordSets", ())
+        patterns = tuple(rule["records"][0]["name"]["pattern"] for rule in rules)
         for history, value in (
-            (self.policies, pattern),
+            (self.policies, patterns),
+            (self.confirmations, _annotation(document, "confirm-adoptions").split(",")),
             (self.delays, deletion_delay(document)),
             (self.pauses, _annotation(document, "paused") == "true"),
             (self.permissions, _read_permission(document)),

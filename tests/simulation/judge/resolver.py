@@ -1,10 +1,10 @@
 """What a client gets for a name: a resolver that begins at the topmost zone. All endpoints count as healthy."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from enum import IntEnum
 from typing import NamedTuple
 
-from tests.simulation.world.records import Key, Record, Records, Routing, alias_target, at
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, alias_target, at
 
 FAMILIES = ("A", "AAAA")
 EVERYWHERE = "/*/"
@@ -26,6 +26,16 @@ class Served(NamedTuple):
 
     name_servers: tuple[str, ...]
     records: Records
+    covers_empty_names: bool = False
+    """Whether a wildcard also answers for a name that only has records below it, as at Cloudflare."""
+
+
+class Question(NamedTuple):
+    """What a client asks. The provider asks `for_alias`, and then takes no CNAME in place of the type."""
+
+    name: str
+    type: str
+    for_alias: bool = False
 
 
 class Answer(NamedTuple):
@@ -56,7 +66,7 @@ def resolve(zones: Mapping[str, Served], name: str, type_: str, hops: int = LONG
         domain = child if is_known else ""
     if not domain:
         return Answer(Service.FULL)
-    records = [each for each in _at_name(zones[domain].records, name) if each.key.type in {type_, "CNAME"}]
+    records = [each for each in _at_name(zones[domain], name) if each.key.type in {type_, "CNAME"}]
     best = max((service_of(each.routing) for each in records), default=Service.NONE)
     reached = (_follow(zones, domain, each, type_, hops) for each in records if service_of(each.routing) == best)
     return Answer(min(best, max(reached, default=Service.NONE)), domain, records)
@@ -80,10 +90,63 @@ def _referral(records: Records, domain: str, name: str, type_: str) -> list[Reco
     return at(records, Key(min(cuts, key=len), "NS")) if cuts else []
 
 
-def _at_name(records: Records, name: str) -> list[Record]:
+def _at_name(zone: Served, name: str) -> list[Record]:
     """Return the records of a name, or those of the wildcard at its closest encloser (RFC 4592, section 3.3.1)."""
+    names = {record.key.name for record in zone.records.values()}
+
+    def exists(encloser: str) -> bool:
+        if not zone.covers_empty_names:
+            return any(is_within(other, encloser) for other in names)
+        return encloser in names or (encloser != name and f"*.{encloser}" in names)
+
     encloser = name
-    while encloser and not any(is_within(each.key.name, encloser) for each in records.values()):
+    while encloser and not exists(encloser):
         encloser = encloser.partition(".")[2]
     owner = name if encloser == name else f"*.{encloser}"
-    return [each for each in records.values() if each.key.name == owner]
+    return [record for record in zone.records.values() if record.key.name == owner]
+
+
+def ask(zone: Served, question: Question) -> frozenset[Record]:
+    """Return the records of one response from the zone's own servers. It may be a referral, with its glue."""
+    name, type_, for_alias = question
+    referral = _referral(zone.records, DOMAIN, name, type_)
+    if not referral:
+        types = {type_} if for_alias else {type_, "CNAME"}
+        return frozenset(record for record in _at_name(zone, name) if record.key.type in types)
+    is_glue = any(server.value == name for server in referral)
+    glue = at(zone.records, Key(name, type_)) if is_glue else []
+    return frozenset((*referral, *glue))
+
+
+def list_next_questions(record: Record) -> list[Question]:
+    """Return what the clients of a record need next: its target, or the addresses of its host."""
+    name, type_ = record.key.group
+    if target := alias_target(record):
+        return [Question(target, type_, for_alias=True)]
+    if type_ not in {"CNAME", "MX", "SRV", "NS"}:
+        return []
+    may_lead_to_text = type_ == "CNAME" and "_" in name  # as for a DKIM key
+    types = (*FAMILIES, "TXT") if may_lead_to_text else FAMILIES
+    return [Question(record.value.split()[-1], asked) for asked in types]
+
+
+def trace(zone: Served, start: Record, until: Container[Key] = ()) -> dict[Question, frozenset[Record]]:
+    """Return each response on the way from a record to its final answers, through the zone's CNAMEs and aliases.
+
+    The way ends at the record sets in `until`.
+    """
+    responses: dict[Question, frozenset[Record]] = {}
+    unasked = list_next_questions(start)
+    while unasked:
+        question = unasked.pop()
+        if question in responses or not is_within(question.name, DOMAIN):
+            continue
+        responses[question] = ask(zone, question)
+        for record in responses[question]:
+            if record.key in until:
+                continue
+            if alias_target(record):
+                unasked += list_next_questions(record)
+            elif record.key.type == "CNAME":
+                unasked.append(Question(record.value, question.type))
+    return responses

@@ -1,9 +1,11 @@
 """The judge's resolver."""
 
+from itertools import chain
+
 import pytest
 
-from tests.simulation.judge.resolver import Served, Service, resolve
-from tests.simulation.world.records import Key, Record
+from tests.simulation.judge.resolver import Question, Served, Service, ask, resolve, trace
+from tests.simulation.world.records import Key, Record, by_id, full_name
 
 NONE, STANDBY, FULL = Service
 
@@ -38,3 +40,43 @@ CASES = {
 def test_a_name_is_resolved_from_the_topmost_zone(parent: list, child: list, service: Service) -> None:
     zones = {"sub.test": Served(("ns.child",), dict(enumerate(child))), "test": Served((), dict(enumerate(parent)))}
     assert resolve(zones, "www.sub.test", "A").service is service
+
+
+def serve(*records: tuple[str, str, str], covers_empty_names: bool = False) -> Served:
+    found = (Record(name + type_, Key(full_name(name), type_), 300, value) for name, type_, value in records)
+    return Served((), by_id(found), covers_empty_names)
+
+
+@pytest.mark.parametrize(
+    ("name", "by_the_rfc", "at_cloudflare"),
+    [("shop", [], ["top"]), ("www.shop", [], ["top"]), ("x.api.shop", [], []), ("x.eu", ["eu"], ["eu"])],
+)
+def test_providers_differ_in_which_names_end_a_wildcard(name: str, by_the_rfc: list, at_cloudflare: list) -> None:
+    records = ("*", "A", "top"), ("api.shop", "A", "own"), ("*.eu", "A", "eu")
+    for covers, expected in ((False, by_the_rfc), (True, at_cloudflare)):
+        response = ask(serve(*records, covers_empty_names=covers), Question(full_name(name), "A"))
+        assert [found.value for found in response] == expected
+
+
+@pytest.mark.parametrize(
+    ("type_", "value", "reached"),
+    [
+        ("MX", "10 hop.example.com", {"end.example.com", "192.0.2.1"}),
+        ("NS", "ns.lab.example.com", {"ns.lab.example.com", "glue"}),
+        ("CNAME", "www.lab.example.com", {"ns.lab.example.com"}),
+        ("CNAME", "loop.example.com", {"loop.example.com"}),
+        ("A", "alias hop.example.com Z False", set()),
+        ("SRV", "1 1 5060 sip.example.net", set()),
+    ],
+)
+def test_a_pointer_is_followed_to_its_final_answers(type_: str, value: str, reached: set[str]) -> None:
+    zone = serve(
+        ("hop", "CNAME", "end.example.com"),
+        ("*", "A", "192.0.2.1"),
+        ("loop", "CNAME", "loop.example.com"),
+        ("lab", "NS", "ns.lab.example.com"),
+        ("ns.lab", "A", "glue"),
+        ("www.lab", "A", "hidden"),
+    )
+    responses = trace(zone, Record("", Key(full_name("start"), type_), 300, value))
+    assert {found.value for found in chain(*responses.values())} == reached

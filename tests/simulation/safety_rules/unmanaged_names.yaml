@@ -35,3 +35,24 @@
   new: ""
   provider: unmanaged-proxy
   story: test_an_import_of_the_text_does_not_let_the_cname_hide_it
+- rule: Other names are not hidden by a delegation
+  function: dns._dependent_names:_list_hidden
+  old: 'if new.type != "NS":'
+  new: "if True:"
+  provider: other-names
+- rule: Other names keep the answers of their targets
+  function: dns._dependent_names:_list_misled
+  old: "in _list_targets_in_reach(new, zone):"
+  new: "in ():"
+  provider: other-names
+- rule: Other names keep the addresses of a wildcard
+  function: dns._dependent_names:_find_ended_wildcard
+  old: "or zone.covers_empty_names:"
+  new: "or True:"
+  provider: other-names
+- rule: Other names are checked again after a lost call
+  function: engine.plan.names.dependent_names:_brings_new_record
+  old: "state.evidence.applied_content"
+  new: "state.evidence.contents"
+  provider: other-names
+  story: test_a_delegation_whose_call_was_lost_waits_for_a_host_that_came_meanwhile

@@ -18,7 +18,7 @@ from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from tests.azure_controller.builders import RacingClock, scope_of, service_with
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.plain import ACCOUNT, key_of
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, remove
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, alias_target, at, remove
 from tests.simulation.world.zone import Write
 
 ZONE_ID = scope_of().zone_id(DOMAIN)
@@ -27,6 +27,7 @@ _FIELDS = {
     "AAAA": ("ipv6Address",),
     "CNAME": ("cname",),
     "DS": ("keyTag", "algorithm", "digestType", "digest"),
+    "MX": ("preference", "exchange"),
     "NS": ("nsdname",),
     "SRV": ("priority", "weight", "port", "target"),
 }
@@ -223,6 +224,9 @@ def _etag(records: Sequence[Record]) -> str:
 
 def _listed(records: Sequence[Record]) -> Json:
     type_ = records[0].key.type
+    if target := alias_target(records[0]):
+        resource = {"id": f"{scope_of().resource_id(DOMAIN)}/{type_}/{target.removesuffix(f'.{DOMAIN}')}"}
+        return _entry(records[0].key, _etag(records), {"TTL": 60, "targetResource": resource})
     values = [
         {"value": [each.value]} if type_ == "TXT" else dict(zip(_FIELDS[type_], each.value.split(), strict=True))
         for each in records

@@ -84,7 +84,7 @@ class SimulatedBridge:
         self._put_witness()
 
     def __call__(self) -> Service:
-        spec = {"zones": [zone_entry(name="watch")], "types": ["A", "AAAA", "CNAME", "TXT", "NS", "SRV"]}
+        spec = {"zones": [zone_entry(name="watch")], "types": ["A", "AAAA", "CNAME", "TXT", "MX", "NS", "SRV"]}
         return adapter(self, self._zone.clock).service(identity(**spec, txt=self.txt))
 
     def stored_ttl(self, record: Record) -> int:

@@ -140,4 +140,7 @@ def _content(record: Record) -> dict[str, object]:
     if fields := _DATA.get(record.key.type):
         *numbers, text = record.value.split()
         return {"content": record.value, "data": dict(zip(fields, (*map(int, numbers), text), strict=True))}
+    if record.key.type == "MX":
+        priority, host = record.value.split()
+        return {"content": host, "priority": int(priority)}
     return {"content": spelled(record).removesuffix(".")}

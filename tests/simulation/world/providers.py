@@ -47,6 +47,8 @@ class SimulatedProvider:
     has_cloudflares_exclusions: bool = False
     removes_orphans: bool = False
     answers_with_ids: bool = False
+    covers_empty_names: bool = False
+    """Whether a wildcard also answers for a name that only has records below it."""
 
     @property
     def has_ids(self) -> bool:
@@ -95,7 +97,13 @@ def _google(zones: Sequence[Calls], _: Dialect) -> Connect:
 PROVIDERS = {
     "route53": SimulatedProvider("route53", ROUTE53, _route53, "hostedZoneId", id_form="Z{:012d}"),
     "cloudflare": SimulatedProvider(
-        "cloudflare", CLOUDFLARE, _cloudflare, "zoneID", has_cloudflares_exclusions=True, answers_with_ids=True
+        "cloudflare",
+        CLOUDFLARE,
+        _cloudflare,
+        "zoneID",
+        has_cloudflares_exclusions=True,
+        answers_with_ids=True,
+        covers_empty_names=True,
     ),
     "rfc2136": SimulatedProvider("rfc2136", Rfc2136Dialect(), _rfc2136, removes_orphans=True),
     "ids-only": SimulatedProvider("rfc2136", MemoryDialect(Traits(Guard.PRESENCE, grants_zones=True)), _plain),

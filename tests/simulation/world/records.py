@@ -1,6 +1,6 @@
 """Records as the simulated providers store them."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from typing import NamedTuple
 
 DOMAIN = "example.com"
@@ -66,7 +66,7 @@ def alias_values(spec: Mapping[str, Mapping]) -> list[str]:
 
 
 def alias_target(record: Record) -> str:
-    """Return where an alias of Route 53 leads. Its value is `alias TARGET ZONE-ID EVALUATES-HEALTH`."""
+    """Return where an alias leads. Its value is `alias TARGET ZONE-ID EVALUATES-HEALTH`, as at Route 53."""
     return record.value.split()[1] if record.value.startswith("alias ") else ""
 
 
@@ -97,6 +97,15 @@ def is_orphan(records: Records, key: Key) -> bool:
     return key.type == "DS" and not at(records, Key(key.name, "NS"))
 
 
+def by_id(records: Iterable[Record]) -> Records:
+    return {record.id: record for record in records}
+
+
+def without(records: Records, keys: Container[Key]) -> Records:
+    """Return a copy that lacks these record sets."""
+    return by_id(record for record in records.values() if record.key not in keys)
+
+
 def remove(records: Records, going: Iterable[Record]) -> None:
     for record in going:
         del records[record.id]
@@ -104,7 +113,7 @@ def remove(records: Records, going: Iterable[Record]) -> None:
 
 def spelled(record: Record) -> str:
     """Return a value as in a zone file."""
-    if record.key.type in {"CNAME", "NS", "SRV", "HTTPS"}:
+    if record.key.type in {"CNAME", "MX", "NS", "SRV", "HTTPS"}:
         return f"{record.value}."
     return f'"{record.value}"' if record.key.type == "TXT" else record.value
 
