@@ -118,9 +118,11 @@ def test_a_team_needs_no_confirmation_for_a_record_that_is_kept_for_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     adopting = [changed(WWW, spec__adoption={"enabled": True})]
-    plans = [online(tmp_path, monkeypatch, adopting, ZONE, stored) for stored in (RESERVED, published(0))]
+    (entry,) = RESERVED["status"]["recordSets"]
+    kept = changed(RESERVED, status__recordSets=[entry | {"provider": {"state": {"owned": True}}}])
+    plans = [online(tmp_path, monkeypatch, adopting, ZONE, stored) for stored in (kept, published(0))]
 
-    assert ["It adopts nothing until" in done.out for done in plans] == [False, True]
+    assert ["It adopts nothing" in done.out for done in plans] == [False, True]
 
 
 class WithoutZones(WithoutLedgers):
