@@ -245,3 +245,25 @@ def test_the_guard_does_not_count_markers() -> None:
         s.time.wait(60)
         assert s.claims == []
         assert [markers(s, f"a-{name}") for name in names] == [[]] * len(names)
+
+
+def test_the_markers_of_held_deletions_stay_until_the_confirmation() -> None:
+    names = [f"host{number}" for number in range(MOST_DELETIONS + 2)]
+    with migrated("route53", *names) as s:
+        s.tenants.delete_at_once(*(f"team-a/{name}-a" for name in names))
+        s.time.wait(120)
+        held = [name for name in names if answers(s, name)]
+        assert held
+        assert [name for name in names if markers(s, f"a-{name}")] == held
+        s.owner.confirm()
+        s.time.wait(120)
+        assert (s.claims, [name for name in names if markers(s, f"a-{name}")]) == ([], [])
+
+
+def test_a_host_that_is_deleted_and_created_again_needs_no_further_step() -> None:
+    with migrated("rfc2136") as s:
+        s.tenants.delete(WWW)
+        s.time.wait(60)
+        s.tenants.take_over(WWW, owner="blue")
+        s.time.wait(60)
+        assert (answers(s), markers(s)) == (OURS, [])
