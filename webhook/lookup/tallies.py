@@ -6,6 +6,7 @@ from itertools import chain
 from typing import Generic, TypeVar
 
 from libdnsapi.api._acme import is_wildcard_copy
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
@@ -136,6 +137,7 @@ def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
     """Return a RecordSet in the form for comparisons. Equal parts of many RecordSets share one object."""
     accepted = find_condition(record_set.status.conditions, ConditionType.ACCEPTED)
     has_item = RECORDSET_FINALIZER in record_set.metadata.finalizers or (accepted is not None and accepted.is_true)
+    waits_for = record_set.status.waits_for
     return KnownRecordSet(
         key=key,
         zone=_shared_key(record_set.zone_key),
@@ -144,6 +146,7 @@ def known_record_set(key: ObjectKey, record_set: RecordSet) -> KnownRecordSet:
         set_identifier=record_set.spec.set_identifier or "",
         held=has_item and not is_preview(record_set.spec.adoption),
         yields=is_wildcard_copy(record_set.metadata.labels),
+        only_waits=waits_for is not None and waits_for.cause == WaitCause.UNMANAGED_NAME,
         original=record_set.original_key,
         leaving=record_set.metadata.deleting,
         provider=provider_version(record_set.spec.provider),

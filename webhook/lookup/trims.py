@@ -27,7 +27,7 @@ def trim_zone(document: JsonObject) -> None:
 
 
 def trim_record_set(document: JsonObject) -> None:
-    """Keep a RecordSet's identity, zone, provider and delegation, and whether it is accepted and has a record."""
+    """Keep a RecordSet's identity, zone, provider and delegation, and whether it is accepted or waits."""
     spec = object_at(document, "spec")
     kept = ("zoneRef", "provider", "type", "name", "setIdentifier", "ns")
     document["spec"] = {name: spec[name] for name in kept if name in spec}
@@ -40,7 +40,7 @@ def trim_record_set(document: JsonObject) -> None:
         object_at(document, "metadata")["annotations"] = {ORIGINAL_ANNOTATION: original}
     if copy_label:
         object_at(document, "metadata")["labels"] = {WILDCARD_COPY_LABEL: copy_label}
-    _keep_status(document, (ConditionType.ACCEPTED,), "nameServers")
+    _keep_status(document, (ConditionType.ACCEPTED,), "nameServers", "waitsFor")
 
 
 def trim_unit(document: JsonObject) -> None:

@@ -53,11 +53,15 @@ class KnownRecordSet:
     set_identifier: str = field(default="", kw_only=True)
     yields: bool = field(default=False, kw_only=True)
     """True for a wildcard's copy during an ACME challenge. It gives its name to any other RecordSet."""
+    only_waits: bool = field(default=False, kw_only=True)
+    """True for a team's RecordSet that gets no record unless the Zone's owner allows it."""
     original: ObjectKey | None = field(default=None, kw_only=True)
     """For a follower's copy: the leader's RecordSet."""
 
     def gives_way_to(self, other: "KnownRecordSet") -> bool:
-        """Return True for a follower's copy that the other RecordSet's namespace may replace."""
+        """Return True if the other RecordSet's namespace may replace this one: a copy, or a team that only waits."""
+        if self.only_waits:
+            return other.key.namespace == self.zone.namespace
         if self.original is None:
             return False
         return may_override(other.key.namespace, self.original.namespace, self.zone.namespace)

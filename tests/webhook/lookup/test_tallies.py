@@ -6,6 +6,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from tests.webhook.objects import record_set
 from webhook.lookup.tallies import KnownRecordSets, Tally, known_record_set
+from webhook.lookup.trims import trim_record_set
 from webhook.validators.snapshot import KnownRecordSet
 
 ZONE = ObjectKey("app", "example-com")
@@ -75,3 +76,9 @@ def test_a_tally_counts_and_names_one() -> None:
     tally.put(ObjectKey("app", "b"), None)
     assert sorted(tally.values()) == ["v2"]
     assert tally.usage("v1", "Zone").count == 0
+
+
+def test_the_cache_keeps_that_a_team_only_waits_for_its_name() -> None:
+    cached = record_set() | {"status": {"waitsFor": {"cause": "UnmanagedName", "needsPerson": True}}}
+    trim_record_set(cached)
+    assert known_record_set(ObjectKey("team", "www"), RecordSet.model_validate(cached)).only_waits
