@@ -181,6 +181,12 @@ WARNINGS: dict[str, Advice] = {
         "warning stays only while a record without an address, such as that one, leaves its host without an answer.",
         "Create a record of the missing type for the name.",
     ),
+    WarningReason.PARENT_UNANSWERED: Advice(
+        "The record works, but since it was published, an unmanaged wildcard no longer answers for a name above it. "
+        "For example, `api.shop` ends the answer of `*` for `shop`. The RecordSet has the Event `EndsWildcard`, and "
+        "its Ingress or other source object gets this Warning once.",
+        "If clients use the name in the message, give it an A, AAAA or CNAME record.",
+    ),
 }
 """Reasons of `status.warnings`, each also reported once by a Warning Event."""
 

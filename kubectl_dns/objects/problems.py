@@ -58,6 +58,15 @@ def awaits_takeover(summary: Summary) -> bool:
     return summary.reason == Reason.RECORD_SET_CONFLICT and summary.waits_for == WaitCause.DELETION_DELAY
 
 
+def read_wait_for_other_names(claim: RecordSet) -> str:
+    """Return the message of a RecordSet that waits because other people's names depend on its name, or ""."""
+    waits_for = claim.status.waits_for
+    if waits_for is None or waits_for.cause != WaitCause.UNMANAGED_NAME:
+        return ""
+    summary = summarise(claim.document)
+    return summary.message if summary.waits_for else ""
+
+
 def has_shared_answer(claim: RecordSet) -> bool:
     """Return True if core reports that the owner of a RecordSet's name publishes its present values."""
     return _has_current_warning(claim, WarningReason.SAME_VALUES)
@@ -73,7 +82,7 @@ def _has_current_warning(claim: RecordSet, reason: WarningReason) -> bool:
 def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     """Return True if a record at the provider keeps out a RecordSet that was made for a source object."""
     is_generated = CONTRIBUTORS_ANNOTATION in claim.metadata.annotations
-    # Such a record has another type, so it neither gives the same answer nor has to be taken over in its place.
+    # Such a record has another type or name, so it neither gives the same answer nor has to be taken over in its place.
     if summary.waits_for in UNMANAGED_CAUSES:
         return False
     # The conflict of a member may be one within its own group.

@@ -58,10 +58,12 @@ def abandoned_advice(mine: Published, domain: str) -> Advice:
     return Advice(WarningReason.DELEGATION_OUTDATED, message)
 
 
-def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reader) -> Iterator[Advice]:
+def passing_advice(
+    mine: Published, seen: Visibility, domain: str, reader: Reader, *, is_team: bool = False
+) -> Iterator[Advice]:
     """Yield warnings if a record set hides others by a delegation, or stops a wildcard from answering.
 
-    They are shown once, to the person who applies the record set.
+    They are shown once, to the person who applies the record set. `is_team`: it is outside the Zone's namespace.
     """
     if seen.hidden:
         names = ", ".join(_named(record_set, domain, reader) for record_set in seen.hides)
@@ -70,6 +72,8 @@ def passing_advice(mine: Published, seen: Visibility, domain: str, reader: Reade
         message = (
             f"This delegation hides {sets} from resolvers: {names}{more}. Create them at the new name servers first."
         )
+        if is_team and any(hidden.key.namespace != mine.key.namespace for hidden in seen.hides):
+            message += " Other namespaces own some of them, so this NS waits until the Zone's owner allows it."
         yield Advice(WarningReason.HIDES_RECORD_SETS, message)
     if seen.ends is not None:
         yield Advice(WarningReason.ENDS_WILDCARD, _ended(mine, seen.ends, domain, reader))
@@ -111,6 +115,14 @@ def describe_lost_wildcard(mine: Published, ends: EndedWildcard, domain: str, *,
     return (
         f"With {fqdn(mine.name, domain)} the wildcard {_source(ends, domain)}{whose} no longer answers "
         f"{_loss(ends, domain)}. To keep that answer, create a RecordSet of type {_either(types)} for {name}."
+    )
+
+
+def describe_lost_parent(name: str, parent: str) -> str:
+    """Return the warning for a record that takes a name above it from an unmanaged wildcard. Both names are full."""
+    return (
+        f"Because of {name}, an unmanaged wildcard no longer answers for {parent} and the names below it. "
+        f"If clients use {parent}, give it an A, AAAA or CNAME record, or ask the Zone's owner to."
     )
 
 

@@ -43,6 +43,15 @@ def outcome_findings(
     """Return the findings to report after a change of status: refused, failed at the provider, or live."""
     if is_empty_probe(new):
         return []
+    findings = _report_changes(old, new, hands_over=hands_over, is_problem=is_problem)
+    # The host itself works, so this Warning is no fault, and is not repeated.
+    lost_parent = _read_warnings(new).get(WarningReason.PARENT_UNANSWERED)
+    if lost_parent and WarningReason.PARENT_UNANSWERED not in _read_warnings(old):
+        findings.append(SourceFinding(WarningReason.PARENT_UNANSWERED.value, lost_parent, subject=_name_subject(new)))
+    return findings
+
+
+def _report_changes(old: RecordSet, new: RecordSet, *, hands_over: bool, is_problem: IsProblem) -> list[SourceFinding]:
     findings = []
     for condition in _find_news(old, new):
         if condition.is_false:

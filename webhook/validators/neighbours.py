@@ -46,7 +46,8 @@ def surroundings(review: Review, record_set: KnownRecordSet, zone: Zone, snapsho
     for rival in address_rivals(record_set, (other for other in staying if not other.gives_way_to(record_set)))[:1]:
         yield shared_name(fqdn(record_set.name, domain), rival)
     if review.operation is Operation.CREATE:
-        for advice in passing_advice(record_set, snapshot.visibility, domain, reader):
+        is_team = review.namespace != zone.metadata.namespace
+        for advice in passing_advice(record_set, snapshot.visibility, domain, reader, is_team=is_team):
             yield advice.message
 
 

@@ -7,7 +7,7 @@ from kubectl_dns.commands.activate.warnings import OpenRequest
 from kubectl_dns.objects import active_passive, claims, ledgers
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.shared.diagnosis.view import View
-from kubectl_dns.shared.takeovers import folding, other_types, takeovers
+from kubectl_dns.shared.takeovers import folding, lines, other_types, takeovers
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.survey import has_own_name
 from kubectl_dns.shared.takeovers.unowned import Unowned, find_replaced_values, find_unowned
@@ -42,10 +42,10 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
     key = whole.key
     ledger = _select_switched(whole, view)
     replacing, staying = other_types.sort_other_types(view.cluster, view.zones, [ledger], replaces=replaces)
-    offers = takeovers.list_takeovers([ledger], view.context.listed, replacing)
+    offers = takeovers.list_rows([ledger], view.context.listed, replacing)
 
     notes = [Note(f"stays {note.kind}", note.name, f"  stays  {note.text}") for note in staying.get(key, ())]
-    offered = {offer.owner for offer in offers}
+    offered = set[ObjectKey | None]().union(*(offer.owners for offer in offers))
     for row in ledger.rows():
         if row.item.key not in offered and (change := _describe_change(ledger, row)):
             notes.append(change)
@@ -65,7 +65,7 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
     if role is not None and role.token is not None:
         token = role.token
         active = role.active or "not known"
-    head = Note(active, str(key), f"Zone {key}: the active cluster is {active}. {len(offers)} to take over")
+    head = Note(active, str(key), f"Zone {key}: the active cluster is {active}. {lines.count_rows(offers)}")
     awaited = {item.key for item in ledger.items() if state_of(item) is ItemState.ACTIVE}
     count = len(unowned.names)
     if view.inventory(key, even_if_passive=True).doubt:

@@ -150,7 +150,9 @@ def _sum_up_results(results: dict[ObjectKey, Result]) -> Progress:
 
 
 def _judge_records(run: _Run, ledger: Ledger) -> dict[ObjectKey, Result]:
-    offers = {offer.owner: offer for offer in run.switch.offers}
+    offers = {}
+    for offer in run.switch.offers:
+        offers.update(dict.fromkeys(offer.owners, offer))
     results = {}
     for row in ledger.rows():
         owner = row.item.key

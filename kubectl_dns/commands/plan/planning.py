@@ -4,7 +4,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.commands.plan import new_targets, pipeline_effects, pipelines, shared_hosts, unmanaged, wildcards
+from kubectl_dns.commands.plan import (
+    dependent_names,
+    new_targets,
+    pipeline_effects,
+    pipelines,
+    shared_hosts,
+    unmanaged,
+    wildcards,
+)
 from kubectl_dns.commands.plan.answers import FutureAnswers
 from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.commands.plan.sources import SourcePlan
@@ -41,6 +49,7 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     context = PlanContext(new, old, cluster)
     provider_records = unmanaged.ProviderRecords(cluster, context)
     planned = unmanaged.judge_changes(entries.mark_record_sets(planned), provider_records)
+    planned = dependent_names.judge_new_records(planned, context, provider_records)
     planned = shared_hosts.judge_shared_hosts(planned, context)
 
     # The verdicts are final now, so it is known what the Zones will answer.
@@ -58,6 +67,7 @@ def offline(new: Manifests, old: Manifests) -> Plan:
     """Check manifests, and compare them with the old ones."""
     entries = SourcePlan(None, new, old)
     planned = unmanaged.mark_offline_adoptions(evaluation.offline(entries.with_record_sets(new), old))
+    planned = dependent_names.judge_new_records(planned, PlanContext(new, old))
     planned = wildcards.warn_of_lost_hosts(planned)
     changed_pipelines = pipelines.find_changes(None, new, old)
     return _complete_plan(entries.merge_lines(planned), new, entries, changed_pipelines, is_online=False)

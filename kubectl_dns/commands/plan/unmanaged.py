@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.plan import adoptions, other_types
 from kubectl_dns.commands.plan.adoptions import ZoneTerms
-from kubectl_dns.objects import availability, claims, inventory, ledgers, sharing, unmanaged_names
+from kubectl_dns.objects import availability, claims, inventory, ledgers, problems, sharing, unmanaged_names
 from kubectl_dns.objects.inventory import Inventory, Unmanaged
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
@@ -96,7 +96,7 @@ def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
         zone = _Zone(key, own, records)
         verdicts = zone.judge_other_types([*map(zone.judge, asking), *redirecting])
         for change in verdicts:
-            judged[change.key] = change
+            judged[change.key] = replace(change, is_refused_by_provider=True) if change.is_refused else change
         doubts += zone.describe_doubts(verdicts)
         if key in planned.domains and zone.is_forbidden:
             closed.append(str(key))
@@ -160,6 +160,7 @@ class _Zone:
     def __init__(self, key: ObjectKey, changes: Sequence[PlannedChange], records: ProviderRecords) -> None:
         self._key = key
         self._cluster = records.cluster
+        self._context = records.context
         self._stored = records.context.stored_zone(key)
         self._zone = records.context.zone(key)
         self._inventory = records.read_inventory(key)
@@ -231,7 +232,9 @@ class _Zone:
 
     def _judge_without_record(self, change: PlannedChange, wanted: _Identity) -> PlannedChange:
         """Judge a RecordSet for which the list of unmanaged records has nothing."""
-        conflict = _read_conflict(change)
+        # `dependent_names` judges a RecordSet that waits for other names.
+        stored = change.stored_record_set
+        conflict = "" if stored and problems.read_wait_for_other_names(stored) else _read_conflict(change)
         if conflict and change.action is PlannedAction.NONE:
             # Another change at its name may end the conflict, such as that of a group's other member.
             return change if wanted.name in self._edited_names else self._repeat_conflict(change, conflict)
@@ -306,7 +309,7 @@ class _Zone:
 
     @cached_property
     def _ledger(self) -> ledgers.Ledger | None:
-        return None if self._inventory is None else ledgers.find_readable(self._cluster, self._key)
+        return None if self._inventory is None else self._context.any_ledger(self._key)
 
     @cached_property
     def _marked_by_name(self) -> dict[str, list[RecordSetItem]]:

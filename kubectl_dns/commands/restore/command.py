@@ -79,7 +79,8 @@ def command(  # noqa: PLR0913 — one argument an option
 
     Without FILE, it lists the existing zones and records that your Zones, RecordSets, Ingresses and other source
     objects ask for. It takes over those that you confirm, and overwrites them if they differ. That needs no backup,
-    only the RBAC permission to edit the Zones.
+    only the RBAC permission to edit the Zones. It also lists the teams' new records that would change the answers of
+    other people's names, and publishes those that you allow.
 
     With FILE or --in-cluster, it begins to restore the ledger, the objects in which dnsapi remembers which records it
     owns. Nothing is written at the provider. FILE is the output of `kubectl get zoneunits,zoneunitslices -A -o json`.
@@ -119,10 +120,14 @@ def command(  # noqa: PLR0913 — one argument an option
 def _confirm_codes(dialogue: RestoreDialogue, codes: Collection[str]) -> ExitCode:
     """Take over what the codes stand for, and finish no restore."""
     surveyed = dialogue.look(codes)
-    dialogue.show(dialogue.make_codes(surveyed.listed).cover(codes).rows)
+    coverage = dialogue.make_codes(surveyed.listed).cover(codes)
+    dialogue.show(coverage.rows)
     dialogue.warn_of_old_owner(surveyed)
     over_quota.tell_of_refusals(surveyed.quotas, is_fresh=True)
-    if surveyed.quotas.pending or surveyed.quotas.blocked:
+    if coverage.rows and not coverage.has_list_code:
+        # Who names single rows does not ask for the other names.
+        code = dialogue.show_staying(surveyed.keep_staying_at(coverage.rows))
+    elif surveyed.quotas.pending or surveyed.quotas.blocked:
         code = dialogue.show_obstacles(surveyed)
     else:
         code = dialogue.show_staying(surveyed)
@@ -191,7 +196,7 @@ def _select_takeovers(surveyed: Survey, reviews: list[Review], *, adopts: bool) 
     adopting = {review.ledger.key for review in reviews if adopts and review.is_ready}
     selected = []
     for takeover in surveyed.listed:
-        needs_confirmation = bool(takeover.wanted or takeover.removals or takeover.is_over_quota)
+        needs_confirmation = bool(takeover.wanted or takeover.removals or takeover.is_over_quota or takeover.harm)
         is_adopted = takeover.zone in adopting and not needs_confirmation
         if takeover.zone not in waiting and not is_adopted:
             selected.append(takeover)

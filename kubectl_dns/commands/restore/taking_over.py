@@ -133,6 +133,7 @@ def _report_vanished(changed: Sequence[Takeover], after: Survey) -> ExitCode:
     offered = {(takeover.zone, takeover.owner) for takeover in after.listed}
     vanished = [takeover for takeover in changed if (takeover.zone, takeover.owner) not in offered]
     for takeover in vanished:
-        output.say(f"{takeover.name} {takeover.title} is not taken over: it is no longer in the list.")
+        outcome = "is not confirmed" if takeover.harm else "is not taken over"
+        output.say(f"{takeover.name} {takeover.title} {outcome}: it is no longer in the list.")
     has_obstacle = any(takeover.zone in after.obstacles for takeover in vanished)
     return ExitCode.NO if has_obstacle else ExitCode.DONE

@@ -114,9 +114,9 @@ def _check_state(cluster: Cluster, stored: RecordSet, name: str, *, is_new: bool
         return
     why = f"{summary.reason}: {summary.message}" if summary.reason else "it is being deleted"
     hints = []
-    # A record of another type cannot be adopted, and the message has the step for it.
-    is_other_type = summary.waits_for in UNMANAGED_CAUSES
-    if summary.reason == Reason.PROVIDER_CONFLICT and stored.spec.adoption is None and not is_other_type:
+    # A record of another type or name cannot be adopted, and the message has the step for it.
+    is_other_record = summary.waits_for in UNMANAGED_CAUSES
+    if summary.reason == Reason.PROVIDER_CONFLICT and stored.spec.adoption is None and not is_other_record:
         hints += _advise_on_existing_record(cluster, stored, name)
     hints.append(f"To see who can act: {explain_command(stored)}")
     if is_new:

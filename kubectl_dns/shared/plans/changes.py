@@ -122,6 +122,8 @@ class PlannedChange:
     """True if the address is not known yet. `after` then has no values, and its type is a guess."""
     is_refused_by_core: bool = False
     """True if the API server stores the change, but its Zone or ZoneClass does not allow it."""
+    is_refused_by_provider: bool = False
+    """True if core accepts it, but a record at the provider keeps it out."""
     lacks_permission: bool = False
     """True if only its adoption is refused."""
     lacks_name: bool = False

@@ -18,6 +18,7 @@ from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.dns._waiting_teams import yields_to_zone_owner
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""
@@ -61,6 +62,7 @@ class PlanContext:
         self.waiting = cache(self._list_waiting)
         self.deleted = cache(self._list_deleted)
         self.previews = cache(self._read_previews)
+        self.yielding_teams = cache(self._read_yielding_teams)
         self.sees_all = True
         """False once a list of RecordSets had only one namespace."""
 
@@ -125,6 +127,10 @@ class PlanContext:
             return ()
         return self._grant_reader.read_grants(namespace) or ()
 
+    def any_ledger(self, key: ObjectKey) -> ledgers.Ledger | None:
+        """Return a Zone's ledger, if it may be read. That takes long in a large Zone."""
+        return None if self._ledger_reader is None else self._ledger_reader.find_readable(key)
+
     def protected_zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone as it is after the plan, if it is known to be protected then."""
         zone = self.zone(key)
@@ -177,12 +183,16 @@ class PlanContext:
 
     def _read_previews(self, key: ObjectKey) -> set[ObjectKey] | None:
         """Return the RecordSets that a Zone's ledger has as previews, or None if it may not be read."""
-        if self._ledger_reader is None:
-            return None
-        ledger = self._ledger_reader.find_readable(key)
+        ledger = self.any_ledger(key)
         if ledger is None:
             return None
         return {item.key for item in ledger.items() if is_preview(item.adoption)}
+
+    def _read_yielding_teams(self, key: ObjectKey) -> set[ObjectKey]:
+        """Return the RecordSets that are known not to hold their names against a Zone's own namespace."""
+        ledger = self.any_ledger(key)
+        rows = ledger.rows() if ledger else ()
+        return {row.item.key for row in rows if yields_to_zone_owner(row.item, row.entry, key.namespace)}
 
     def _index_record_sets(self, namespace: str) -> Mapping[RecordPlace, Sequence[RecordSet]]:
         if self._cluster is None:

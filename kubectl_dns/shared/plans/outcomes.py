@@ -25,6 +25,8 @@ def outcome(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedCha
     elif claim in contest.admitted:
         waits_for = tuple(old.record_set for old in contest.predecessors(claim) if old.is_delayed)
         change = _add_move_note(contest, claim, replace(change, waits_for=waits_for))
+        evicted = [old.key for old, new in contest.evicted.items() if new is claim]
+        change = change.with_notes(*(f"RecordSet {key} only waits for this name, and loses it." for key in evicted))
     elif change.action is PlannedAction.CHANGE:
         owner = next((other for other in contest.owners if contest.excludes(claim, other)), None)
         if owner is not None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from kubectl_dns.objects import claims, waiting, zone_facts
+from kubectl_dns.objects import claims, problems, waiting, zone_facts
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.times import spell_time
@@ -18,7 +18,9 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.outcomes import outcome
 from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
+from libdnsapi.api.reasons import Reason
 
 UNSEEN = "You may not list all RecordSets. A RecordSet with this name in another namespace can still block it."
 RETAINED = f"Its record stays in DNS, because {DELETION_POLICY_ANNOTATION} is Retain."
@@ -212,9 +214,21 @@ def _make_claim(
         is_delayed=contest.is_protected and can_wait,
         can_wait=can_wait,
         is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
+        only_waits=is_owner and _only_waits(stored, context),
         original=stored.original_key,
         is_held=stored.metadata.deleting and not is_pruned and not _waits_for_successor(stored),
     )
+
+
+def _only_waits(stored: RecordSet, context: PlanContext) -> bool:
+    """Return True if a team's RecordSet does not hold its name against the Zone's own namespace."""
+    if problems.read_wait_for_other_names(stored):
+        return not stored.metadata.deleting
+    accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
+    if accepted is None or accepted.reason != Reason.NOT_ALLOWED_BY_ZONE:
+        return False
+    # Only the ledger shows whether a refused RecordSet has ever had a record.
+    return stored.key in context.yielding_teams(stored.zone_key)
 
 
 def _waits_for_successor(stored: RecordSet) -> bool:

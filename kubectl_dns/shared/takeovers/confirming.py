@@ -5,7 +5,7 @@ A token covers both sides' values, so an annotation that an interrupted command 
 
 import time
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
@@ -47,15 +47,28 @@ def take_over(cluster: Cluster, namespace: str, chosen: Sequence[Takeover], pati
         if result.state is not State.LIVE:
             output.say(_describe_failure(takeover, result))
     states = [result.state for result in results.values()]
-    output.say(f"Took over {states.count(State.LIVE)} of {len(chosen)}.")
+    output.say(_sum_up(results))
     if State.PENDING in states:
         return ExitCode.TIMEOUT
     return ExitCode.DONE if set(states) <= {State.LIVE} else ExitCode.NO
 
 
+def _sum_up(results: Mapping[Takeover, Result]) -> str:
+    taken = [result.state for takeover, result in results.items() if not takeover.harm]
+    allowed = [result.state for takeover, result in results.items() if takeover.harm]
+    sentences = []
+    if taken:
+        sentences.append(f"Took over {taken.count(State.LIVE)} of {len(taken)}.")
+    if allowed:
+        sentences.append(f"Published {allowed.count(State.LIVE)} of {output.count(len(allowed), 'new record')}.")
+    return " ".join(sentences)
+
+
 def _describe_failure(takeover: Takeover, result: Result) -> str:
     if result.state in {State.PENDING, State.HELD}:
         outcome = "is confirmed, and still waits"
+    elif takeover.harm:
+        outcome = "is not published"
     elif takeover.removals:
         outcome = "is not fully taken over"
     else:
@@ -142,7 +155,7 @@ def _collect_open_tokens(takeover: Takeover, row: Row) -> set[str]:
     adoptable = row.entry.adoptable
     if adoptable is None:
         return set()
-    tokens = {adoptable.token} if adoptable.found else set()
+    tokens = {adoptable.token} if adoptable.found or adoptable.harm else set()
     if takeover.removals:
         tokens.update(other.token for other in adoptable.other_types or () if other.found)
     return tokens

@@ -71,7 +71,7 @@ class Dialogue(ABC):
             seen.update(news)
             chosen = questions.choose_rows(news, switches=not number and bool(self.list_turns()))
             if chosen is None and not number:
-                output.say("Nothing was taken over.")
+                output.say(lines.describe_no_change(listed))
                 return ExitCode.NO
             if chosen is None:
                 break
@@ -83,7 +83,8 @@ class Dialogue(ABC):
             if not news:
                 break
         if left:
-            _say_left_out(left, f"If they are yours, run: {self.spell_command()}")
+            purpose = "To confirm them" if any(takeover.harm for takeover in left) else "If they are yours"
+            _say_left_out(left, f"{purpose}, run: {self.spell_command()}")
         return max(code, ExitCode.NO if left else ExitCode.DONE)
 
     def confirm(self, typed: Collection[str], listed: Sequence[Takeover]) -> ExitCode:
@@ -93,7 +94,8 @@ class Dialogue(ABC):
             output.say(f"The code {unknown} confirms nothing: it is mistyped, used, or its rows have changed.")
         lacks_switch = bool(self.list_turns()) and not coverage.has_list_code
         if lacks_switch or not (coverage.rows or coverage.has_list_code):
-            output.say(f"Nothing was taken over. To get the present codes, run: {self.spell_command()} --dry-run")
+            step = f"To get the present codes, run: {self.spell_command()} --dry-run"
+            output.say(f"{lines.describe_no_change(listed)} {step}")
             return ExitCode.NO
 
         outcome = self.carry_out(coverage.rows, was_asked=False)
@@ -122,6 +124,8 @@ class Dialogue(ABC):
             self._say_row_codes(folded)
         if codes.ordinary or even_if_empty:
             self._say_command(codes, folded)
+        if any(takeover.harm for takeover in listed) and not codes.turns:
+            output.say(f"To allow a new record, put its row's code into: {self.spell_command('CODE')}")
 
     def _say_partial_codes(self, codes: Codes, folded: folding.Folded) -> None:
         """Name the codes that confirm less than the whole list."""
@@ -150,9 +154,10 @@ class Dialogue(ABC):
 
     def _say_command(self, codes: Codes, folded: folding.Folded) -> None:
         """Print the command that confirms the whole list, except its doubtful rows."""
-        what = f"take over {len(codes.ordinary)} of {len(codes.listed)} as listed"
+        existing = sum(not takeover.harm for takeover in codes.listed)
+        what = f"take over {len(codes.ordinary)} of {existing} as listed"
         if codes.turns:
-            what = f"activate this cluster and {what}" if codes.listed else "activate this cluster"
+            what = f"activate this cluster and {what}" if existing else "activate this cluster"
 
         if lines.list_old_values(codes.ordinary):
             output.say(questions.WARNING)

@@ -38,7 +38,8 @@ def choose_rows(listed: Sequence[Takeover], *, switches: bool) -> list[Takeover]
     if not switches:
         return chosen or None
     # The switch comes last, so that a person knows how many names would stay with the old cluster.
-    rows_too = f", and take over {len(chosen)} of {len(listed)}" if listed else ""
+    verb = "confirm" if any(takeover.harm for takeover in listed) else "take over"
+    rows_too = f", and {verb} {len(chosen)} of {len(listed)}" if listed else ""
     return chosen if click.confirm(f"Activate this cluster{rows_too}?", err=True) else None
 
 
@@ -54,4 +55,4 @@ def _choose_together(rows: list[Takeover], question: str) -> list[Takeover]:
 def _is_agreed(takeover: Takeover) -> bool:
     for text in lines.describe_takeover(takeover):
         output.say(text)
-    return click.confirm("Take this one over?", err=True)
+    return click.confirm("Allow this new record?" if takeover.harm else "Take this one over?", err=True)

@@ -53,6 +53,15 @@ class Survey:
     superseded: Mapping[ObjectKey, str] = field(default_factory=dict)
     """The Zones without spec.activePassive whose zone another cluster publishes, each with its warning."""
 
+    def keep_staying_at(self, rows: Sequence[Takeover]) -> "Survey":
+        """Return a copy with only those records of other types that stay at the names of these rows."""
+        places = {(takeover.zone, takeover.name) for takeover in rows}
+        staying = {}
+        for key, notes in self.staying.items():
+            if own := [note for note in notes if (key, note.name) in places]:
+                staying[key] = own
+        return replace(self, staying=staying)
+
 
 @dataclass(slots=True)
 class _AwaitedRecordSets:
@@ -123,7 +132,7 @@ def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[S
 
     published = [ledger.select(partial(_is_published, zones[ledger.key])) for ledger in found]
     replacing, staying = sort_other_types(cluster, zones, published, replaces=replaces)
-    offers = takeovers.list_takeovers(published, record_sets, replacing)
+    offers = takeovers.list_rows(published, record_sets, replacing)
     offers = [offer for offer in offers if not offer.is_preview]
 
     states = _sort_zones(zones, offers)

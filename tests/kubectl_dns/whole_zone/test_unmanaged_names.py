@@ -135,7 +135,7 @@ def test_a_host_that_ends_an_unmanaged_wildcard_gets_an_event(
 ) -> None:
     running = publish(stranger("*.apps", "A", THEIRS["A"]), stranger("old.used.apps", "A", THEIRS["A"]), **PROTECTED)
 
-    running.apply(*(record_set(TEAM, host, type_, OURS["A"]) for host in hosts.split()))
+    running.apply(*(record_set(ZONE.namespace, host, type_, OURS["A"]) for host in hosts.split()))
 
     notes = [event.note for event in running.events if event.reason == "EndsWildcard"]
     assert bool(notes) == bool(lost)

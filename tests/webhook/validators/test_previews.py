@@ -9,9 +9,11 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.policy import NAME_NOT_ALLOWED, NAMESPACE_NOT_ALLOWED, TYPE_NOT_ALLOWED
+from libdnsapi.dns.visibility import Visibility
 from tests.webhook.objects import allowed_rule, condition, creation, deletion, record_set, update, zone
 from tests.webhook.validators.requests import LABELS, REFUSED, known
 from webhook.validators import previews, recordset
+from webhook.validators.neighbours import surroundings
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 RELATIVE = "spec.name is relative to the Zone"
@@ -258,3 +260,17 @@ def test_a_refused_full_name_gets_the_hint_if_the_zone_admits_the_namespace(
 def test_the_error_for_a_misspelt_name_never_recommends_a_full_one(namespace: str, name: str, told: str) -> None:
     answer = recordset.validate_spec(creation(_claim(namespace, spec__name=name)), _seen(policy_zone=zone()))
     assert [one.message for one in answer.problems if one.path == "spec.name"] == [told]
+
+
+@pytest.mark.parametrize(("namespace", "is_refused"), [("app", False), ("tenant", True)])
+def test_a_team_that_only_waits_holds_its_name_against_other_teams_only(namespace: str, is_refused: bool) -> None:
+    waiting = replace(known("other", "www"), only_waits=True)
+    answer = previews.preview_record_set(creation(_claim(namespace)), _seen(waiting, policy_zone=zone()))
+    assert bool(answer.warnings) is is_refused
+
+
+@pytest.mark.parametrize(("namespace", "waits"), [("other", True), ("tenant", False)])
+def test_a_teams_delegation_above_another_namespace_is_said_to_wait(namespace: str, waits: bool) -> None:
+    seen = replace(_seen(policy_zone=zone()), visibility=Visibility(hides=(known(namespace, "db.www"),), hidden=1))
+    (warning,) = surroundings(creation(_claim()), known("tenant", "www", RecordType.NS), seen.zone, seen)
+    assert ("waits until the Zone's owner allows it" in warning) is waits

@@ -114,7 +114,8 @@ def arrival_events(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetS
     if not comes or zone is None or is_wildcard_copy(facts.claim.metadata.labels):
         return ()
     reader = TenantReader(facts.claim.metadata.namespace, facts.namespace_labels, zone)
-    advice = passing_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader)
+    is_team = facts.claim.metadata.namespace != zone.metadata.namespace
+    advice = passing_advice(facts.neighbour, facts.visibility, zone.spec.domain_name, reader, is_team=is_team)
     return (*warnings(RECORD_SETS, facts.claim, advice), *_wildcard_events(zone, facts))
 
 
