@@ -255,17 +255,26 @@ def _resolve(target: Target, pointer: Record, zone: ZoneNames, new: Record | Non
         return zone.has_names_below(name) or (new is not None and new.name.endswith(f".{name}"))
 
     source = target.find_source(list_types, has_names_below)
-    answers = [record for record in list_records(source) if record.type in target.types]
+    # An alias takes only one type. But a team that has any address at a name can add the others without a wait.
+    types = target.types if target.types.isdisjoint(ADDRESS_TYPES) else target.types | ADDRESS_TYPES
+    answers = [record for record in list_records(source) if record.type in types]
 
     # The delegation that is nearest to the apex answers for all below it. Only an NS still needs its glue from there.
     for name in reversed((target.name, *ancestors(target.name))):
         is_below_apex = len(name) > len(zone.domain)
         delegations = [record for record in list_records(name) if record.type == "NS"] if is_below_apex else []
-        if delegations:
+        if delegations and not _may_replace(new, delegations[0], target):
             glue = [record for record in answers if pointer.type == "NS" and record.name == target.name]
             answers = delegations + glue
             break
     return {(record.name, record.namespace) for record in answers}
+
+
+def _may_replace(new: Record | None, delegation: Record, target: Target) -> bool:
+    """Return True if a new address answers for a target as soon as another namespace deletes its delegation there."""
+    if new is None or new.type not in ADDRESS_TYPES:
+        return False
+    return new.name == delegation.name == target.name and delegation.namespace not in ("", new.namespace)
 
 
 def _find_ended_wildcard(new: Record, zone: ZoneNames, patterns: tuple[str, ...]) -> Harm | None:

@@ -40,6 +40,7 @@
   old: 'if new.type != "NS":'
   new: "if True:"
   provider: other-names
+  seed: 2
 - rule: Other names keep the answers of their targets
   function: dns._dependent_names:_list_misled
   old: "in _list_targets_in_reach(new, zone):"
@@ -50,9 +51,22 @@
   old: "or zone.covers_empty_names:"
   new: "or True:"
   provider: other-names
+  seed: 7
 - rule: Other names are checked again after a lost call
   function: engine.plan.names.dependent_names:_brings_new_record
   old: "state.evidence.applied_content"
   new: "state.evidence.contents"
   provider: other-names
   story: test_a_delegation_whose_call_was_lost_waits_for_a_host_that_came_meanwhile
+- rule: Other names keep an alias's target from every address type
+  function: dns._dependent_names:_resolve
+  old: "else target.types | ADDRESS_TYPES"
+  new: "else target.types"
+  provider: other-names
+  story: test_a_team_does_not_reach_the_target_of_an_alias_by_way_of_another_type
+- rule: Other names do not pass from a delegation to another team
+  function: dns._dependent_names:_may_replace
+  old: "if new is None or"
+  new: "if True or"
+  provider: other-names
+  story: test_another_team_does_not_inherit_a_target_from_a_delegation

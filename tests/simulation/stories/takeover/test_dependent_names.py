@@ -140,6 +140,15 @@ def test_a_record_whose_answer_was_lost_stays_although_a_pointer_came_meanwhile(
         s.end()
 
 
+def test_a_team_does_not_reach_the_target_of_an_alias_by_way_of_another_type() -> None:
+    with zone_with() as s:
+        s.stranger.point("cdn", "A", "app")
+        s.stranger.point("cdn", "AAAA", "api")
+        write_by_hand(s)
+        claims = want(s, "app", "AAAA"), want(s, "app"), want(s, "api", "CNAME")
+        assert [waits(s, claim) for claim in claims] == [True] * 3
+
+
 def test_an_ingress_is_told_whom_to_ask() -> None:
     s = SourcesSimulation("route53", pipeline="cluster", protected=True)
     with closing(s.time):
@@ -183,6 +192,16 @@ def test_another_team_does_not_inherit_the_target_of_an_unmanaged_record(protect
 
         ask_owner(s, new)
         assert answers(s, "app") == ["192.0.2.1"]
+
+
+def test_another_team_does_not_inherit_a_target_from_a_delegation() -> None:
+    with zone_with(protected=False) as s:
+        old = want(s, "app", "NS")
+        write_by_hand(s, ("www", "CNAME", "app.example.com"))
+        new = want(s, "app", "CNAME", "team-b")
+        s.tenants.delete(old)
+        s.time.wait(120)
+        assert (waits(s, new), answers(s, "app", "CNAME")) == (True, [])
 
 
 @pytest.mark.parametrize("step", ["RecordSet", "by hand", "rule", "import"])
@@ -248,6 +267,18 @@ def test_the_owner_can_publish_a_name_for_which_a_team_waits(type_: str, is_exce
         assert answers(s, "mx.apps", type_) == contents.values(type_, 2, 1)
         refusal = read_claim(s, theirs).condition("Accepted")["reason"]
         assert refusal == ("NotAllowedByZone" if is_excepted else "RecordSetConflict")
+
+
+@pytest.mark.parametrize("type_", ["A", "CNAME"])
+def test_the_owner_gets_a_name_that_it_confirms_for_a_team_in_the_same_moment(type_: str) -> None:
+    with zone_with(*MAIL, provider="ids-only") as s:
+        want(s, "mx.apps")
+        s.owner.list_takeovers()
+        want(s, "mx.apps", type_, "dns", series=2, wait=0)
+        s.owner.confirm_takeovers()
+        s.time.wait(120)
+        assert answers(s, "mx.apps", type_) == contents.values(type_, 2, 1)
+        s.end()
 
 
 def test_a_waiting_team_keeps_its_place_against_other_teams_and_other_types() -> None:
