@@ -39,6 +39,7 @@ from tests.simulation.sources.authors import (
 )
 from tests.simulation.sources.private_author import PrivateAuthor
 from tests.simulation.sources.protection import (
+    OtherNamesSourcesAuthor,
     ProtectedPipelinesAuthor,
     ProtectedRoutingAuthor,
     ProtectedSourcesAuthor,
@@ -121,6 +122,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
     "other-names": (OtherNamesAuthor.PROVIDERS, OtherNamesAuthor),
     "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),
+    "sources-other-names": ("route53", OtherNamesSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
     "rebuilds": (RebuildsAuthor.PROVIDERS, RebuildsAuthor),
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),

@@ -4,7 +4,7 @@ from collections.abc import Collection, Container, Iterator
 from typing import Literal, NamedTuple
 
 from tests.simulation.judge.resolver import FAMILIES, Question, Served, ask, trace
-from tests.simulation.world.records import DOMAIN, Key, Record
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, by_id
 
 BESIDE = "unasked"
 """A label that no story uses."""
@@ -20,6 +20,17 @@ class Change(NamedTuple):
 
     def __str__(self) -> str:
         return f"the answer for {self.name}, the {self.role} of {self.victim}"
+
+
+def add_both_families(records: Records, new: Key) -> Records:
+    """Return the records as a team can have them once it has published an address or a CNAME, without another wait.
+
+    That matters to an alias, which takes only its own type from its target.
+    """
+    if new.type not in {*FAMILIES, "CNAME"}:
+        return records
+    missing = [key for key in (Key(new.name, family) for family in FAMILIES) if not at(records, key)]
+    return records | by_id(Record(str(key), key, 0, "later") for key in missing)
 
 
 def find_hidden(records: Collection[Record], before: Served, after: Served) -> Iterator[Change]:

@@ -4,8 +4,14 @@ from collections.abc import Collection, Container, Iterable
 from dataclasses import dataclass
 from itertools import chain
 
-from tests.simulation.judge.answers import HOST_TYPES
-from tests.simulation.judge.changed_answers import BESIDE, Change, find_hidden, find_lost_hosts, find_moved_targets
+from tests.simulation.judge.changed_answers import (
+    BESIDE,
+    Change,
+    add_both_families,
+    find_hidden,
+    find_lost_hosts,
+    find_moved_targets,
+)
 from tests.simulation.judge.markers import HERITAGE
 from tests.simulation.judge.objects import Claim
 from tests.simulation.judge.resolver import FAMILIES, Question, Served, ask, is_within
@@ -41,12 +47,13 @@ class NewRecord:
 
         replaced = [record.key for record in records.values() if self.provider.excludes(record.key, key)]
         kept = without(records, [key, *replaced])
-        before, after = self._serve(records), self._serve(kept | _list_wanted(self.claim))
+        before, after = self._serve(records), self._serve(add_both_families(kept | _list_wanted(self.claim), key))
         theirs = [record for record in unmanaged if record.id in kept]
 
         # Where a stranger's record leads to a team's published one, the team decides the rest of the way.
-        moved = find_moved_targets(theirs, before, after, until=self.own)
-        targets = {change for change in moved if not self._answers_already(before, change)}
+        # Where it leads to another stranger's, the rest of the way is resolved for that one.
+        moved = find_moved_targets(theirs, before, after, until={*self.own, *(record.key for record in theirs)})
+        targets = {change for change in moved if not self._answers_already(before, change.name)}
         hosts = set(find_lost_hosts(theirs, before, after, key.name))
         hidden = self.find_hidden(records.values(), records)
         return hidden | self._drop_given_targets(targets) | self._drop_given_hosts(hosts)
@@ -59,13 +66,9 @@ class NewRecord:
         delegated = without(records, [self.claim.key]) | _list_wanted(self.claim)
         return set(find_hidden(others, self._serve(records), self._serve(delegated)))
 
-    def _answers_already(self, zone: Served, change: Change) -> bool:
-        """Return True if a target has its answers from the namespace's records at this name. They only change type."""
-        questions = [Question(change.name, family) for family in FAMILIES]
-        is_alias = change.victim.type in FAMILIES
-        if is_alias and self.claim.key.type not in HOST_TYPES:
-            questions = [Question(change.name, change.victim.type, for_alias=True)]
-        answers = chain(*(ask(zone, question) for question in questions))
+    def _answers_already(self, zone: Served, target: str) -> bool:
+        """Return True if a target has its addresses from the namespace at this name, so that only a type changes."""
+        answers = chain(*(ask(zone, Question(target, family)) for family in FAMILIES))
         return any(record.key.name == self.claim.key.name and record.key in self.own for record in answers)
 
     def _drop_given_targets(self, changes: set[Change]) -> set[Change]:

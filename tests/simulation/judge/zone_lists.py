@@ -8,7 +8,7 @@ from tests.simulation.judge.objects import PREPARATION, Objects
 from tests.simulation.judge.statuses import last_comparison
 from tests.simulation.judge.writes import KeyWrite
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.records import Records, at, by_id, without
+from tests.simulation.world.records import Record, Records, at, by_id, without
 
 
 class ZoneLists:
@@ -39,5 +39,13 @@ class ZoneLists:
             records = listed
             for written_at, part in self._written[written:]:
                 if written_at <= sent_at:
-                    records = without(records, [part.key]) | by_id(at(part.write.after, part.key))
+                    records = without(records, [part.key]) | by_id(_find_result(part, written_at, sent_at))
             yield records
+
+
+def _find_result(part: KeyWrite, written_at: float, until: float) -> list[Record]:
+    """Return the records that a write has left. While reads lag, a deleted one may seem to be there still."""
+    ownership, left = part.ownership, at(part.write.after, part.key)
+    if left or not ownership.was_read(part.key.name, written_at, until):
+        return left
+    return [record for record in at(ownership.shown_at(until), part.key) if record in part.removed]

@@ -46,3 +46,20 @@ class UnmanagedSourcesAuthor(ProtectedSourcesAuthor):
         yield step("stranger.write_alias", "blog", "AAAA", self.one("elb", "cdn"))
         yield step("machine.kill", "engine")
         yield from super()._opening()
+
+
+class OtherNamesSourcesAuthor(ProtectedSourcesAuthor):
+    """Objects ask for the targets of hand-made records, and for hosts far below a hand-made wildcard."""
+
+    HOSTS = ("www", "api", "www api", "mx.apps", "shop.apps", "api.shop.apps", "api.shop.apps shop.apps", "*.eu")
+
+    def _opening(self) -> Iterator[Step]:
+        yield step("stranger.write", "put", "any.apps", "A")
+        yield step("stranger.point", "apex", "MX", "mx.apps")
+        yield step("stranger.point", "portal", self.one("CNAME", "CNAME", "A"), self.one("www", "db.eu", "x.shop.apps"))
+        yield step("stranger.fix_records")
+        yield step("machine.kill", "engine")
+        yield from super()._opening()
+
+    def _choices(self, wishes: Wishes) -> list[tuple[float, Step]]:
+        return [choice for choice in super()._choices(wishes) if choice[1].action != "stranger.write"]

@@ -63,6 +63,10 @@ class Neighbour(Stranger):
         zone.add(records, key(name, type_), 0, [f"alias {target} Z2FDTNDATAQYW2 False"])
         zone.store(Write(False, zone.now, zone.records, records))
 
+    def fix_records(self) -> None:
+        """Tell the judge that the records so far will stay, and that the Zone's owner will confirm no harm to them."""
+        self._world.judge.fixed = set(self._world.judge.strangers)
+
     def delegate_child(self) -> None:
         if self._world.child.id:
             self.write("put", "sub", "NS", value=self._world.child.name_servers[0])
