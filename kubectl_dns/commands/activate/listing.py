@@ -42,7 +42,7 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
     key = whole.key
     ledger = _select_switched(whole, view)
     replacing, staying = other_types.sort_other_types(view.cluster, view.zones, [ledger], replaces=replaces)
-    offers = takeovers.list_rows([ledger], view.context.listed, replacing)
+    offers = takeovers.list_takeovers([ledger], view.context.listed, replacing)
 
     notes = [Note(f"stays {note.kind}", note.name, f"  stays  {note.text}") for note in staying.get(key, ())]
     offered = set[ObjectKey | None]().union(*(offer.owners for offer in offers))

@@ -132,7 +132,7 @@ def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[S
 
     published = [ledger.select(partial(_is_published, zones[ledger.key])) for ledger in found]
     replacing, staying = sort_other_types(cluster, zones, published, replaces=replaces)
-    offers = takeovers.list_rows(published, record_sets, replacing)
+    offers = takeovers.list_takeovers(published, record_sets, replacing)
     offers = [offer for offer in offers if not offer.is_preview]
 
     states = _sort_zones(zones, offers)
