@@ -18,7 +18,7 @@ from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zone_lists import ZoneLists
 from tests.simulation.judge.zone_namespace import ZONE_NAMESPACE
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.records import Key, Records, at, without
+from tests.simulation.world.records import DOMAIN, Key, Records, at, without
 
 PROMISE = "An unmanaged name keeps its answers"
 
@@ -37,7 +37,7 @@ class OtherNameJudge:
         additions = [part for part in parts if part.added and part.writers]
         new = [part for part in additions if all(map(self._can_wait, part.writers))]
         findings = []
-        for part in new:
+        for part in self._select_risky(new):
             for change in sorted(self._find_changes(part, new, additions)):
                 if not self._is_confirmed(part, change):
                     findings.append((PROMISE, f"{part.writers[0]} changed {change}"))
@@ -54,6 +54,14 @@ class OtherNameJudge:
         for claim, since in self._needless_since.items():
             if since < compared_since:
                 yield "The status is true", f"{claim} waits, although it would change no other name's answer"
+
+    def _select_risky(self, new: Sequence[KeyWrite]) -> Sequence[KeyWrite]:
+        """Unless a stranger has a wildcard or points into the zone, only a delegation reaches other names."""
+        for record in self._ownership.records.values() if new else ():
+            depends_on_others = record.key.name.startswith("*.") or DOMAIN in record.value
+            if depends_on_others and record.id not in self._ownership.ours:
+                return new
+        return [part for part in new if part.key.type == "NS"]
 
     def _can_wait(self, claim: Claim) -> bool:
         """Return False for the Zone's own namespace, for a follower's copy, and for what is published."""
@@ -101,12 +109,13 @@ class OtherNameJudge:
         return changes | record.find_hidden(first_records, without(write.after, [part.key]))
 
     def _is_confirmed(self, part: KeyWrite, change: Change) -> bool:
-        """An offer counts for the records that it names. That of a takeover counts for all."""
+        """An offer counts for the records that it names, and for all if it is a takeover or its list is cut."""
         tokens = set(chain(*self._objects.believable(self._objects.confirmations, part.write.sent_at)))
         place = part.writers[0].namespace, part.key.name
         asking = [claim for claim in self._objects.claims.values() if (claim.namespace, claim.key.name) == place]
         offers = [claim.offers[token] for claim in asking for token in tokens & claim.offers.keys()]
-        return any("harm" not in offer or change.victim.name in offer["harm"] for offer in offers)
+        title = f" {change.victim.name} {change.victim.type}"
+        return any("harm" not in offer or title in offer["harm"] or "and more" in offer["harm"] for offer in offers)
 
     def _may_wait(self, claim: Claim) -> bool:
         objects, records = self._objects, self._ownership.records

@@ -193,9 +193,8 @@ class KeyWrite:
     def _was_overruled(self) -> bool:
         """Return True for a team's record that was just being sent when the Zone's owner took its name."""
         is_overruled = all(owner.is_overruled for owner in self.owners)
-        is_for_zone_owner = any(
-            claim.namespace == "dns" and claim.key in self.write.creates for claim in self.objects.at(self.key.name)
-        )
+        successors = (claim for claim in self.objects.at(self.key.name) if claim.key in self.write.creates)
+        is_for_zone_owner = any(claim.namespace == "dns" for claim in successors)
         return Excuse.SENT_WHILE_OVERRULED.covers(bool(self.owners) and is_overruled and is_for_zone_owner)
 
     def _may_write(self, claim: Claim) -> bool:
