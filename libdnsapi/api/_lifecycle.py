@@ -42,7 +42,7 @@ LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
         (None, _S.SUSPENDED, _S.RESTORED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELAYED),
     ),
     _S.SUSPENDED: StateRow(
-        "The Zone refuses the RecordSet, its deletion policy is unclear, or core has yet to accept it again.",
+        "The RecordSet is refused, its deletion policy is unclear, or core has yet to accept it again.",
         (_S.ACTIVE, _S.RESTORED, _S.ORPHANED, _S.DELAYED),
     ),
     _S.RESTORED: StateRow(

@@ -8,7 +8,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 def yields_to_zone_owner(item: RecordSetItem, entry: RecordSetItemStatus | None, zone_namespace: str) -> bool:
     """Return True if a team's item has no record, and gets none unless the Zone's owner allows it.
 
-    It waits for a confirmation, or the owner has answered with a rule that refuses it.
+    It waits for a confirmation, or it is suspended, for example by a rule with which the owner has answered.
     """
     if item.key.namespace == zone_namespace or item.is_leaving or item.is_delayed or item.restored is not None:
         return False

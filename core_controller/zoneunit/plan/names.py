@@ -34,7 +34,11 @@ from core_controller.zoneunit.plan.ownership.orphans import note_orphans
 from core_controller.zoneunit.plan.ownership.quotas import store_totals
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER, returns_to
 from core_controller.zoneunit.plan.ownership.waiting_line import tell_who_is_next
-from core_controller.zoneunit.plan.ownership.waiting_teams import evict_waiting_teams, offer_names_of_waiting_teams
+from core_controller.zoneunit.plan.ownership.waiting_teams import (
+    decide_overruled,
+    evict_waiting_teams,
+    offer_names_of_waiting_teams,
+)
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api._lifecycle import ItemState, state_of
@@ -102,6 +106,8 @@ def _decide(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordS
             decision = ClaimDecision(facts, earlier_claim_leaves(facts))
         case Presence.LIVE, ItemState.DELETING:
             decision = decide_withdrawal(name, facts, place) or decide_evicted(name, facts)
+        case Presence.LIVE, _ if item.key in name.overruled:
+            decision = decide_overruled(name, facts, place, item)
         case Presence.LIVE, ItemState.KEPT | ItemState.RESERVED if verdict := kept_verdict(name, facts, item):
             decision = ClaimDecision(facts, verdict)
         case _:

@@ -55,8 +55,8 @@ class NameState:
     """The delayed items that a claim of another namespace waits for."""
     displaced: dict[ObjectKey, str] = field(default_factory=dict)
     """In a follower: the copies that have to go, each with the namespace of the RecordSet that replaces it."""
-    overruled: list[tuple[PlacedItem, ObjectKey]] = field(default_factory=list)
-    """The items of teams that only wait, each with a RecordSet of the Zone's namespace that wants its place."""
+    overruled: dict[ObjectKey, list[ObjectKey]] = field(default_factory=dict)
+    """The items of teams that only wait, each with the RecordSets of the Zone's namespace that want its place."""
     decisions: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     entering: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     """The part of `decisions` about claims that had no item, whether they are admitted or not."""

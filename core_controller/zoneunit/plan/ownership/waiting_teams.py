@@ -1,22 +1,30 @@
 """Gives the Zone's own namespace a name for which a team only waits. The team's RecordSet then gets a conflict.
 
-The team's item leaves only once the owner's is in the ledger. Otherwise the team, which asked first, would enter again.
+The team's wait can end at any moment, so its item is suspended first. If the provider's controller has seen that and
+still reports no record, the owner's item enters. Only then does the team's item leave, or it would enter again.
 """
 
+from dataclasses import replace
+
 from core_controller.zoneunit.facts.placed_items import PlacedItem
+from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict
 from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
+from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
-from core_controller.zoneunit.plan.ownership.items import has_item, newest_places
+from core_controller.zoneunit.plan.ownership.items import has_item, newest_places, subject
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._acme import is_wildcard_copy
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.verdicts import refused, undecided
 
 
 def offer_names_of_waiting_teams(name: NameState) -> None:
-    """Let the owner's new RecordSets enter in spite of such items."""
+    """Find the items that make way for the owner's new RecordSets, and let these enter once the items are stopped."""
     waiting = _list_waiting(name)
     if not waiting:
         return
@@ -30,28 +38,61 @@ def offer_names_of_waiting_teams(name: NameState) -> None:
         if entry_conflict(name.snapshot, wanted, [owner for owner in others if owner.key != wanted.key]):
             continue  # it could not enter anyway
         for place, item in waiting:
-            if entry_conflict(name.snapshot, wanted, [ItemOwner(item)]):
+            if not entry_conflict(name.snapshot, wanted, [ItemOwner(item)]):
+                continue
+            name.overruled.setdefault(item.key, []).append(wanted.key)
+            if _is_stopped(place):
                 name.offer(item.key, wanted.key.namespace)
-                name.overruled.append((place, wanted.key))
+
+
+def decide_overruled(name: NameState, facts: ClaimFacts, place: PlacedItem, item: RecordSetItem) -> ClaimDecision:
+    """Suspend the item of a team's live RecordSet that makes way."""
+    if item.is_allowed:
+        name.placement.update(place, transitions.suspend(item))
+    if (refusal := record_verdict(name.snapshot, name.zone, facts)) is not None:
+        return ClaimDecision(facts, refusal)
+    owner = name.overruled[item.key][0]
+    message = f"{subject(item)} is not published, because the Zone's owner asks for its name with RecordSet {owner}."
+    return ClaimDecision(facts, refused(Reason.RECORD_SET_CONFLICT, message), owner=owner)
 
 
 def evict_waiting_teams(name: NameState) -> None:
-    """Request the deletion of each such item whose name the owner gets in this pass."""
-    for place, new_key in name.overruled:
-        decision = name.decisions[new_key]
-        has_entered = decision.place is not None and decision.verdict is not None and decision.verdict.is_true
-        if has_entered and place.item is not None:
-            name.placement.update(place, transitions.hand_over(place.item, new_key.namespace))
+    """Request the deletion of each such item whose name the owner gets in this pass, or tell the owner why it waits."""
+    if not name.overruled:
+        return
+    places = newest_places(name.group.items)
+    for key, new_keys in name.overruled.items():
+        place = places[key]
+        for new_key in new_keys:
+            decision = name.decisions[new_key]
+            has_entered = decision.place is not None and decision.verdict is not None and decision.verdict.is_true
+            if has_entered and place.item is not None:
+                name.placement.update(place, transitions.hand_over(place.item, new_key.namespace))
+            elif decision.owner == key:
+                message = (
+                    f"RecordSet {key} waits for this name, and is being stopped. This one is published after that."
+                )
+                name.decisions[new_key] = replace(decision, verdict=undecided(Reason.RECONCILING, message), owner=None)
 
 
 def _list_waiting(name: NameState) -> list[tuple[PlacedItem, RecordSetItem]]:
+    """Return the items of live RecordSets that yield to the Zone's namespace."""
     if len(name.group.claims) == 1:
         return []
     waiting = []
-    for place in newest_places(name.group.items).values():
-        if place.item is not None and place.yields_to(name.snapshot.key.namespace):
+    for facts in name.group.claims:
+        place = newest_places(facts.own_places).get(facts.claim.key)
+        if place is None or place.item is None or facts.claim.metadata.deleting:
+            continue
+        if place.yields_to(name.snapshot.key.namespace):
             waiting.append((place, place.item))
     return waiting
+
+
+def _is_stopped(place: PlacedItem) -> bool:
+    """Return True if the provider's controller has seen that an item is suspended, and has no write of it open."""
+    is_suspended = place.item is not None and not place.item.is_allowed
+    return is_suspended and place.has_answer and place.cause == WaitCause.POLICY
 
 
 def _is_owners_newcomer(name: NameState, facts: ClaimFacts) -> bool:
