@@ -70,7 +70,8 @@ def _as_record(item: Item) -> Record:
 
 def _refuse(item: Item, harm: Harm, offer: Adoptable, context: ZoneContext) -> Refuse:
     command = spell_command("activate" if item.passive else "restore", context)
-    message = f"{describe_wait(_as_record(item), harm)} Ask the Zone's owner, who can allow it with `{command}`."
+    when = " after the preview" if item.preview and not item.passive else ""
+    message = f"{describe_wait(_as_record(item), harm)} Ask the Zone's owner, who can allow it{when} with `{command}`."
     return Refuse(Reason.PROVIDER_CONFLICT, message, cause=WaitCause.UNMANAGED_NAME, adoptable=offer)
 
 
@@ -83,4 +84,5 @@ def _make_offer(harms: Sequence[Harm], state: RecordState, draft: NameDraft, con
         found="no such record",
         wanted=shown(draft.creates[state.key], context.dialect)[:FOUND_LENGTH],
         harm=effects[:FOUND_LENGTH],
+        lost_name=next((harm.lost_name for harm in harms if harm.lost_name), None),
     )
