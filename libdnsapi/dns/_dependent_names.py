@@ -178,7 +178,9 @@ def _list_hidden(new: Record, zone: ZoneNames) -> Iterator[Record]:
     published = chain.from_iterable(sorted(zone.list_records(name)) for name in chain([new.name], names_below))
     # What others are about to publish could otherwise go into the same change as the delegation.
     for record in chain(published, zone.list_wanted(new.name)):
-        if record.namespace != new.namespace and not record.is_bookkeeping:
+        # The parent itself answers for the DS of a delegation, and such a DS may be waiting for this very NS.
+        is_its_ds = record.type == "DS" and record.name == new.name
+        if record.namespace != new.namespace and not (record.is_bookkeeping or is_its_ds):
             yield record
 
 

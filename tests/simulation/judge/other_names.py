@@ -129,8 +129,9 @@ class OtherNameJudge:
             return True
 
         others = [other for other in objects.claims.values() if other.namespace != claim.namespace]
-        coming = [other for other in others if other.placed_at < inf and not other.deleting]
-        if claim.key.type == "NS" and any(is_within(other.key.name, claim.key.name) for other in coming):
+        coming = {other.key for other in others if other.placed_at < inf and not other.deleting}
+        coming.discard(Key(claim.key.name, "DS"))
+        if claim.key.type == "NS" and any(is_within(key.name, claim.key.name) for key in coming):
             return True
 
         rules = objects.policies[-1][1]

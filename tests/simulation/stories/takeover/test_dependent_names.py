@@ -86,6 +86,14 @@ def test_a_delegation_waits_for_the_hosts_of_others() -> None:
         assert answers(s, "db.eu") == ["192.0.9.1"]
 
 
+def test_a_delegation_does_not_wait_for_the_owners_ds_that_waits_for_it() -> None:
+    with zone_with() as s:
+        want(s, "eu", "DS", "dns")
+        want(s, "eu", "NS", wait=120)
+        assert answers(s, "eu", "NS")
+        assert answers(s, "eu", "DS")
+
+
 def test_a_delegation_waits_for_a_host_that_comes_with_it() -> None:
     with zone_with() as s:
         s.owner.pause()
