@@ -12,10 +12,11 @@ PAGE = Path(__file__).parents[1] / "docs" / "how-to" / "zones.md"
 
 
 def printed() -> list[Document]:
-    """Return what the page's `init` for a new zone prints."""
+    """Return what the page's `init` for a new zone prints before its pipeline."""
     arguments = words(commands(PAGE, "Create a zone")[0].removeprefix("kubectl dns").partition(">")[0])
     program = Path(sys.executable).with_name("kubectl-dns")
-    return load_documents(subprocess.check_output([program, *arguments], text=True))  # noqa: S603 — our own page
+    output = subprocess.check_output([program, *arguments], text=True)  # noqa: S603 — our own page
+    return [manifest for manifest in load_documents(output) if manifest["kind"] != "ClusterDNSProvider"]
 
 
 def objects() -> list[Document]:

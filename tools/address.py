@@ -17,7 +17,7 @@ _INSTALL_COMMANDS = r"""helm install dnsapi-crds dnsapi-crds-0.0.0.tgz -n dns-sy
 helm install dnsapi dnsapi-0.0.0.tgz -n dns-system --values values-small.yaml --wait \
   --set sources.enabled=true --set route53.aws.roleARN=arn:aws:iam::123456789012:role/dnsapi
 kubectl dns init example.com --provider route53 --aws-account-id 123456789012 \
-  --zone-id Z0123456789ABCDEFGHIJ --owner team-a=app,www --pipeline | kubectl apply -f -
+  --zone-id Z0123456789ABCDEFGHIJ --owner team-a=app,www | kubectl apply -f -
 """
 
 

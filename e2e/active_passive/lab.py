@@ -42,7 +42,7 @@ class Lab:
         """Add the manifests for a domain to the repository, with a Secret if the account has one."""
         account = open_account(self.pair, provider, name)
         command = f"kubectl dns init {name} {account.init_options} --namespace {self.name}"
-        command += " --all-namespaces --pipeline --rebuildable"
+        command += " --all-namespaces --rebuildable"
         secrets = [document for document in account.platform if document["kind"] == "Secret"]
         if secrets:
             command += f" --secret {name}"

@@ -87,7 +87,7 @@ def apply_init(kube: Kube, account: Account, features: Features) -> Document:
 
 
 def _apply_zone(kube: Kube, domain: str, options: Sequence[str]) -> Document:
-    printed = called("init", domain, *options, "--pipeline")
+    printed = called("init", domain, *options)
     assert printed.status == 0, printed.err
     kube.apply_all(load_documents(printed.out))
     # The usual five minutes could end in the middle of a long hearing. The trial ends the delays itself.

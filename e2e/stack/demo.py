@@ -87,13 +87,14 @@ def publish(kube: Kube, manifests: list[Document], read: Callable[[Document], An
 
 
 def remove(kube: Kube, manifests: list[Document], say: Say) -> None:
-    """Delete what an earlier run left, records before the zone, and wait until it is gone."""
+    """Delete what an earlier run left, the pipeline first and records before the zone, and wait until it is gone."""
     left = [one for one in reversed(manifests) if kube.find(*_address(one))]
     if not left:
         return
     say("removing the example that an earlier run left")
     unprotect(kube, *left)
     for kinds in (
+        ("ClusterDNSProvider",),
         ("RecordSet",),
         ("Zone",),
         ("ZoneClass", *(provider.identity_kind for provider in BUILT_IN)),

@@ -90,7 +90,7 @@ def _set_up_zone(kube: Kube, zone: ExistingZone, say: Say) -> None:
         kube.apply({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "stringData": dict(zone.credentials)})
         options += ["--secret", metadata["name"]]
 
-    printed = _run_plugin(kube, say, "init", zone.domain, *options, "--owner", OWNER, "--owner", RIVAL, "--pipeline")
+    printed = _run_plugin(kube, say, "init", zone.domain, *options, "--owner", OWNER, "--owner", RIVAL)
     manifests = load_documents(printed)
     kube.apply_all(manifests)
     _quote(f"Applied its output: {', '.join(manifest['kind'] for manifest in manifests)}.", say)

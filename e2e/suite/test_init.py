@@ -46,7 +46,7 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
     zone_id = hosted_zone(cluster.emulator.http, OLD)
     with user_of(cluster, "e2e-init", f"--provider route53 --aws-account-id {cluster.account_id}") as user:
         publish_in_both(user, zone_id, "", lambda: [str(cluster.emulator.records(one)) for one in ids()])
-        assert [line.split()[-1] for line in user.apply(NEW).stdout.splitlines()] == ["unchanged"] * 4
+        assert [line.split()[-1] for line in user.apply(NEW).stdout.splitlines()] == ["unchanged"] * 5
 
         identity = cluster.get(user.applied[1])
         assert "zoneClassRef" in user.apply(f"{NEW} --aws-account-id 999999999999").stderr
@@ -59,7 +59,7 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
 
 @pytest.mark.repetition
 def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace(cluster: Cluster) -> None:
-    user = User(cluster, "--provider route53 --aws-account-id 999999999999 -n e2e-init-typo")
+    user = User(cluster, "--provider route53 --aws-account-id 999999999999 --no-pipeline -n e2e-init-typo")
     user.init(NEW)
     namespace, identity, zone_class, _ = user.applied
     assert run(f"kubectl dns create test.{NEW} A {ADDRESS} -n e2e-init-typo").returncode == 0
@@ -126,7 +126,7 @@ def test_a_team_publishes_an_ingress_and_no_name_of_others(cluster: Cluster, tea
     host = f"shop.{team}.{domain}"
     ingress = document("networking.k8s.io/v1", "Ingress", team, "shop", {"rules": [{"host": host}]})
     with user_of(cluster, "e2e-init-team", f"--provider route53 --aws-account-id {cluster.account_id}") as user:
-        (zone,) = cluster.programmed(user.init(f"{domain} --owner {team} --pipeline"))
+        (zone,) = cluster.programmed(user.init(f"{domain} --owner {team}"))
         try:
             cluster.apply(ingress)
             Implementer(cluster.kube).implement(ingress)

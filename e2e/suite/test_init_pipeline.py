@@ -33,7 +33,7 @@ def test_the_output_applies_over_that_of_the_last_release_and_only_adds_services
 ) -> None:
     domain = "upgrade.init.example"
     team = "e2e-init-shop"
-    printed = run(f"kubectl dns init {domain} {ROUTE53} --owner {team} --pipeline -n e2e-init-upgrade").stdout
+    printed = run(f"kubectl dns init {domain} {ROUTE53} --owner {team} -n e2e-init-upgrade").stdout
     balancer = {"type": "LoadBalancer", "ports": [{"port": 8883}]}
     service = document("v1", "Service", team, "mqtt", balancer, hostname=f"mqtt.{team}.{domain}")
     try:
@@ -61,9 +61,7 @@ def test_the_output_applies_over_that_of_the_last_release_and_only_adds_services
 def remove_zone(cluster: Cluster, team: str, printed: list[Document]) -> None:
     """Remove what `init` has printed, once the team's objects have taken their RecordSets with them."""
     eventually(lambda: not cluster.kube.list(DNS, "RecordSet", team), what="the end of the RecordSets")
-    *others, pipeline = printed
-    cluster.delete(pipeline)
-    demo.remove(cluster.kube, others, print)
+    demo.remove(cluster.kube, printed, print)
 
 
 def test_all_namespaces_are_admitted_to_host_names_and_to_nothing_else(
@@ -74,7 +72,7 @@ def test_all_namespaces_are_admitted_to_host_names_and_to_nothing_else(
         return done.stdout + done.stderr
 
     with user_of(cluster, "e2e-init-all", ROUTE53) as user:
-        cluster.programmed(user.init(f"{domain} --all-namespaces --owner other --pipeline"))
+        cluster.programmed(user.init(f"{domain} --all-namespaces --owner other"))
         try:
             with deployed(cluster, ADDRESS, ingress(team, f"www.{domain}")):
                 await_live(cluster, team, 1)
@@ -104,7 +102,7 @@ def test_the_owner_of_the_apex_and_the_wildcard_gets_no_other_teams_name(
 
     cluster.apply(manifests.namespace(edge))
     with user_of(cluster, "e2e-init-edge", ROUTE53) as user:
-        cluster.programmed(user.init(f"{domain} {shared} --owner {team}=www --owner '{edge}=@,*' --pipeline"))
+        cluster.programmed(user.init(f"{domain} {shared} --owner {team}=www --owner '{edge}=@,*'"))
         try:
             with deployed(cluster, "192.0.2.61", ingress(edge, host)):
                 eventually(lambda: "NotAllowedByZone" in str(read_edges_verdicts()), what="the refusal of edge")
@@ -142,7 +140,7 @@ def test_the_proxy_is_the_default_for_addresses_but_not_for_mail(
         cloudflare.running(stack, cluster.kube) as remote,
         user_of(cluster, cloudflare.NAMESPACES[0], "--provider cloudflare --secret init") as user,
     ):
-        user.init(f"{domain} --zone-id {remote.add_zone(domain)} --owner {team} --pipeline --cloudflare-proxied")
+        user.init(f"{domain} --zone-id {remote.add_zone(domain)} --owner {team} --cloudflare-proxied")
         user.follow("kubectl create secret", cloudflare.TOKEN)
         try:
             with deployed(cluster, ADDRESS, *objects):

@@ -33,7 +33,7 @@ def a_record(namespace: str, name: str, zone: str, zone_namespace: str = "") -> 
 def test_the_recipe_deletes_only_its_zone_and_no_record(cluster: Cluster, team: str, tmp_path: Path) -> None:
     domain = "leaving.example"
     reader = Reader(cluster.kube.kubeconfig, tmp_path, {"example.com": domain, "dns-platform": OWNER}, PAGE)
-    printed = load_documents(run(f"kubectl dns init {domain} {ROUTE53} --all-namespaces --pipeline -n {OWNER}").stdout)
+    printed = load_documents(run(f"kubectl dns init {domain} {ROUTE53} --all-namespaces -n {OWNER}").stdout)
     (zone,) = (document for document in printed if document["kind"] == "Zone")
     waiting = a_record(team, "waiting", zone=domain, zone_namespace=OWNER)
     leaving = [

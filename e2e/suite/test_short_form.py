@@ -99,7 +99,7 @@ def is_refused_another_name(cluster: Cluster, tenant: Team, name: str) -> None:
 @pytest.mark.repetition
 @pytest.mark.usefixtures("sources")
 def test_one_manifest_serves_two_providers(cluster: Cluster, stack: Stack, tenant: Team, tmp_path: Path) -> None:
-    name, setup = f"{tenant.name}.{DOMAIN}", f"{DOMAIN} --owner {tenant.name} --pipeline"
+    name, setup = f"{tenant.name}.{DOMAIN}", f"{DOMAIN} --owner {tenant.name}"
     with user_of(cluster, "e2e-short", f"--provider route53 --aws-account-id {cluster.account_id}") as user:
         (zone,) = cluster.programmed(user.init(setup))
         try:

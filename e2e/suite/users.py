@@ -63,7 +63,11 @@ class User:
         """Do the same, expect no error or warning, and return the Zone."""
         done = self.apply(arguments)
         assert (done.returncode, done.stderr) == (0, "")
-        return [one for one in self.applied if one["kind"] == "Zone"][-1]
+        return self.newest("Zone")
+
+    def newest(self, kind: str) -> Document:
+        """Return the last manifest of this kind that was applied."""
+        return [manifest for manifest in self.applied if manifest["kind"] == kind][-1]
 
     def follow(self, start: str, file: str = "") -> None:
         """Run the printed command that begins with these words. `file` is the content of its FILE."""
@@ -74,7 +78,7 @@ class User:
 
     def publish(self, domain: str) -> None:
         """Publish a first record in the newest Zone, as the providers' pages do."""
-        namespace = self.applied[-1]["metadata"]["namespace"]
+        namespace = self.newest("Zone")["metadata"]["namespace"]
         done = run(f"kubectl dns create test.{domain} A {ADDRESS} -n {namespace} --wait")
         assert done.returncode == 0, done.stderr
 

@@ -1,5 +1,5 @@
 # dnsapi itself, installed by Argo CD. Replace the registry and the role. Keep Zones and RecordSets in other Applications.
-# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init --pipeline` there.
+# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init` there.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

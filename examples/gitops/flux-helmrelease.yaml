@@ -1,6 +1,6 @@
 # dnsapi itself, installed by Flux. Replace the registry and the role. Keep Zones and RecordSets in another
 # Kustomization, which depends on the one with this file.
-# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init --pipeline` there.
+# An Ingress also needs a Zone and a pipeline: commit the output of `kubectl dns init` there.
 apiVersion: source.toolkit.fluxcd.io/v1
 kind: HelmRepository
 metadata:

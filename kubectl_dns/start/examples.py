@@ -66,10 +66,10 @@ EXAMPLES = {
         "Use an existing Route 53 zone, admit a team, and publish its Ingresses": (
             "kubectl dns init example.com --provider route53 \\\n"
             "  --aws-account-id 123456789012 --zone-id Z0123456789ABCDEFGHIJ \\\n"
-            "  --owner team-a --pipeline > zone.yaml"
+            "  --owner team-a > zone.yaml"
         ),
         "Create a new zone at Cloudflare, in which every namespace may publish": (
-            "kubectl dns init example.com --provider cloudflare --all-namespaces \\\n  --pipeline > zone.yaml"
+            "kubectl dns init example.com --provider cloudflare --all-namespaces \\\n  > zone.yaml"
         ),
         "Use a zone on your own DNS server": (
             "kubectl dns init example.com --provider rfc2136 \\\n"

@@ -160,7 +160,7 @@ def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that
     (desk / "www.yaml").write_text(yaml.safe_dump_all(manifests(README)))
 
     typed(crds, plane, desk)
-    assert "--pipeline" in typed(chart, plane, desk)
+    assert "kubectl dns init" in typed(chart, plane, desk)
     with replace_pods(plane, desk) as stack, closing(stack.kube()) as kube:
         zone_id = hosted_zone(stack.emulator.http, "example.com")
         planned = typed(FIRST_PLAN.replace("Z0123456789ABCDEFGHIJ", zone_id), plane, desk).splitlines()

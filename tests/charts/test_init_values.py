@@ -20,7 +20,7 @@ IMAGE = "--set=bridge.instances.home.webhook.image.repository=webhook,bridge.ins
             {"--secret-namespaces=zones": 5},
         ),
         (
-            (f"{AWS} --pipeline", GOOGLE, AZURE, BRIDGE),
+            (f"{AWS}", GOOGLE, AZURE, BRIDGE),
             {
                 "--runtime-identity-namespaces=dns-system,dns-platform,zones": 1,
                 "--runtime-identity-namespaces=zones": 2,

@@ -108,7 +108,7 @@ def test_no_help_shows_a_class_that_deletes_zones() -> None:
 @pytest.mark.parametrize("provider", ALL)
 @pytest.mark.parametrize("teams", ["--owner shop", "--subdomains apps", "--all-namespaces"])
 def test_the_output_of_init_is_safe(provider: str, teams: str) -> None:
-    printed = init(f"{provider} {teams} --pipeline").out
+    printed = init(f"{provider} {teams}").out
 
     assert "kind: Zone\n" in printed
     assert find_dangers(printed) == []

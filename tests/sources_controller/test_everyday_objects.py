@@ -156,7 +156,7 @@ async def test_a_name_in_a_zone_without_a_pipeline_gets_an_event(world: World, *
     await world.settle(15)
 
     assert world.events() == [("Ingress/web", "NoPipeline")]
-    assert "kubectl dns init --pipeline" in world.notes()
+    assert "kubectl dns init prints it" in world.notes()
 
 
 @pytest.mark.parametrize(("route_host", "is_reported"), [("other.example.com", True), ("edge.example.com", False)])

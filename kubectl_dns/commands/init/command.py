@@ -73,9 +73,11 @@ def _provider_options(function: F) -> F:
     "underscore. A name belongs to the first namespace that asks for it, unless --owner reserves it.",
 )
 @click.option(
-    "--pipeline",
-    is_flag=True,
-    help="Add a pipeline: a ClusterDNSProvider that publishes Ingresses, routes, Services and DNSEndpoints.",
+    "--pipeline/--no-pipeline",
+    default=None,
+    help="Also print a pipeline (the default, except with --follows): a ClusterDNSProvider that publishes Ingresses, "
+    "routes and Services. Leave it out if the Zone has a pipeline or gets one from `migrate`, because two pipelines "
+    "for one Zone stop each other. Also leave it out if you may not create cluster-wide objects.",
 )
 @click.option(
     "--dnssec",
@@ -106,7 +108,7 @@ def _provider_options(function: F) -> F:
 )
 @_provider_options
 def command(**options: Any) -> int:  # noqa: ANN401 — click hands over one argument an option
-    """Print a Namespace, an identity, a ZoneClass and a protected Zone for DOMAIN.
+    """Print a Namespace, an identity, a ZoneClass, a protected Zone and a pipeline for DOMAIN.
 
     The identity names your account at the DNS provider. In a protected Zone, a deleted record stays for the deletion
     delay, so that you can undo a mistake.

@@ -44,7 +44,7 @@ class InitOptions:
     owners: Sequence[str]
     subdomains: str | None
     all_namespaces: bool
-    pipeline: bool
+    pipeline: bool | None
     dnssec: bool
     kms_key: str | None
     follows: str | None
@@ -107,6 +107,7 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
     pipeline_config = {key: value for key, value in own.items() if OPTIONS[key].option.pipeline_effect}
     secret = options.secret or ("" if setup.runtime_values else fitted_name(f"{name}-credentials", NAME_LENGTH))
     has_namespace = bool(options.follows) or options.namespace in _EXISTING_NAMESPACES
+    has_pipeline = options.follows is None if options.pipeline is None else options.pipeline
     return ZoneRequest(
         domain=domain,
         provider=row,
@@ -123,7 +124,7 @@ def _request(options: InitOptions, row: ProviderRow, domain: str, owners: Sequen
         kms_key=options.kms_key,
         follows=options.follows,
         is_rebuildable=options.rebuildable,
-        has_pipeline=options.pipeline,
+        has_pipeline=has_pipeline,
         creates_namespace=options.create_namespace and not has_namespace,
     )
 
@@ -163,8 +164,9 @@ def _provider_problems(options: InitOptions, request: ZoneRequest) -> Iterator[s
     for row, option in (OPTIONS[key] for key in options.config):
         if row != request.provider:
             yield f"{option.flag} is for the provider {row.name}, not for {name}"
-        elif option.pipeline_effect and not options.pipeline:
-            yield f"{option.flag} needs --pipeline, because it applies only to the records of the pipeline"
+        elif option.pipeline_effect and not request.has_pipeline:
+            cause = "--no-pipeline" if request.follows is None else "--follows"
+            yield f"{option.flag} cannot be combined with {cause}, because it is a setting of the pipeline"
     if options.secret is not None and setup.secret_step is None:
         yield f"--secret is not for the provider {name}, whose credentials are set in the chart"
     if options.zone_id is not None:

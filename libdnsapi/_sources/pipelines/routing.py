@@ -220,7 +220,7 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     if not table.has_zone_for(endpoint.name) or endpoint.is_new_tls_wildcard:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=True),))
     # The name is ours, so its team may be waiting for a record. This is no warning, because a wildcard may answer.
-    note += ", so it gets no record. Ask the Zone's owner for a pipeline, as kubectl dns init --pipeline prints it"
+    note += ", so it gets no record. Ask the Zone's owner for a pipeline, as kubectl dns init prints it"
     return Routing(findings=(SourceFinding(UNROUTED, note, warning=False, report_after_delay=True),))
 
 

@@ -194,7 +194,7 @@ def publish_records(stack: Stack, kube: Kube) -> None:
 
 def publish_sources(stack: Stack, kube: Kube) -> None:
     """One pipeline is live. The other previews the records of an ExternalDNS."""
-    arguments = ["example.com", "--provider=route53", f"--aws-account-id={ACCOUNT_ID}", "--namespace=dns", "--pipeline"]
+    arguments = ["example.com", "--provider=route53", f"--aws-account-id={ACCOUNT_ID}", "--namespace=dns"]
     pipeline = load_documents(called("init", *arguments, "--owner=team-a=**").out)[-1]
     kube.apply(pipeline)
 

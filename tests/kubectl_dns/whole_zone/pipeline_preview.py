@@ -36,7 +36,7 @@ class BeforeFirstApply(Publishing):
                 self.api.seed(INGRESSES, document)
 
         account = ("--provider=route53", "--aws-account-id=123456789012", f"--zone-id={self.new_zone_id}")
-        printed = called("init", DOMAIN, *account, f"--namespace={ZONE.namespace}", "--all-namespaces", "--pipeline")
+        printed = called("init", DOMAIN, *account, f"--namespace={ZONE.namespace}", "--all-namespaces")
         self.manifests = folder / "init.yaml"
         self.manifests.write_text(printed.out)
 

@@ -231,7 +231,7 @@ def test_a_plan_says_that_it_does_not_predict_the_effect_of_a_zones_rules(publis
 def test_the_zone_of_a_dns_server_may_have_records_without_an_adoption(published: Publishing) -> None:
     published.put(ingress("team-a", "far", OLD) | {"spec": {"rules": [{"host": "far.example.net"}]}})
     server = ("--provider=rfc2136", "--rfc2136-host=127.0.0.1", "--rfc2136-tsig-keyname=dnsapi")
-    printed = called("init", "example.net", *server, "--owner=team-a=far", "--pipeline")
+    printed = called("init", "example.net", *server, "--owner=team-a=far")
 
     ended = published.plan(*yaml.safe_load_all(printed.out))
 

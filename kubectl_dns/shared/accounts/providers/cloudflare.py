@@ -43,7 +43,7 @@ SETUP = ProviderSetup(
             PROXIED,
             "",
             "Send the pipeline's A, AAAA and CNAME records through the proxy, unless an object's annotation "
-            "cloudflare-proxied is false. Needs --pipeline.",
+            "cloudflare-proxied is false.",
             pipeline_effect="Its hosts use Cloudflare's proxy, unless their annotation cloudflare-proxied is false.",
         ),
     ),

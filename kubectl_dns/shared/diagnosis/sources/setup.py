@@ -121,11 +121,11 @@ def _spell_patch(pipeline: "Pipeline", additions: dict[str, str]) -> str:
 def _spell_init(place: Place | None) -> str:
     """Return the command whose pipeline refers to a Zone. Only its owner knows the options for the provider."""
     if place is None:
-        return spell_dns("init", "DOMAIN", pipeline=True)
+        return spell_dns("init", "DOMAIN")
     namespace, name = place.zone
     options = {}
     if name != place.domain:
         options["name"] = name
     if namespace != _INIT_NAMESPACE:
         options["namespace"] = namespace
-    return spell_dns("init", place.domain, **options, pipeline=True)
+    return spell_dns("init", place.domain, **options)

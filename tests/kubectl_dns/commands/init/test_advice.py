@@ -15,11 +15,11 @@ SETUPS = (
     f"{GOOGLE} --zone-id example-com",
     f"{AZURE} --zone-id {AZURE_ZONE}",
 )
-TEAMS = ("", "--owner shop --pipeline", "--all-namespaces --pipeline", "--subdomains apps --pipeline")
+TEAMS = ("", "--no-pipeline", "--owner shop", "--all-namespaces", "--subdomains apps")
 COMMON = [f"{setup} {teams}" for setup in SETUPS for teams in TEAMS]
 
 
-@pytest.mark.parametrize("options", [*COMMON, f"{CLOUDFLARE} --owner shop --pipeline --cloudflare-proxied"])
+@pytest.mark.parametrize("options", [*COMMON, f"{CLOUDFLARE} --owner shop --cloudflare-proxied"])
 def test_the_common_advice_fits_a_screen_and_ends_with_the_next_command(options: str) -> None:
     advice = init(options).err
     lines = advice.splitlines()
@@ -37,15 +37,16 @@ def test_the_common_advice_fits_a_screen_and_ends_with_the_next_command(options:
 @pytest.mark.parametrize(
     ("words", "applies", "does_not_apply"),
     [
-        ("only if you add --pipeline", AWS, f"{AWS} --pipeline"),
-        ("only if you add --pipeline", AWS, f"{AWS} --follows main"),
-        ("--set sources.enabled=true", f"{AWS} --pipeline", AWS),
+        ("only if another pipeline has this Zone", f"{AWS} --no-pipeline", AWS),
+        ("only if another pipeline has this Zone", f"{AWS} --no-pipeline", f"{AWS} --follows main"),
+        ("add --no-pipeline: two pipelines", AWS, f"{AWS} --no-pipeline"),
+        ("add --no-pipeline: two pipelines", AWS, f"{AWS} --follows main"),
         ("add --zone-id", AWS, f"{AWS} --zone-id Z1"),
         ("To admit teams", AWS, f"{AWS} --all-namespaces"),
         ("disposable", f"{AWS} --all-namespaces", AWS),
         ("names of --owner are excepted", f"{AWS} --all-namespaces --owner shop", f"{AWS} --all-namespaces"),
         ("names of --owner are excepted", f"{AWS} --all-namespaces --owner shop", f"{AWS} --owner shop"),
-        ("Cloudflare's proxy", f"{CLOUDFLARE} --pipeline --cloudflare-proxied", f"{CLOUDFLARE} --pipeline"),
+        ("Cloudflare's proxy", f"{CLOUDFLARE} --cloudflare-proxied", f"{CLOUDFLARE}"),
         ("kubectl create namespace", CLOUDFLARE, f"{CLOUDFLARE} --no-create-namespace"),
     ],
 )

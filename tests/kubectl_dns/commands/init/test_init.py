@@ -35,14 +35,30 @@ def page(provider: str) -> str:
     return (ROOT / "docs" / "providers" / f"{provider}.md").read_text()
 
 
-def test_every_provider_gets_a_protected_zone_after_the_objects_that_it_needs() -> None:
+def test_every_provider_gets_a_protected_zone_and_a_pipeline_after_the_objects_that_they_need() -> None:
     for row, found in zip(BUILT_IN, map(printed, ALL), strict=True):
-        assert [one["kind"] for one in found.values()] == ["Namespace", row.identity_kind, "ZoneClass", "Zone"]
+        kinds = [manifest["kind"] for manifest in found.values()]
+        assert kinds == ["Namespace", row.identity_kind, "ZoneClass", "Zone", "ClusterDNSProvider"]
         assert found["Zone"]["spec"]["protection"] == {}
         assert found["Zone"]["metadata"]["annotations"] == {
             "dns.appthrust.io/list-unmanaged": "true",
         }
         assert "allowedRecordSets" not in found["Zone"]["spec"]
+
+
+@pytest.mark.parametrize("provider", ALL)
+def test_no_pipeline_leaves_out_only_the_pipeline(provider: str) -> None:
+    expected = printed(provider)
+    del expected["ClusterDNSProvider"]
+
+    assert printed(f"{provider} --no-pipeline") == expected
+
+
+@pytest.mark.parametrize(("options", "default"), [(AWS, "--pipeline"), (f"{AWS} --follows main", "--no-pipeline")])
+def test_to_name_the_default_changes_nothing(options: str, default: str) -> None:
+    named, plain = init(f"{options} {default}"), init(options)
+
+    assert (named.status, named.out, named.err) == (0, plain.out, plain.err)
 
 
 @pytest.mark.parametrize(
@@ -76,7 +92,7 @@ def test_the_class_of_an_existing_zone_creates_and_deletes_no_zone(
     ],
 )
 def test_any_domain_gives_valid_names(typed: str, domain: str) -> None:
-    found = printed(f"{SERVER} --pipeline", typed)
+    found = printed(f"{SERVER}", typed)
 
     assert found["Zone"]["spec"]["domainName"] == domain
     assert all(is_object_name(one["metadata"]["name"]) for one in found.values())
@@ -88,7 +104,7 @@ def test_texts_that_kubectl_would_read_as_numbers_or_booleans_are_quoted() -> No
 
 def test_different_domains_share_no_object_but_the_namespace() -> None:
     domains = ("a-b.example", "a.b.example", LONGEST, LONGEST[:-1], "0/26.2.in-addr.arpa", "0-26.2.in-addr.arpa")
-    found = [printed(f"{AWS} --pipeline", one) for one in domains]
+    found = [printed(f"{AWS}", one) for one in domains]
 
     for kind in ("Identity", "ZoneClass", "Zone", "ClusterDNSProvider"):
         assert len({one[kind]["metadata"]["name"] for one in found}) == len(domains)
@@ -103,7 +119,7 @@ def test_different_domains_share_no_object_but_the_namespace() -> None:
         (GOOGLE, "--google-project another", False),
         (AZURE, "--azure-resource-group other", False),
         (BRIDGE, "--webhook-instance other", False),
-        (AWS, "--secret keys --zone-id Z1 --owner team-a --pipeline", True),
+        (AWS, "--secret keys --zone-id Z1 --owner team-a --no-pipeline", True),
         (SERVER, "--rfc2136-port 53", True),
     ],
 )
@@ -114,7 +130,7 @@ def test_only_another_account_gets_another_identity_and_class(options: str, chan
 
 
 def test_a_team_gets_mail_but_no_delegation_and_the_pipeline_publishes_all_that_it_may_ask_for() -> None:
-    options = f"{AWS} --owner team-a --pipeline"
+    options = f"{AWS} --owner team-a"
     found = printed(options)
 
     types, pipeline = found["Zone"]["spec"]["allowedRecordSets"][0]["records"][0]["types"], found["ClusterDNSProvider"]
@@ -153,8 +169,9 @@ def test_a_namespace_that_others_manage_is_not_printed(option: str) -> None:
         (f"{AWS} --aws-assume-role-external-id ab --aws-region ''", "--aws-assume-role-external-id --aws-region"),
         (f"{AWS} --owner a=www.example.com --owner 'b=(x|y)' --owner c=", "--owner --owner --owner"),
         (f"{AWS} --all-namespaces --subdomains apps", "--all-namespaces"),
-        (f"{AWS} --pipeline --cloudflare-proxied", "--cloudflare-proxied"),
-        (f"{CLOUDFLARE} --cloudflare-proxied", "--cloudflare-proxied"),
+        (f"{AWS} --cloudflare-proxied", "--cloudflare-proxied"),
+        (f"{CLOUDFLARE} --cloudflare-proxied --no-pipeline", "--cloudflare-proxied"),
+        (f"{CLOUDFLARE} --cloudflare-proxied --follows main", "--cloudflare-proxied"),
         (f"{GROUP} --azure-use-managed-identity --secret x", "--azure-use-managed-identity"),
         (f"{AZURE} --zone-id {AZURE_ZONE.replace('/dns/', '/other/')}", "--zone-id"),
         (f"{AZURE} --zone-id {AZURE_ZONE.replace('dnszones', 'privateDnsZones')}", "--zone-id"),
@@ -216,7 +233,7 @@ def test_the_manual_names_the_field_for_an_account_that_a_second_call_cannot_add
 
 
 def test_the_pipeline_reads_the_kinds_that_the_chart_enables() -> None:
-    spec = printed(f"{AWS} --pipeline")["ClusterDNSProvider"]["spec"]
+    spec = printed(f"{AWS}")["ClusterDNSProvider"]["spec"]
     chart = yaml.safe_load((ROOT / "charts/dnsapi/charts/sources/values.yaml").read_text())
 
     assert (spec["type"], spec.get("compatibility")) == ("dns-api", None)

@@ -9,8 +9,8 @@ from tests.kubectl_dns.commands.init.options import ALL, AWS, BRIDGE, CLOUDFLARE
 
 SETUPS = (
     *(provider for provider in ALL if provider != BRIDGE),
-    f"{AWS} --zone-id Z1 --owner shop --pipeline",
-    f"{CLOUDFLARE} --all-namespaces --pipeline --cloudflare-proxied --dnssec",
+    f"{AWS} --zone-id Z1 --owner shop",
+    f"{CLOUDFLARE} --all-namespaces --cloudflare-proxied --dnssec",
     f"{GOOGLE} --subdomains apps --secret keys --name main --namespace dns --no-create-namespace",
 )
 

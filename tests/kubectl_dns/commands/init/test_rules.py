@@ -46,8 +46,8 @@ def test_the_guide_shows_the_rule_for_all_namespaces() -> None:
 
 
 def test_the_proxy_is_a_setting_of_the_pipeline_and_changes_no_other_object() -> None:
-    plain = printed(f"{CLOUDFLARE} --pipeline")
-    proxied = printed(f"{CLOUDFLARE} --pipeline --cloudflare-proxied")
+    plain = printed(f"{CLOUDFLARE}")
+    proxied = printed(f"{CLOUDFLARE} --cloudflare-proxied")
 
     assert proxied["ClusterDNSProvider"]["spec"].pop("config") == {"cloudflare-proxied": "true"}
     assert proxied == plain

@@ -105,7 +105,7 @@ class Case:
 
 
 CASES = {
-    "neither sources nor a pipeline": Case([APP], "--pipeline` with", pipeline=None, sources=()),
+    "neither sources nor a pipeline": Case([APP], "apply its ClusterDNSProvider. It needs", pipeline=None, sources=()),
     "no pipeline": Case([APP], "kubectl dns init example.com --name zone --namespace bench", pipeline=None),
     "no sources": Case([APP], "sources.enabled=true", sources=()),
     "the pipeline omits Services": Case([service(HOST)], "kubectl patch", pipeline={"sources": ["ingress"]}),

@@ -72,7 +72,7 @@ def test_a_team_that_cannot_see_what_is_missing_gets_one_step_for_chart_and_pipe
     if sources:
         cluster.run_sources(sources)
     if has_pipeline:
-        type_the_step(cluster, f"`kubectl dns init {OPTIONS_OF_THE_ZONE} --pipeline`")
+        type_the_step(cluster, f"`kubectl dns init {OPTIONS_OF_THE_ZONE}`")
     cluster.put(stored)
     cluster.tenant = TEAM
     typed = f"{resource_of(stored).plural}/app"

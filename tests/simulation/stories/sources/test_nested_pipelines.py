@@ -1,4 +1,4 @@
-"""Stories in which a Zone and its child each have a pipeline, as `kubectl dns init --pipeline` writes them."""
+"""Stories in which a Zone and its child each have a pipeline, as `kubectl dns init` writes them."""
 
 import pytest
 
