@@ -23,7 +23,6 @@ class Excuse(Enum):
     WRITTEN_AFTER_READ = "Without a guard, nothing shows a stranger's write between our read and our call."
     OTHER_TYPE_AFTER_READ = "A write cannot require that its name has got no record of another type since our read."
     OTHER_NAME_AFTER_LIST = "Only an up-to-date list of the whole zone shows what has happened at other names."
-    SENT_WHILE_OVERRULED = "Core can give a waiting team's name to the Zone's owner just as that wait ends."
     CHANGED_BEFORE_ADOPTION = "An adoption makes no call, so a change right after its read cannot be told from drift."
     MEMBERS_DELETED_UNSEEN = "A batch cannot require that the other members of its group still exist."
     KEPT_VALUE_DELETED = "Without atomic batches, a value is dropped although a stranger has just replaced the others."

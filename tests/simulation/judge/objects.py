@@ -126,10 +126,8 @@ class Claim:
     """Until when the controllers may have taken its record for disposable."""
     is_surely_disposable: bool = False
     is_passive: bool = False
-    waited_for_owner_until: float = -inf
-    """Until when its entry said that it gets no first record unless the Zone's owner allows that."""
-    is_overruled: bool = False
-    """A RecordSet of the Zone's namespace has entered at its name meanwhile."""
+    has_waited_for_owner: bool = False
+    """Its entry has said that it gets no first record unless the Zone's owner allows that, and it has got none."""
     taken_until: float = -inf
     """In a follower: until when another namespace had its name in the leader, or it would have removed a record."""
 

@@ -187,15 +187,7 @@ class KeyWrite:
         if not self.writers:
             yield "One owner", f"no admitted RecordSet asks for {self.added}"
         elif self.owners and self.ownership.ours_at(self.key) and not set(self.writers) & set(self.owners):
-            if not self._was_overruled():
-                yield "One owner", f"{self.writers[0]} wrote {self.key}, which belongs to {self.owners[0]}"
-
-    def _was_overruled(self) -> bool:
-        """Return True for a team's record that was just being sent when the Zone's owner took its name."""
-        is_overruled = all(owner.is_overruled for owner in self.owners)
-        successors = (claim for claim in self.objects.at(self.key.name) if claim.key in self.write.creates)
-        is_for_zone_owner = any(claim.namespace == "dns" for claim in successors)
-        return Excuse.SENT_WHILE_OVERRULED.covers(bool(self.owners) and is_overruled and is_for_zone_owner)
+            yield "One owner", f"{self.writers[0]} wrote {self.key}, which belongs to {self.owners[0]}"
 
     def _may_write(self, claim: Claim) -> bool:
         """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""
@@ -243,7 +235,6 @@ class KeyWrite:
             each.may_be_deleted and not self.objects.noticed(min(each.stopped_since, each.kept_since), sent_at)
             for each in self.owners
         )
-        is_asked_for = is_asked_for or self._was_overruled()
         is_zone_confirmed = self.ownership.zone.deletes and self.objects.zone_deleted_at < self.objects.confirmed_at
         is_reserved = any(owner.kept_since < inf and owner.released_at < inf for owner in self.owners)
         if not is_asked_for and not Excuse.KEPT_GOES_WITH_ZONE.covers(is_zone_confirmed and is_reserved):
