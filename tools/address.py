@@ -15,7 +15,7 @@ _OWN_BUILD = "docs/how-to/images.md"
 """The commands of this page are about the files that its reader builds."""
 _INSTALL_COMMANDS = r"""helm install dnsapi-crds dnsapi-crds-0.0.0.tgz -n dns-system --create-namespace --wait
 helm install dnsapi dnsapi-0.0.0.tgz -n dns-system --values values-small.yaml --wait \
-  --set sources.enabled=true --set route53.aws.roleARN=arn:aws:iam::123456789012:role/dnsapi
+  --set route53.aws.roleARN=arn:aws:iam::123456789012:role/dnsapi
 kubectl dns init example.com --provider route53 --aws-account-id 123456789012 \
   --zone-id Z0123456789ABCDEFGHIJ --owner team-a=app,www | kubectl apply -f -
 """

@@ -77,6 +77,7 @@ OWN: dict[str, dict[str, JsonObject]] = {
     "core": {"zoneGrants": closed({"enabled": BOOLEAN}), "followers": closed({"enabled": BOOLEAN})},
     **{package.row.name: own_schemas(package) for package in PACKAGES},
     "sources": {
+        "enabled": {"enum": [True, False, "auto"]},
         "managed": {"type": "object", "properties": {"enabled": BOOLEAN}, "additionalProperties": False},
         "dnsEndpoints": closed({"enabled": BOOLEAN}),
         "references": {

@@ -33,7 +33,7 @@ dependencies:
   - name: webhook
     version: 0.9.0
     condition: webhook.enabled
-  # Its pods run if sources.enabled, sources.dnsEndpoints.enabled or acme.enabled is true. A condition cannot say "or",
+  # Its pods run if sources.enabled, sources.dnsEndpoints.enabled or acme.enabled is on. A condition cannot say "or",
   # so its templates decide.
   - name: sources
     version: 0.9.0

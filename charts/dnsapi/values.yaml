@@ -146,12 +146,12 @@ webhook:
 
 sources:
   # Install the sources controller. It creates RecordSets from Gateway routes, Services and Ingresses, like ExternalDNS.
-  # Without it, these objects get no records.
-  enabled: false
+  # auto: install it if core.enabled is true. Set false if another Helm release has the sources.
+  enabled: auto
 
 acme:
   # Solve cert-manager's DNS-01 challenges with RecordSets. The webhook gets the solver, and the pods of the sources get
-  # the controller. Without sources.enabled, these pods run only that controller.
+  # the controller. With sources.enabled=false, these pods run only that controller.
   enabled: false
   certManager:
     # Service account of cert-manager's controller, as namespace:name. It may call the solver.

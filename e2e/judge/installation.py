@@ -34,7 +34,6 @@ WITHIN_SECONDS = 600
 def run_stack(directory: Path, features: Features) -> Iterator[Stack]:
     """Run a new stack with the README's chart values, and with those that `init` names for DNSEndpoints if wanted."""
     chosen = values.read(ROOT / "charts" / "dnsapi" / "values-small.yaml")
-    chosen = values.merged(chosen, {"sources": {"enabled": True}})
     if features.reads_endpoints:
         chosen = values.merged(chosen, {"sources": {"dnsEndpoints": {"enabled": True}}})
     Stack.down(directory)

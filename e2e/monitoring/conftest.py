@@ -23,7 +23,7 @@ __all__ = ["cluster", "only_loopback"]
 
 def _rule_groups(folder: Path) -> list[Document]:
     """Return the alerts of a release that has all which the stack runs."""
-    values: Document = {name: {"enabled": True} for name in ("sources", "cloudflare", "google", "azure", "rfc2136")}
+    values: Document = {name: {"enabled": True} for name in ("cloudflare", "google", "azure", "rfc2136")}
     instance = {"identityNamespaces": [bridge.NAMESPACE], "webhook": {"image": {"repository": "none", "tag": "v1"}}}
     values["bridge"] = {"enabled": True, "instances": {bridge.INSTANCE: instance}}
     values["global"] = {"prometheusRule": {"enabled": True}}

@@ -88,8 +88,10 @@ def demo_command(directory: DirectoryOption = DEFAULT, provider: str = "route53"
     module = import_module(f"e2e.stack.providers.{provider}")
     layout = Layout(directory.absolute())
     ran_before = layout.env.exists()  # what `down` removes
-    earlier_values = values.read(layout.chosen_values) if ran_before else {}
-    stack = up(layout.directory, _say, chosen=values.merged(earlier_values, {"sources": {"enabled": True}}))
+    chosen = values.read(layout.chosen_values) if ran_before else {}
+    if chosen.get("sources", {}).get("enabled") is False:  # the demo publishes an Ingress
+        chosen["sources"]["enabled"] = True
+    stack = up(layout.directory, _say, chosen=chosen)
     kube = stack.kube()
     try:
         sources.start_from_values(stack)

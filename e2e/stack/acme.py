@@ -18,7 +18,7 @@ from e2e.toolchain import daemons
 from e2e.toolchain.ports import free_ports
 
 _VALUES = {"sources": {"enabled": False}, "webhook": {"tls": {"mode": "selfSigned"}}}
-"""The chart's defaults: the controller has its fewest rights, and the webhook must set the APIService's caBundle."""
+"""The controller has its fewest rights. As by default, the webhook must set the APIService's caBundle."""
 API_SERVICE = ("apiregistration.k8s.io/v1", "APIService", "", "v1alpha1.acme.dns.appthrust.io")
 
 

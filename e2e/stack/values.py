@@ -21,7 +21,7 @@ SECRET_NAMESPACES = ("team-b",)
 
 FOR_TESTS: Document = {
     "sources": {
-        "enabled": True,
+        "enabled": True,  # the charts of older releases need it
         "managed": {"enabled": True},
         "references": list(REFERENCES),
         "settings": {"source": list(SOURCES)},
@@ -55,7 +55,7 @@ def read(file: Path) -> Document:
     except (OSError, yaml.YAMLError) as error:
         raise ChartError(f"cannot read {file}: {error}") from None
     if not isinstance(found, dict):
-        raise ChartError(f"{file} has no chart values, such as `sources: {{enabled: true}}`")
+        raise ChartError(f"{file} has no chart values, such as `rbac: {{zonesForAdmins: true}}`")
     return found
 
 

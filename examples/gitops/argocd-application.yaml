@@ -21,7 +21,6 @@ spec:
             image: {registry: registry.example/dns}
           route53:
             aws: {roleARN: "arn:aws:iam::123456789012:role/dnsapi"}
-          sources: {enabled: true}
   syncPolicy:
     automated: {prune: true}
     syncOptions: [CreateNamespace=true, ServerSideApply=true]

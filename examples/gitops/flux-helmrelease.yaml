@@ -47,4 +47,3 @@ spec:
       image: {registry: registry.example/dns}
     route53:
       aws: {roleARN: "arn:aws:iam::123456789012:role/dnsapi"}
-    sources: {enabled: true}

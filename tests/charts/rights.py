@@ -1,6 +1,7 @@
 """The rights that each component must have, and those that a rendered chart grants."""
 
 from e2e.kube import Document
+from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from tests.charts.values import of_kind, workload
 
 Right = tuple[str, str, str]
@@ -20,6 +21,20 @@ GRANTS = {
     ("", "namespaces", "get"),
 }
 FOLLOWERS = {(DNS, "recordsets", "create delete"), (DNS, "zonehistories", "list")}
+SOURCES: set[Right] = {
+    (EXTERNALDNS, "dnsproviders", FOLLOW),
+    (EXTERNALDNS, "clusterdnsproviders", FOLLOW),
+    (EXTERNALDNS, "dnsproviders/status", "patch"),
+    (EXTERNALDNS, "clusterdnsproviders/status", "patch"),
+    (DNS, "zones", FOLLOW),
+    (DNS, "zoneclasses", "get"),
+    *((row.group, row.identity_plural, FOLLOW) for row in PIPELINE_PROVIDERS.values()),
+    ("", "namespaces", FOLLOW),
+    ("apiextensions.k8s.io", "customresourcedefinitions", FOLLOW),
+    (DNS, "recordsets", "create delete get list patch watch"),
+    EVENTS,
+}
+"""What the sources need whatever they read."""
 
 
 def leases(component: str) -> set[Right]:
@@ -66,6 +81,15 @@ EXPECTED: dict[str, set[Right]] = {
         EVENTS,
     },
     "route53 in dns-system": leases("route53"),
+    "sources": {
+        *SOURCES,
+        *((GATEWAY, kind, FOLLOW) for kind in ("gateways", "listenersets")),
+        *((GATEWAY, f"{protocol}routes", FOLLOW) for protocol in ("http", "grpc", "tls")),
+        *(("", kind, FOLLOW) for kind in ("services", "nodes", "pods")),
+        ("discovery.k8s.io", "endpointslices", FOLLOW),
+        ("networking.k8s.io", "ingresses", FOLLOW),
+    },
+    "sources in dns-system": leases("sources"),
     "webhook": {
         (DNS, "providers", READ),
         (DNS, "zones", READ),

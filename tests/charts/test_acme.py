@@ -26,7 +26,7 @@ def documents(helm: Path, tmp_path_factory: pytest.TempPathFactory) -> list[Docu
 
 
 def test_nothing_of_it_is_installed_by_default(render: Render) -> None:
-    assert "acme" not in json.dumps(render({**ALERTS_ON, **VALUES["sources"]})).lower()
+    assert "acme" not in json.dumps(render(ALERTS_ON)).lower()
 
 
 def test_the_oldest_helm_renders_the_same(documents: list[Document], tmp_path: Path) -> None:
@@ -63,7 +63,9 @@ def test_pipelines_run_only_if_the_sources_are_enabled(
     assert named(found, "Role", "dnsapi-sources-leader")["rules"][1]["resourceNames"] == [lease]
 
 
-def test_certificates_add_exactly_these_rights(documents: list[Document]) -> None:
+def test_certificates_add_exactly_these_rights(render: Render) -> None:
+    documents = render({**ON, **VALUES["without the sources"]})
+
     assert rights([one for one in documents if one["metadata"]["name"] != CALLER]) == EXPECTED | {
         "sources": {
             CHALLENGES,

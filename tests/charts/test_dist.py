@@ -49,7 +49,7 @@ def test_a_release_has_a_checksum_for_each_file_and_no_file_of_an_earlier_build(
     assert sums == {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files}
     assert set(sums) == {
         *(PACKAGED, f"dnsapi-crds-{__version__}.tgz", "values-small.yaml", "dnsapi-headlamp.tar.gz"),
-        *("dnsapi.yaml", "dnsapi-crds.yaml", "dnsapi-sources.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
+        *("dnsapi.yaml", "dnsapi-crds.yaml", f"dnsapi-{__version__}-py3-none-any.whl"),
     }
     assert REGISTRY not in (CHART / "Chart.yaml").read_text()
 
@@ -110,18 +110,11 @@ def test_the_plain_manifests_begin_with_the_namespace_and_have_no_hook_or_secret
     assert re.findall(r"helm\.sh/hook|managed-by: Helm|caBundle:", text) == []
 
 
-def test_the_further_file_adds_the_sources_and_changes_no_other_object(release: Path, render: Render) -> None:
-    def read(name: str) -> set[tuple[str, str]]:
-        return {(one["kind"], one["metadata"]["name"]) for one in load_documents((release / name).read_text())}
+def test_the_plain_manifests_have_the_sources(release: Path) -> None:
+    documents = load_documents((release / "dnsapi.yaml").read_text())
+    deployments = {document["metadata"]["name"] for document in documents if document["kind"] == "Deployment"}
 
-    with_sources = render({"sources": {"enabled": True}}, chart=release / PACKAGED)
-    of_sources = {
-        (one["kind"], one["metadata"]["name"]) for one in with_sources if "sources" in one["metadata"]["name"]
-    }
-
-    assert read("dnsapi-sources.yaml") == of_sources
-    assert ("Deployment", "dnsapi-sources") in of_sources
-    assert not of_sources & read("dnsapi.yaml"), "an upgrade must grant no new rights"
+    assert deployments == {"dnsapi-core", "dnsapi-route53", "dnsapi-sources", "dnsapi-webhook"}
 
 
 @pytest.fixture(scope="module")

@@ -19,7 +19,7 @@ def verbs(documents: list[Document]) -> dict[str, set[str]]:
     return found
 
 
-@pytest.mark.parametrize("values", [{}, {"sources": {"enabled": True}}])
+@pytest.mark.parametrize("values", [{}, {"sources": {"enabled": False}}])
 def test_without_the_value_nothing_reads_defines_or_grants_dnsendpoints(render: Render, values: Document) -> None:
     assert "dnsendpoints" not in str(render(values))
 
@@ -27,8 +27,8 @@ def test_without_the_value_nothing_reads_defines_or_grants_dnsendpoints(render: 
 @pytest.mark.parametrize(
     ("values", "sources"),
     [
-        (ON, ["crd"]),
-        ({**ON, "enabled": True}, [*RELEASED, "crd"]),
+        ({**ON, "enabled": False}, ["crd"]),
+        (ON, [*RELEASED, "crd"]),
         ({**ON, "enabled": True, "settings": {"source": ["crd", "ingress"]}}, ["crd", "ingress"]),
     ],
 )

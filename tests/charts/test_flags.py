@@ -39,6 +39,8 @@ def test_the_chart_takes_the_whole_numbers_that_the_service_takes(component: str
 def test_the_services_read_their_command_lines(render: Render, values: dict[str, Any]) -> None:
     documents = render(values)
     installed = [one for one in MODULES if values.get(one, {}).get("enabled", one not in OPTIONAL)]
+    if "core" not in installed and "sources" not in values:
+        installed.remove("sources")
 
     for component in installed:
         SERVICES[component](_cli_parse_args=arguments(documents, component))

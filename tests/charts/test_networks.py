@@ -10,7 +10,7 @@ from tests.charts.values import VALUES, named, of_kind, open_ports
 
 
 def test_pods_are_reached_on_the_ports_that_they_serve_and_on_no_other(render: Render) -> None:
-    documents = render(VALUES["sources"])
+    documents = render()
     for deployment in of_kind(documents, "Deployment"):
         container = deployment["spec"]["template"]["spec"]["containers"][0]
         policy = named(documents, "NetworkPolicy", deployment["metadata"]["name"])
@@ -50,7 +50,8 @@ def test_pods_of_hooks_get_where_they_must_when_egress_is_held_back(render: Rend
 def test_hooks_bring_no_policy_where_egress_is_free(render: Render) -> None:
     policies = of_kind(render({"uninstall": {"release": True}}), "NetworkPolicy")
 
-    assert {one["metadata"]["name"] for one in policies} == {"dnsapi-core", "dnsapi-route53", "dnsapi-webhook"}
+    names = {policy["metadata"]["name"] for policy in policies}
+    assert names == {"dnsapi-core", "dnsapi-route53", "dnsapi-sources", "dnsapi-webhook"}
 
 
 def test_health_ports_can_be_kept_for_the_monitoring(render: Render) -> None:

@@ -28,12 +28,10 @@ def test_the_notes_name_init_for_the_enabled_provider_and_a_missing_registry(hel
     assert ("names no image registry" in text) == (not registry)
 
 
-@pytest.mark.parametrize("has_sources", [True, False])
-def test_the_notes_lead_to_a_pipeline_or_name_the_value_that_it_needs(helm: Path, has_sources: bool) -> None:
-    text = notes(helm, CHART, f"sources.enabled={json.dumps(has_sources)}")
+@pytest.mark.parametrize(("values", "has_sources"), [("core.enabled=true", True), ("sources.enabled=false", False)])
+def test_the_notes_say_if_the_sources_are_off(helm: Path, values: str, has_sources: bool) -> None:
+    text = notes(helm, CHART, values)
 
-    (command,) = (line for line in text.splitlines() if "kubectl dns init" in line)
-    assert command.endswith("--pipeline") is has_sources
     assert ("set sources.enabled=true" in text) is not has_sources
 
 

@@ -14,7 +14,6 @@ from sources_controller.settings import KNOWN_SOURCES
 from tests.charts.conftest import Render, RenderError
 from tests.charts.rights import (
     DNS,
-    EVENTS,
     EXPECTED,
     EXTERNALDNS,
     FOLLOW,
@@ -24,6 +23,7 @@ from tests.charts.rights import (
     READ,
     READ_PATCH,
     ROUTE53,
+    SOURCES,
     Right,
     flattened,
     leases,
@@ -31,21 +31,6 @@ from tests.charts.rights import (
 )
 from tests.charts.values import VALUES, arguments, named, of_kind, switched
 from tools.kinds import KINDS
-
-SOURCES: set[Right] = {
-    (EXTERNALDNS, "dnsproviders", FOLLOW),
-    (EXTERNALDNS, "clusterdnsproviders", FOLLOW),
-    (EXTERNALDNS, "dnsproviders/status", "patch"),
-    (EXTERNALDNS, "clusterdnsproviders/status", "patch"),
-    (DNS, "zones", FOLLOW),
-    (DNS, "zoneclasses", "get"),
-    *((row.group, row.identity_plural, FOLLOW) for row in PIPELINE_PROVIDERS.values()),
-    ("", "namespaces", FOLLOW),
-    ("apiextensions.k8s.io", "customresourcedefinitions", FOLLOW),
-    (DNS, "recordsets", "create delete get list patch watch"),
-    EVENTS,
-}
-"""What the sources need whatever they read."""
 
 
 @pytest.mark.spec("CORE-ZC-012", "CORE-DL-013")

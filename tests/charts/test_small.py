@@ -8,7 +8,7 @@ from tests.charts.values import PROVIDERS, of_kind, pods, switched
 def test_one_provider_and_the_sources_take_four_pods_and_512_mib_and_block_no_drain(
     render: Render, provider: str
 ) -> None:
-    values = {"route53": {"enabled": False}} | {one: switched(one) for one in (provider, "sources", "acme")}
+    values = {"route53": {"enabled": False}} | {one: switched(one) for one in (provider, "acme")}
 
     documents = render(values, arguments=["--values", str(CHART / "values-small.yaml")])
 

@@ -3,7 +3,7 @@ from tests.charts.values import PROVIDERS, VALUES, deployed, of_kind, workload
 
 
 def test_replicas_are_spread_over_nodes_and_zones(render: Render) -> None:
-    for deployment in of_kind(render({"sources": {"enabled": True}}), "Deployment"):
+    for deployment in of_kind(render(), "Deployment"):
         pod = deployment["spec"]["template"]
         constraints = {one["topologyKey"]: one for one in pod["spec"]["topologySpreadConstraints"]}
 
@@ -13,14 +13,14 @@ def test_replicas_are_spread_over_nodes_and_zones(render: Render) -> None:
 
 
 def test_everything_runs_twice_and_may_lose_one_pod(render: Render) -> None:
-    documents = render({"sources": {"enabled": True}})
+    documents = render()
 
     assert {one["spec"]["replicas"] for one in of_kind(documents, "Deployment")} == {2}
     assert {one["spec"]["maxUnavailable"] for one in of_kind(documents, "PodDisruptionBudget")} == {1}
 
 
 def test_controllers_elect_a_leader_and_the_webhook_needs_none(render: Render) -> None:
-    for deployment in of_kind(render({"sources": {"enabled": True}}), "Deployment"):
+    for deployment in of_kind(render(), "Deployment"):
         component = deployment["metadata"]["labels"]["app.kubernetes.io/component"]
         arguments = deployment["spec"]["template"]["spec"]["containers"][0]["args"]
 

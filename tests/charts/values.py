@@ -8,7 +8,7 @@ from tools.providers.package import PACKAGES
 
 PROVIDERS = tuple(row.name for row in BUILT_IN)
 COMPONENTS = ("core", *PROVIDERS, "webhook", "sources")
-OPTIONAL = frozenset({"sources", *(package.row.name for package in PACKAGES if not package.packaging.enabled)})
+OPTIONAL = frozenset(package.row.name for package in PACKAGES if not package.packaging.enabled)
 """Components that are off by default."""
 INSTANCE = "home"
 WEBHOOK: dict[str, Any] = {
@@ -118,7 +118,7 @@ VALUES: dict[str, dict[str, Any]] = {
             },
         },
     },
-    "sources": {"sources": {"enabled": True}},
+    "without the sources": {"sources": {"enabled": False}},
     "certificates": {"acme": {"enabled": True}},
     **{row.title: {row.name: {"enabled": True}} for row in BUILT_IN if row.name in OPTIONAL - NEEDED.keys()},
     "two instances of the bridge": {

@@ -114,7 +114,7 @@ def test_the_tests_of_pages_type_the_same_commands_in_both_states(unpublished: P
 
 
 def test_each_link_to_the_project_leads_to_a_file_or_to_a_page_that_github_has(published: Path) -> None:
-    released = ("values-small.yaml", "dnsapi-crds.yaml", "dnsapi.yaml", "dnsapi-sources.yaml")
+    released = ("values-small.yaml", "dnsapi-crds.yaml", "dnsapi.yaml")
     known = {ADDRESS, f"{ADDRESS}/releases", f"{ADDRESS}/issues", f"{FILES}/dnsapi-{__version__}-py3-none-any.whl"}
     known |= {f"{FILES}/{name}" for name in released}
     texts = read_texts(published)

@@ -93,29 +93,19 @@ def _stamp_charts(charts: Path, registry: str, published: Published) -> None:
 
 
 def _render_plain_manifests(charts: Path) -> dict[str, str]:
-    """Return the files for kubectl. The sources have their own, so that an upgrade grants no new rights."""
+    """Return the files for kubectl."""
     namespace = yaml.safe_dump({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
-    defaults = _manifests(charts / "dnsapi")
-    with_sources = _manifests(charts / "dnsapi", "--set=sources.enabled=true")
-
-    present = _split_documents(defaults)
-    added = [document for document in _split_documents(with_sources) if document not in present]
     return {
         "dnsapi-crds.yaml": _manifests(charts / "dnsapi-crds"),
-        "dnsapi.yaml": namespace + defaults,
-        "dnsapi-sources.yaml": "".join(f"---\n{document}\n" for document in added),
+        "dnsapi.yaml": namespace + _manifests(charts / "dnsapi"),
     }
 
 
-def _split_documents(text: str) -> list[str]:
-    return [document.strip() for document in re.split(r"^---$", text, flags=re.MULTILINE)]
-
-
-def _manifests(chart: Path, *values: str) -> str:
+def _manifests(chart: Path) -> str:
     """Render a chart for kubectl, without Helm's labels. Hooks are left out, because kubectl would run them at once."""
     oldest = yaml.safe_load((chart / "Chart.yaml").read_text())["kubeVersion"].removeprefix(">=")
     options = ("--namespace", NAMESPACE, "--kube-version", oldest, "--no-hooks")
-    return _HELM_LABELS.sub("", _run(find_helm(), "template", chart.name, chart, *options, *values))
+    return _HELM_LABELS.sub("", _run(find_helm(), "template", chart.name, chart, *options))
 
 
 def _checksum(file: Path) -> str:

@@ -16,7 +16,9 @@ spec:
     {{- $text := .Files.Get "files/alerts.yaml" | replace "TROUBLESHOOTING" $page }}
     {{- range ($text | replace "NAMESPACE" .Release.Namespace | fromYaml).groups }}
     {{- $component := trimPrefix "dnsapi." .name }}
-    {{- if or (eq $component "controllers") (dig $component "enabled" false $.Values.AsMap) }}
+    {{- $isEnabled := dig $component "enabled" false $.Values.AsMap }}
+    {{- if eq $component "sources" }}{{ $isEnabled = include "sources.enabled" $.Subcharts.sources }}{{ end }}
+    {{- if or (eq $component "controllers") $isEnabled }}
     {{- /* An expression with INSTANCE is asked for each instance. Without instances its rule is left out. */}}
     {{- $rules := list }}
     {{- range $rule := .rules }}

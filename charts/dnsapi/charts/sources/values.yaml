@@ -72,7 +72,7 @@ managed:
 
 dnsEndpoints:
   # Let teams publish records with DNSEndpoints. It adds the source `crd`, the teams' RBAC, and the CRD if the cluster
-  # has none. Without sources.enabled, the sources read only DNSEndpoints. Pipelines without spec.sources then publish
+  # has none. With sources.enabled=false, the sources read only DNSEndpoints. Pipelines without spec.sources publish
   # all existing DNSEndpoints. An ExternalDNS that reads DNSEndpoints would publish them without the Zone's rules.
   enabled: false
 

@@ -1,12 +1,26 @@
-{{/* Not empty if the pipelines run. Installed alone, this chart has no value `enabled`. */}}
-{{- define "sources.pipelines" -}}
-{{- if or (ne (toString .Values.enabled) "false") (.Values.dnsEndpoints).enabled }}yes{{ end }}
+{{/* Not empty if this release has core, whose chart defines this too. See dnsapi.acme for how that works. */}}
+{{- define "dnsapi.core" }}{{ end }}
+
+{{/*
+Not empty if the kinds of settings.source are read. A cluster needs core and the sources once, so `auto` follows core.
+Installed alone, this chart has no value `enabled`.
+*/}}
+{{- define "sources.enabled" -}}
+{{- $enabled := toString .Values.enabled }}
+{{- if eq $enabled "auto" }}
+{{- include "dnsapi.core" . }}
+{{- else if ne $enabled "false" }}yes{{ end }}
 {{- end }}
 
-{{/* Adds the source of dnsEndpoints.enabled to settings.source. Without `enabled` it is the only one. Prints nothing. */}}
+{{/* Not empty if the pipelines run. */}}
+{{- define "sources.pipelines" -}}
+{{- if or (include "sources.enabled" .) (.Values.dnsEndpoints).enabled }}yes{{ end }}
+{{- end }}
+
+{{/* Adds the source of dnsEndpoints.enabled to settings.source. With the sources off, it is the only one. Prints nothing. */}}
 {{- define "sources.addDNSEndpoints" -}}
 {{- if (.Values.dnsEndpoints).enabled }}
-{{- $others := ternary list (.Values.settings.source | default list) (eq (toString .Values.enabled) "false") }}
+{{- $others := ternary list (.Values.settings.source | default list) (empty (include "sources.enabled" .)) }}
 {{- $_ := set .Values.settings "source" (append $others "crd" | uniq) }}
 {{- end }}
 {{- end }}
