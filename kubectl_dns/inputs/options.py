@@ -6,6 +6,7 @@ import subprocess
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
+from datetime import timedelta
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -153,11 +154,11 @@ def check_namespace(option: str, text: str) -> None:
 
 
 def seconds(option: str, text: str) -> float:
-    """Read a duration as kubectl writes it; a bare number is seconds."""
+    """Read a duration as kubectl writes it; a bare number is seconds. A negative one is a week, as in kubectl wait."""
     found = read_seconds(text, TIMEOUT)
     if found is None:
         raise CommandError(f"{option} {text}: write a duration such as 90s or 3m")
-    return found
+    return timedelta(weeks=1).total_seconds() if found < 0 else found
 
 
 name_servers = click.option(

@@ -7,15 +7,17 @@ regular expression for the whole text. The units mean the same in all forms, and
 import re
 
 _NUMBER = r"\d+(\.\d+)?"
+_GO_NUMBER = r"(\d+(\.\d*)?|\.\d+)"
+_GO_UNIT = r"[nu\u00b5\u03bcm]?s|m|h"
 
 API_FIELD = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
 """`deletionDelay` and our annotations. The CRD has this pattern too."""
 SETTING = f"{_NUMBER}|({_NUMBER}h)?({_NUMBER}m)?({_NUMBER}s)?({_NUMBER}ms)?"
 """The options of the services."""
-TIMEOUT = r"\d+|(\d+[hms])+"
-"""`--timeout` and similar options of `kubectl dns`."""
-AGE = r"(\d+[dhms])+"
-"""`--since` of `kubectl dns`."""
+TIMEOUT = rf"\d+|[-+]?({_GO_NUMBER}({_GO_UNIT}))+"
+"""`--timeout` and similar options of `kubectl dns`: Go's durations, as kubectl takes them, or whole seconds."""
+AGE = rf"\+?({_GO_NUMBER}({_GO_UNIT}|d))+"
+"""`--since` of `kubectl dns`: Go's durations that are not negative, also with days."""
 TTL_ANNOTATION = r"[0-9]+|((\d+(\.\d*)?|\.\d+)([nu\u00b5m]?s|m|h))+"
 """ExternalDNS's annotation `ttl`."""
 TTL_FLAG = r"(\d{1,10}(\.\d{1,9})?(ms|[smhd]|$))+"

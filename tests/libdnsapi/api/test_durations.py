@@ -53,19 +53,18 @@ def accepted(text: str) -> dict[str, object]:
         ("0", 0, "setting timeout flag cel"),
         ("0.5", 0.5, "setting flag"),
         ("1m30", 90, "flag"),
-        ("1.5m", 90, "setting annotation flag cel"),
-        (".5m", 30, "annotation cel"),
-        ("1.m", 60, "annotation cel"),
-        ("500ms", 0.5, "setting flag cel"),
-        ("1m2000ms", 62, "setting annotation flag cel"),
-        ("2000000us", 2, "annotation cel"),
-        ("2000000\u00b5s", 2, "annotation cel"),
-        ("2000000\u03bcs", 2, "cel"),
-        ("2000000000ns", 2, "annotation cel"),
+        ("1.5m", 90, "setting timeout since annotation flag cel"),
+        (".5m", 30, "timeout since annotation cel"),
+        ("1.m", 60, "timeout since annotation cel"),
+        ("500ms", 0.5, "setting timeout since flag cel"),
+        ("1m2000ms", 62, "setting timeout since annotation flag cel"),
+        ("2000000us", 2, "timeout since annotation cel"),
+        ("2000000\u00b5s", 2, "timeout since annotation cel"),
+        ("2000000\u03bcs", 2, "timeout since cel"),
+        ("2000000000ns", 2, "timeout since annotation cel"),
         ("2d", 172800, "setting since flag"),
         ("1d12h", 129600, "since flag"),
-        ("+1m", 60, "cel"),
-        ("-1m30s", -90, "cel"),
+        ("+1m", 60, "timeout since cel"),
         ("PT1M30S", 90, "setting"),
         (" 90s ", 90, "annotation"),
         ("\u0663s", 3, "setting timeout since annotation flag"),
@@ -78,6 +77,10 @@ def test_a_duration_means_the_same_wherever_it_is_accepted(text: str, seconds: f
 @pytest.mark.parametrize("text", ["", "s", ".s", "-", "1w", "1H", "1m 30s", "1..5s", "1e3s", "1m-1s", "\u00b2", "inf"])
 def test_other_texts_are_durations_nowhere(text: str) -> None:
     assert accepted(text) == {}
+
+
+def test_a_negative_timeout_is_a_week_as_in_kubectl_wait() -> None:
+    assert accepted("-1m30s") == {"cel": -90, "timeout": 7 * 86400}
 
 
 def test_cel_keeps_the_nanoseconds_of_a_long_duration() -> None:
