@@ -55,10 +55,13 @@ class Kind:
 
     @property
     def categories(self) -> tuple[str, ...]:
-        """Return what `kubectl get` may ask for instead of kinds: it fails where one of them may not be read."""
+        """Return what `kubectl get` may ask for instead of kinds.
+
+        kubectl prints an error for each kind that the user may not read. So each category belongs to one role.
+        """
         if self.optional:
             return ()
-        return ("dns", "dns-all") if self.tenants else ("dns-all",)
+        return ("dns", "dns-platform") if self.tenants else ("dns-platform",)
 
 
 AGE = Column("Age", ".metadata.creationTimestamp", "date")

@@ -74,7 +74,7 @@ def files(package: ProviderPackage, code: Path) -> dict[str, str]:
     """Return the files by their path in the output folder."""
     row, settings = package.row, setting_schemas(package)
     crd: dict[str, Any] = definition(identity_kind(package))
-    # `kubectl get dns-all` fails for users who may not read one of its kinds, and dnsapi's roles do not know this one.
+    # `kubectl get dns-platform` fails if a user may not read one of its kinds, and our roles do not know this one.
     del crd["spec"]["names"]["categories"]
     crd["metadata"]["labels"] = {"app.kubernetes.io/name": row.process}
     chart = chart_files(package, ORIGIN) | {

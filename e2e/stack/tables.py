@@ -18,7 +18,7 @@ def print_hints(stack: Stack, provider_hints: list[str]) -> None:
     lines = [
         f"source {stack.layout.env}",
         "source .venv/bin/activate               # adds the command kubectl dns",
-        "kubectl get dns-all -A                  # or: kubectl explain recordset.spec",
+        "kubectl get dns-platform -A             # or: kubectl explain recordset.spec",
         *provider_hints,
         _ending(stack),
     ]

@@ -161,11 +161,21 @@ def test_the_category_dns_holds_what_a_viewer_may_read(render: Render) -> None:
     shown = {(kind.resource.group, kind.resource.plural) for kind in KINDS if "dns" in kind.categories}
 
     assert shown == readable
-    assert [kind.resource.kind for kind in KINDS if "dns-all" not in kind.categories] == [
+    assert [kind.resource.kind for kind in KINDS if "dns-platform" not in kind.categories] == [
         "ZoneGrant",
         "ZoneHistory",
         "ZoneInventory",
     ]
+
+
+def test_the_category_dns_platform_holds_only_what_the_platform_role_may_list(render: Render) -> None:
+    (role,) = [one for one in of_kind(render(), "ClusterRole") if one["metadata"]["name"] == "dnsapi-platform"]
+    listed = set()
+    for rule in role["rules"]:
+        if "list" in rule["verbs"]:
+            listed.update(rule["resources"])
+
+    assert {kind.resource.plural for kind in KINDS if "dns-platform" in kind.categories} <= listed
 
 
 def test_only_the_platform_role_reads_histories_and_no_role_for_people_writes_them(render: Render) -> None:

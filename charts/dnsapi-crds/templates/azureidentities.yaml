@@ -21,7 +21,7 @@ spec:
     shortNames:
     - azid
     categories:
-    - dns-all
+    - dns-platform
   versions:
   - name: v1alpha1
     served: true

@@ -21,7 +21,7 @@ spec:
     shortNames:
     - cfid
     categories:
-    - dns-all
+    - dns-platform
   versions:
   - name: v1alpha1
     served: true

@@ -23,7 +23,7 @@ spec:
     - edp
     categories:
     - dns
-    - dns-all
+    - dns-platform
   versions:
   - name: v1alpha1
     served: true

@@ -22,7 +22,7 @@ spec:
     - rset
     categories:
     - dns
-    - dns-all
+    - dns-platform
   versions:
   - name: v1alpha1
     served: true

@@ -21,7 +21,7 @@ spec:
     shortNames:
     - r2136id
     categories:
-    - dns-all
+    - dns-platform
   versions:
   - name: v1alpha1
     served: true
