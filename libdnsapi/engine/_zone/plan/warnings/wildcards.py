@@ -40,11 +40,17 @@ def _describe_ended_wildcard(item: Item, snapshot: ZoneSnapshot, observation: Ob
     host = host_of(item.name)
     if item.name not in observation.hosts.names.get(host, ()):
         return ""
+    at_name = (observation.records or {}).get(item.name, ())
+    if not any(record_set.key.type == item.type for record_set in at_name):
+        return ""  # Other records end the wildcard. This item has none, for example because they keep it out.
     if not (wildcard := _find_wildcard(host, snapshot, observation)):
         return ""
+
+    is_only_cause = len(at_name) == 1 and len(observation.hosts.names[host]) == 1
+    may_delete = is_only_cause and not item.has_tokens
     return (
         f"{host} has no address: the wildcard {wildcard} does not answer for it, because {item.name} exists. "
-        f"Create an A, AAAA or CNAME record for {host}{'' if item.has_tokens else ', or delete this RecordSet'}."
+        f"Create an A, AAAA or CNAME record for {host}{', or delete this RecordSet' if may_delete else ''}."
     )
 
 

@@ -4,9 +4,9 @@ import pytest
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance.provider import TestedZone
-from libdnsapi.testing.items import a, leaving, txt
+from libdnsapi.testing.items import a, cname, leaving, txt
 from tests.libdnsapi.engine._zone.plan.sending.holds import protect
-from tests.libdnsapi.engine._zone.plan.warnings.neighbours import warned, zone_with
+from tests.libdnsapi.engine._zone.plan.warnings.neighbours import theirs, warned, zone_with
 
 WILDCARD = a("*", claim="wildcard")
 NOTE = txt("note.shop", claim="note")
@@ -38,3 +38,19 @@ async def test_in_a_protected_zone_a_teams_wildcard_says_where_the_host_is_named
     assert "note.shop" not in warnings["wildcard"]
     assert "A RecordSet that causes this has the same warning, with the host's name." in warnings["wildcard"]
     assert warnings["note"].startswith("EndsWildcard: note.shop.")
+
+
+async def test_deleting_is_advised_only_to_the_one_record_that_ends_the_wildcard() -> None:
+    world, _ = await zone_with()
+
+    await publish(world, WILDCARD, NOTE)
+    assert "or delete this RecordSet" in warned(world)["note"]
+
+    await publish(world, WILDCARD, NOTE, txt("_verify.note.shop", claim="verify"))
+    assert "delete" not in warned(world)["note"]
+
+
+async def test_a_cname_that_another_record_keeps_out_is_not_blamed_for_the_wildcard() -> None:
+    world, _ = await zone_with(theirs("*", "A", "192.0.2.1"), theirs("news", "MX", "10 mail.example.net."))
+
+    assert await publish(world, cname("news", claim="news")) == set()
