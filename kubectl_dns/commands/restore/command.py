@@ -122,7 +122,7 @@ def _confirm_codes(dialogue: RestoreDialogue, codes: Collection[str]) -> ExitCod
     surveyed = dialogue.look(codes)
     coverage = dialogue.make_codes(surveyed.listed).cover(codes)
     dialogue.show(coverage.rows)
-    dialogue.warn_of_old_owner(surveyed)
+    dialogue.warn_of_old_owner(surveyed, is_list=coverage.has_list_code)
     over_quota.tell_of_refusals(surveyed.quotas, is_fresh=True)
     if coverage.rows and not coverage.has_list_code:
         # Who names single rows does not ask for the other names.

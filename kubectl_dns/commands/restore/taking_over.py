@@ -18,9 +18,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
 STILL_OWNED = (
-    "warning: A cluster that still runs keeps owning an equal record, and can delete it. Before you retire that "
-    f"cluster, annotate its RecordSets with {DELETION_POLICY_ANNOTATION}=Retain. Or give the Zone spec.activePassive "
-    "in both clusters."
+    "If another cluster publishes into this zone, it keeps owning an equal record, and can delete it. In that case, "
+    f"annotate its RecordSets with {DELETION_POLICY_ANNOTATION}=Retain."
 )
 
 
@@ -85,8 +84,11 @@ class RestoreDialogue(Dialogue):
             code = confirming.take_over(self.cluster, self.namespace, rows, self.patience)
         return max(code, over_quota.await_copies(self.cluster, self.namespace, rows, self.patience))
 
-    def warn_of_old_owner(self, found: Survey) -> None:
-        """Say once that a takeover does not end another cluster's ownership, unless the Zone has roles."""
+    def warn_of_old_owner(self, found: Survey, *, is_list: bool = True) -> None:
+        """Say once that a takeover does not end another cluster's ownership, unless the Zone has roles.
+
+        Most zones show no sign of another cluster. Their note goes with the list, and not with single rows from it.
+        """
         records = [takeover for takeover in found.listed if takeover.owner and takeover.found]
         without_roles = {takeover.zone for takeover in records} - found.with_roles
         if self.has_warned or not without_roles:
@@ -94,7 +96,7 @@ class RestoreDialogue(Dialogue):
         self.has_warned = True
         # An overwritten record is no longer the other cluster's, so only an equal one needs the warning.
         with_equal_records = {takeover.zone for takeover in records if not takeover.wanted}
-        if (with_equal_records & without_roles) - found.superseded.keys():
+        if is_list and (with_equal_records & without_roles) - found.superseded.keys():
             output.say(STILL_OWNED)
         for key in sorted(without_roles & found.superseded.keys()):
             output.say(

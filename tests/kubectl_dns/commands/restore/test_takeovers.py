@@ -125,3 +125,13 @@ def test_only_an_equal_record_brings_the_warning_of_another_cluster(
     served(monkeypatch, offering(wanted=None) if is_equal else offering())
     ended = called("restore", "--dry-run", "--timeout=0")
     assert ("equal" in ended.out, "keeps owning an equal record" in ended.err) == (is_equal, is_equal)
+
+
+def test_the_code_of_one_row_brings_no_word_of_another_cluster(monkeypatch: pytest.MonkeyPatch) -> None:
+    served(monkeypatch, offering(wanted=None))
+    code = re.findall(r"\b[0-9a-f]{12}\b", called("restore", "--dry-run", "--timeout=0").out)[0]
+
+    ended = called("restore", f"--confirm={code}", "--timeout=0")
+
+    assert "equal" in ended.out
+    assert "cluster" not in ended.err
