@@ -1,4 +1,4 @@
-"""Finds the rules that give all namespaces power over each other's names. Pure.
+"""Finds the rules that give all namespaces power over each other's names, or all room in the zone. Pure.
 
 A rule for all namespaces is meant for host names, of which each has one owner. But `_acme-challenge.shop` gives
 certificates for `shop`, and NS or DS at `shop` decides whether that host answers, whichever namespace owns it.
@@ -37,6 +37,22 @@ def selects_all(namespaces: AllowedNamespaces) -> bool:
     """Return True if a namespace needs no label and no special name, even if the selector leaves out a few."""
     selector = namespaces.selector
     return not selector.is_empty and selector.matches(_NEW_NAMESPACE)
+
+
+def lacks_quota(spec: ZoneSpec) -> bool:
+    """Return True if any namespace may publish any number of host names."""
+    for quota in spec.quotas or ():
+        has_limit = quota.per_namespace is not None or quota.total is not None
+        if has_limit and selects_all(quota.namespaces):
+            return False
+    for rule in spec.allowed_record_sets or ():
+        if selects_all(rule.namespaces) and any(_covers_any_host(entry.name) for entry in rule.records):
+            return True
+    return False
+
+
+def _covers_any_host(names: NamePattern) -> bool:
+    return any(covers(names, host) for host in _ANY_HOSTS)
 
 
 def warn_of_open_rules(spec: ZoneSpec) -> Iterator[str]:

@@ -51,6 +51,7 @@ def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator
     yield from protection(cluster, namespace)
     yield from names_in_use(cluster, namespace)
     yield from open_rules(cluster, namespace)
+    yield from missing_quotas(cluster, namespace)
     yield from records(cluster, namespace, ask=ask)
 
 
@@ -198,6 +199,19 @@ def open_rules(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             if zone_facts.is_managed(zone):
                 message += " This rule comes from its pipeline's spec.allowedNamespaces and spec.allowedRecords."
             yield Finding("team-rules", ExplanationResult.WAIT, message, "how-to/rules.md")
+
+
+def missing_quotas(cluster: Cluster, namespace: str) -> Iterator[Finding]:
+    """Yield a finding if every namespace may fill a Zone. That can be a choice, so it is no warning."""
+    from libdnsapi.dns._open_rules import lacks_quota  # noqa: PLC0415 — slow imports that --pre does not need
+
+    names = []
+    for zone in reading.list_visible(cluster, Zone, namespace):
+        if lacks_quota(zone.spec):
+            names.append(f"{zone.key} (set it in its pipeline)" if zone_facts.is_managed(zone) else str(zone.key))
+    if names:
+        message = f"no quota limits a team, so one can fill the zone. Add spec.quotas to {join_first(names)}"
+        yield Finding("no-quota", ExplanationResult.INFO, message, "how-to/many-teams.md")
 
 
 def _held(found: Sequence[Zone]) -> Finding | None:

@@ -39,7 +39,8 @@ def _describe_open_rule(request: ZoneRequest) -> Iterator[str]:
     for team in request.owners:
         if ALL_NAMES in team.patterns:
             yield f"WARNING: ** reserves no name, so every namespace can take a host name before {team.namespace}."
-    yield f"For preview environments, add a disposable quota: see {manual.page('how-to/many-teams.md')}."
+    page = manual.page("how-to/many-teams.md")
+    yield f"No quota limits a team, so one can fill the zone. Add spec.quotas, disposable for previews: see {page}."
 
 
 def _describe_subdomains(request: ZoneRequest, parent: str) -> Iterator[str]:
