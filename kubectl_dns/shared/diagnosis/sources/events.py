@@ -25,7 +25,7 @@ _IN_STATUS = {
 """The reasons that an object shows for as long as they apply."""
 _OF_THE_OBJECT = {
     *("GatewayNotFound", "GatewayWithoutAddress", "InvalidRecord", "InvalidTarget", "NoTarget"),
-    "RecordTypeNotSupported",
+    *("LocalAddress", "RecordTypeNotSupported"),
 }
 """The reasons that repeat a fault which the object shows, or are older than it."""
 _UNFORESEEN = {

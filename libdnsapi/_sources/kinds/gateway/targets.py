@@ -9,6 +9,7 @@ from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
 from libdnsapi._sources.kinds.gateway.parents import RouteParents
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceHold
+from libdnsapi._sources.objects.local_names import note_local_name
 from libdnsapi._sources.objects.targets import Targets, outside, sort_targets
 from libdnsapi.api.meta import ObjectKey
 
@@ -52,9 +53,10 @@ def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
     found, _ = sort_targets(address.value for address in gateway.status.addresses if address.type in REACHED_BY)
     if targets := outside(found, rules.cluster_domain):
         return targets
-    return SourceHold(
+    hold = SourceHold(
         "GatewayWithoutAddress", f"Gateway {gateway.key} has no address", expires=True, lack=MissingValue.ADDRESS
     )
+    return note_local_name(hold, found)
 
 
 def targets_at(view: RouteView, attachment: Attachment, rules: Rules) -> Reached:

@@ -9,6 +9,7 @@ from libdnsapi._sources.kinds.service.model import LoadBalancerStatus
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceEndpoint, SourceEvaluation, SourceHold
+from libdnsapi._sources.objects.local_names import note_local_name
 from libdnsapi._sources.objects.targets import Targets
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
@@ -101,10 +102,11 @@ def _native(ingress: Ingress, rules: Rules) -> Targets | SourceHold:
     targets = ingress.status.load_balancer.targets(rules.cluster_domain)
     if targets:
         return targets
-    return SourceHold(
+    hold = SourceHold(
         "IngressWithoutAddress",
         f"Ingress {ingress.metadata.name} has no address",
         expires=True,
         quiet=True,
         lack=MissingValue.ADDRESS,
     )
+    return note_local_name(hold, ingress.status.load_balancer.list_reported())

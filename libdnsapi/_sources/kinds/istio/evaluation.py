@@ -20,7 +20,8 @@ from libdnsapi._sources.objects.endpoints import (
     SourceHold,
     WithheldCause,
 )
-from libdnsapi._sources.objects.targets import Targets, sort_targets, unite_targets
+from libdnsapi._sources.objects.local_names import note_local_name
+from libdnsapi._sources.objects.targets import Targets, is_loopback, sort_targets, unite_targets
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
 from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around
 
@@ -90,7 +91,14 @@ class IstioGatewayView:
         if found := unite_targets(parts):
             return found
         note = f"Istio Gateway {self.gateway.key} has no address"
-        return SourceHold("GatewayWithoutAddress", note, expires=True, quiet=True, lack=MissingValue.ADDRESS)
+        hold = SourceHold("GatewayWithoutAddress", note, expires=True, quiet=True, lack=MissingValue.ADDRESS)
+        reported = unite_targets(service.status.load_balancer.list_reported() for service in self.services)
+        return note_local_name(hold, reported)
+
+    @cached_property
+    def names_loopback(self) -> bool:
+        """True if the Gateway's annotation asks for a loopback address, which a status could not publish."""
+        return isinstance(self.declared, Targets) and any(map(is_loopback, self.declared.ipv4 + self.declared.ipv6))
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +133,7 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
         return replace(claimant.evaluation(hold=lost[0], findings=findings, withheld=without), next_holds=lost[1:])
 
     wanted: dict[str, Targets] = {}
+    written: dict[str, Targets] = {}
     holds = dict.fromkeys(lost)
     withheld: list[SourceEndpoint] = []
     index = _ServedHosts(view)
@@ -136,12 +145,16 @@ def evaluate_virtual_service(view: VirtualServiceView, rules: Rules) -> SourceEv
             results[serving] = _reach(view, serving)
             holds |= dict.fromkeys(results[serving].holds)
         reached = results[serving]
-        wanted[name] = reached.targets
+        if reached.is_written:
+            written[name] = reached.targets
+        else:
+            wanted[name] = reached.targets
         if not reached.targets:
             withheld += claimant.withheld((name,), reached.cause, lack=reached.lack)
 
-    withheld += claimant.left_out(wanted, rules)
-    found = claimant.evaluation(claimant.publish(wanted, rules), next(iter(holds), None), findings, tuple(withheld))
+    withheld += claimant.left_out(wanted | written, rules)
+    endpoints = claimant.publish(wanted, rules) + claimant.publish(written, rules, written=True)
+    found = claimant.evaluation(endpoints, next(iter(holds), None), findings, tuple(withheld))
     return replace(found, next_holds=tuple(holds)[1:])
 
 
@@ -192,11 +205,14 @@ class _Reached:
     holds: list[SourceHold]
     cause: WithheldCause
     lack: MissingValue | None
+    is_written: bool
+    """True if the targets count as annotated ones, because a Gateway names a loopback address."""
 
 
 def _reach(view: VirtualServiceView, serving: Iterable[frozenset[int]]) -> _Reached:
     """Return what the Gateways at these positions give a name."""
-    of_gateways = [view.gateways[position].targets for position in sorted(set[int]().union(*serving))]
+    gateways = [view.gateways[position] for position in sorted(set[int]().union(*serving))]
+    of_gateways = [gateway.targets for gateway in gateways]
     given = of_gateways if view.claimant.declared is None else [view.claimant.declared]
     holds = [found for found in given if isinstance(found, SourceHold)]
     known = [found for found in given if isinstance(found, Targets)]
@@ -205,6 +221,7 @@ def _reach(view: VirtualServiceView, serving: Iterable[frozenset[int]]) -> _Reac
         holds=[hold for hold in holds if not view.claimant.is_over(hold)],
         cause=_cause(view, of_gateways),
         lack=next((hold.lack for hold in holds if hold.lack), None),
+        is_written=any(gateway.names_loopback for gateway in gateways),
     )
 
 

@@ -21,10 +21,14 @@ class LoadBalancerStatus(WireModel):
 
     ingress: tuple[LoadBalancerIngress, ...] = ()
 
+    def list_reported(self) -> Targets:
+        """Return all addresses and host names."""
+        values = (value for entry in self.ingress for value in (entry.ip, entry.hostname) if value)
+        return sort_targets(values)[0]
+
     def targets(self, cluster_domain: str) -> Targets:
         """Return the addresses and host names, without those that only the cluster knows."""
-        values = (value for entry in self.ingress for value in (entry.ip, entry.hostname) if value)
-        return outside(sort_targets(values)[0], cluster_domain)
+        return outside(self.list_reported(), cluster_domain)
 
     def is_internal(self, cluster_domain: str) -> bool:
         """Return True if the load balancer has only host names that cannot be published."""

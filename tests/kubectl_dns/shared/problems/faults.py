@@ -92,6 +92,15 @@ COMMON = {
         "check `spec.ingressClassName`",
         [changed(APP, "spec.ingressClassName", "nginx")],
     ),
+    "an Ingress has a loopback address": Fault(
+        "LocalAddress",
+        [ingress(HOST, "127.0.0.1")],
+        "set the annotation `target`",
+        [ingress(HOST, "127.0.0.1", target=ADDRESS)],
+    ),
+    "an Ingress is at localhost": Fault(
+        "LocalAddress", [ingress(HOST, "localhost")], "report an address that clients reach", [APP]
+    ),
     "a target is a URL": Fault(
         "InvalidTarget",
         [ingress(HOST, target=f"https://{CDN}/")],

@@ -128,7 +128,7 @@ async def test_a_gateway_that_names_a_service_of_the_cluster_counts_as_one_witho
     world.put(GATEWAYS, moved)
     await world.settle(60)
     assert world.records() == {"apps/mesh A": ["192.0.2.1"]}
-    assert ("HTTPRoute/web", "GatewayWithoutAddress") in world.events()
+    assert ("HTTPRoute/web", "LocalAddress") in world.events()
 
     await world.settle(400)
     assert world.records() == {}

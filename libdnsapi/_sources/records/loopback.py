@@ -1,0 +1,63 @@
+"""Keeps the loopback address in an object's status out of public Zones. Pure.
+
+Local clusters and misconfigured ingress controllers report 127.0.0.1, which sends each client to its own machine.
+A target that a person wrote is published, and so is an address that the name's RecordSet has already.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from libdnsapi._sources.objects.annotations import SourceFinding
+from libdnsapi._sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint
+from libdnsapi._sources.objects.targets import LOCAL_ADDRESS, is_loopback
+from libdnsapi._sources.pipelines.model import TargetZone
+from libdnsapi._sources.pipelines.visibility import Visibility
+from libdnsapi._sources.records.published import targets_of
+from libdnsapi._sources.records.recordsets import Desired
+from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._differences import Difference
+
+
+def drop_loopback(
+    result: Desired, zone: TargetZone, requests: list[SourceEndpoint], live: Sequence[RecordSet]
+) -> list[SourceEndpoint]:
+    """Return the requests of one name without new loopback addresses. Note in `result` who has no other target."""
+    if zone.visibility is Visibility.PRIVATE or not any(map(_list_reported_loopback, requests)):
+        return requests
+    published = set[str]().union(*map(targets_of, live))
+
+    usable = []
+    emptied = []
+    for request in requests:
+        refused = set(_list_reported_loopback(request)) - published
+        values = tuple(value for value in request.values if value not in refused)
+        if values:
+            usable.append(replace(request, values=values))
+        else:
+            emptied.append(request)
+
+    # An object with another target gets no Warning: its name works, and nobody can edit a status.
+    with_target = {request.source for request in usable}
+    _refuse(result, zone, (request for request in emptied if request.source not in with_target))
+    return usable
+
+
+def _list_reported_loopback(request: SourceEndpoint) -> list[str]:
+    if request.written is not False or request.type not in ALIAS_TYPES:
+        return []
+    return [value for value in request.values if is_loopback(value)]
+
+
+def _refuse(result: Desired, zone: TargetZone, requests: Iterable[SourceEndpoint]) -> None:
+    """Warn each object once. It keeps the records that it has, as with any target that cannot be published."""
+    told = set()
+    for request in requests:
+        if request.source in told:
+            continue
+        told.add(request.source)
+        note = (
+            f"{request.name}: the loopback address {request.values[0]} is not published in the public Zone {zone.key}"
+        )
+        finding = SourceFinding(LOCAL_ADDRESS, note, difference=Difference.UNUSABLE_TARGETS)
+        result.findings.append((request.source, finding))
+        result.unreplaced_in_zone |= {(request.source, type_, zone.key) for type_ in TARGET_TYPES}
