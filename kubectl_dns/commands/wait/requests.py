@@ -168,6 +168,7 @@ def _judge_other(outcome: Outcome, row: Row) -> Row:
         # That answer is not known to lead to this object.
         message = f"{outcome.cause.note}; until then, another record answers"
         return replace(row, message=message, reason=outcome.cause.reason)
-    may_get_own_record = outcome.fate is not RequestOutcome.NOT_OURS and not outcome.lacks_pipeline
+    is_ours = outcome.fate is not RequestOutcome.NOT_OURS and not outcome.lacks_pipeline
+    may_get_own_record = is_ours and not outcome.asks_only_for_name
     message = "another record answers for this name"
     return replace(row, state=State.LIVE, message=message, reason="", is_provisional=may_get_own_record)

@@ -11,6 +11,7 @@ from functools import cached_property
 from kubectl_dns.objects import availability
 from kubectl_dns.objects.source_kinds import Request
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
+from kubectl_dns.shared.diagnosis.lookup import Origin
 from kubectl_dns.shared.diagnosis.other_answers import OtherAnswer, find_answer
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
@@ -81,6 +82,8 @@ class RequestCheck:
         # No cause matters while the name answers as its objects ask.
         if outcome.has_same_target and self._is_answered(outcome):
             return Verdict(request, Result.OTHER_RECORD)
+        if outcome.asks_only_for_name and is_ours and self._has_record_at_name(outcome):
+            return Verdict(request, Result.OTHER_RECORD)
         if outcome.lacks_pipeline:
             lack = setup.explain_lack(
                 request.source.kind, outcome, self._find_place(request), self._view.context.forecaster
@@ -105,6 +108,11 @@ class RequestCheck:
 
     def _is_answered(self, outcome: Outcome) -> bool:
         return _has_fitting_answer(self._find_answers(outcome), outcome)
+
+    def _has_record_at_name(self, outcome: Outcome) -> bool:
+        """Return True if a name has an address of its own, whoever publishes it. A known wildcard does not count."""
+        answers = self._find_answers(outcome)
+        return any(answer.answers and answer.predicted.origin is not Origin.WILDCARD for answer in answers)
 
     def _judge_foreign(self, request: Request, outcome: Outcome) -> Verdict:
         """Judge a name that the sources leave to others. It still needs an answer if the object only lacks a target."""

@@ -86,6 +86,20 @@ def test_a_service_behind_an_ingress_needs_no_address(install: Install, judge: J
     assert (judge(cluster, BEHIND_INGRESS), list_warnings(cluster)) == (FINE, [])
 
 
+@pytest.mark.parametrize("tenant", ["", TEAM])
+@pytest.mark.parametrize("publisher", [ingress(HOST), record_set(TEAM, "app", "A", ADDRESS)])
+def test_a_wait_for_a_live_name_ends_at_once_beside_a_service_without_an_address(
+    install: Install, monkeypatch: pytest.MonkeyPatch, publisher: Document, tenant: str
+) -> None:
+    cluster = start(install())
+    cluster.put(publisher, BEHIND_INGRESS)
+    cluster.tenant = tenant
+    monkeypatch.setattr("time.sleep", lambda _: pytest.fail("there is nothing to wait for"))
+
+    assert called("wait", HOST, f"--namespace={TEAM}").status == 0
+    assert read_json("records", "--problems", f"--namespace={TEAM}")["problems"] == []
+
+
 def test_a_service_is_warned_when_its_ingress_goes(install: Install) -> None:
     cluster = start(install())
     cluster.put(ingress(HOST), BEHIND_INGRESS)
