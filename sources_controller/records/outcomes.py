@@ -124,11 +124,8 @@ def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
 
 def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: bool) -> SourceFinding:
     """Return the finding for a condition that is not True."""
-    spec = record_set.spec
     is_conflict = condition.reason == Reason.RECORD_SET_CONFLICT
     note = f"{_shown(record_set)} is not {condition.type}: {condition.message}"
-    if is_conflict and spec.set_identifier:
-        note = f"{note.removesuffix('.')}. All members of a name must come from objects of one namespace"
     if is_conflict and hands_over:
         note = f"{note.removesuffix('.')}. {_HANDOVER}"
     if step := _choose_step(record_set, condition.reason):

@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from kubectl_dns.commands.explain import report
 from kubectl_dns.commands.explain.diagnosis import Diagnosis
@@ -10,6 +10,7 @@ from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 
@@ -18,10 +19,13 @@ from kubectl_dns.terminal.errors import ExitCode
 class _Section:
     """What is shown of one record set, or of one name without a RecordSet."""
 
+    name: str
     headline: str
     steps: Sequence[Step]
     actions: Sequence[Action]
     rivals: Sequence[ClaimedRecord] = ()
+    same_for: str = ""
+    """The sentence about all names with this result, if the section stands for many."""
 
     @property
     def needs_attention(self) -> bool:
@@ -30,7 +34,7 @@ class _Section:
 
 def show_diagnosis(found: Diagnosis) -> None:
     """Print the result of each record set, its steps, and who can act. The notes are left to the caller."""
-    sections = _list_sections(found)
+    sections = _fold_names(_list_sections(found))
     if not sections:
         return
 
@@ -56,17 +60,36 @@ def _list_sections(found: Diagnosis) -> list[_Section]:
     for explanation, _ in found.records:
         with_zone = len(zones) > 1 or explanation.visibility == zone_facts.PRIVATE
         headline = report.headline(explanation, with_zone=with_zone)
-        sections.append(_Section(headline, explanation.steps, explanation.actions, explanation.others))
+        sections.append(
+            _Section(explanation.record.name, headline, explanation.steps, explanation.actions, explanation.others)
+        )
     for request in found.requests:
-        sections.append(_Section(report.request_headline(request), request.steps, request.actions))
+        sections.append(_Section(request.name, report.request_headline(request), request.steps, request.actions))
     return sections
+
+
+def _fold_names(sections: Sequence[_Section]) -> list[_Section]:
+    cases = fold_causes(sections, lambda section: section.name, _find_cause)
+    return [replace(case.item, same_for=case.describe_names()) for case in cases]
+
+
+def _find_cause(section: _Section) -> str:
+    """Return what a section says of any name: its headline, and the steps that did not simply pass."""
+    remarks = [f"{step.reason} {step.message}" for step in section.steps if step.result is not ExplanationResult.OK]
+    return strip_name(" ".join([section.headline, *remarks]), section.name)
+
+
+def _show_headline(section: _Section) -> None:
+    output.paragraph(section.headline)
+    if section.same_for:
+        output.paragraph(section.same_for)
 
 
 def _show_whole(sections: Sequence[_Section]) -> None:
     for number, section in enumerate(sections):
         if number:
             output.line()
-        output.paragraph(section.headline)
+        _show_headline(section)
         output.line()
         _show_steps(section.steps)
         if sys.stdout.isatty():  # the eye looks for the next step at the end
@@ -82,7 +105,7 @@ def _show_folded(sections: Sequence[_Section]) -> None:
     shown: set[Step] = set()
     actions: list[Action] = []
     for section in sorted(sections, key=lambda section: section.needs_attention):
-        output.paragraph(section.headline)
+        _show_headline(section)
         steps = [step for step in section.steps if step.result is not ExplanationResult.OK]
         _show_steps(step for step in steps if step.stops or step not in shown)
         _show_rivals(section.rivals)

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange
-from kubectl_dns.shared.plans.texts import Domains, described, select_reportable, summary
+from kubectl_dns.shared.plans.texts import Domains, described, fold_refusals, select_reportable, summary
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.printable import printable
 
@@ -55,7 +55,7 @@ def _pieces(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[
     """Yield the parts after which the comment may be cut, each with the text that must then close it."""
     yield f"\n\n**DNS:** {summary(changes)}", ""
     yield from ((f"\n\n{_code(note)}", "") for note in notes)
-    shown = select_reportable(changes)
+    shown = fold_refusals(select_reportable(changes), domains)
     yield from _list("Refused", [change for change in shown if change.is_refused], domains)
     yield from _list("May be refused", [change for change in shown if change.may_be_refused], domains)
     accepted = [change for change in shown if not (change.is_refused or change.may_be_refused)]

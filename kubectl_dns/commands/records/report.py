@@ -11,6 +11,7 @@ from kubectl_dns.objects import active_passive, grants, members
 from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.causes import Case, fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State
@@ -174,14 +175,38 @@ def _print_json(answer: Answer) -> None:
 
 
 def _print_tables(answer: Answer, *, wide: bool) -> None:
-    shown = answer.shown
-    requests = answer.requests
-    if shown or not requests:
+    """Print the RecordSets, and then the requests. Only the wide list of problems has a row for each of many names."""
+    if answer.only_problems and not wide:
+        records = fold_causes(answer.shown, lambda record: record.name, _find_cause_of_record)
+        requests = fold_causes(answer.requests, lambda problem: problem.name, _find_cause_of_request)
+    else:
+        records = [Case(record) for record in answer.shown]
+        requests = [Case(problem) for problem in answer.requests]
+
+    if records or not requests:
+        shown = [case.item for case in records]
         _print_records(shown, wide=wide, problems=answer.only_problems or any(map(_hides_problem, shown)))
-    if shown and requests:
+        _print_names(records)
+    if records and requests:
         output.line()
     if requests:
-        output.table(REQUEST_HEAD, map(_make_request_row, requests))
+        output.table(REQUEST_HEAD, (_make_request_row(case.item) for case in requests))
+        _print_names(requests)
+
+
+def _find_cause_of_record(record: ClaimedRecord) -> tuple[object, ...]:
+    message = strip_name(record.summary.message, record.name)
+    return record.zone, record.owner.namespace, record.summary.state, record.problem, message
+
+
+def _find_cause_of_request(problem: "Problem") -> tuple[object, ...]:
+    return problem.subject, problem.reason, strip_name(problem.message, problem.name)
+
+
+def _print_names(cases: Sequence[Case[Any]]) -> None:
+    for case in cases:
+        if case.names:
+            output.paragraph(f"{case.names[0]}: {case.describe_names()}")
 
 
 def _make_request_row(problem: "Problem") -> tuple[str, ...]:

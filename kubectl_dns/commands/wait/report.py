@@ -5,10 +5,11 @@ from collections.abc import Sequence
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.wait.rows import FINAL, Goal, Row
-from kubectl_dns.objects import problems
+from kubectl_dns.objects import claims, problems
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api._waits import WaitCause
@@ -81,17 +82,34 @@ def show_result(rows: Sequence[Row], goal: Goal, code: ExitCode) -> None:
     unmet = sorted((row for row in rows if not _is_met(row, goal)), key=lambda row: row.state not in FINAL)
     is_long = len(rows) > MOST_ROWS or len(unmet) > MOST_TROUBLED
     is_folded = is_long and sys.stdout.isatty()
-    shown = unmet[:MOST_TROUBLED] if is_folded else rows
-    for row in shown:
+    cases = fold_causes(unmet if is_folded else rows, _find_name, lambda row: _find_cause(row, goal))
+    shown = cases[:MOST_TROUBLED] if is_folded else cases
+    for case in shown:
+        row = case.item
         message = f", {row.message}" if row.message else ""
         output.paragraph(f"{row.label}: ", output.Sign(row.word or "absent"), message)
+        if case.names:
+            output.paragraph("  ", case.describe_names())
     if is_folded:
         met = f"{len(rows) - len(unmet)} of {len(rows)} are {'gone' if goal is Goal.GONE else 'live'}."
-        hidden = len(unmet) - MOST_TROUBLED
+        hidden = sum(len(case.names) or 1 for case in cases[MOST_TROUBLED:])
         output.line(f"{met} To see the other {hidden} with a cause, add --output yaml." if hidden > 0 else met)
 
     if code is not ExitCode.DONE:
         output.say(_advise(unmet, goal, code))
+
+
+def _find_name(row: Row) -> str:
+    """Return the DNS name of a row, or "" if it is not known."""
+    if name := row.more.get("name"):
+        return str(name)
+    return claims.full_name(row.record_set, {}) if row.record_set else ""
+
+
+def _find_cause(row: Row, goal: Goal) -> tuple[str | None, str] | None:
+    if _is_met(row, goal):
+        return None
+    return row.word, strip_name(f"{row.label} {row.message}", _find_name(row))
 
 
 def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:

@@ -11,6 +11,7 @@ from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, Request, Sou
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.sources import stored
+from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
@@ -62,8 +63,12 @@ def _judge_object(
     poll: Poll, view: View, judge: RequestJudge, source: Source, need: Need, requests: Sequence[Request]
 ) -> list[Row]:
     rows: list[Row] = []
+    skipped: dict[str, str] = {}
     for request in sorted(requests, key=lambda request: request.outcome.entries if request.outcome else ()):
-        rows += _judge_request(poll, judge, request)
+        rows += _judge_request(poll, judge, request, skipped)
+    for case in fold_causes([*skipped], str, lambda name: strip_name(skipped[name], name)):
+        note = f"Not waiting for {case.item} of {source.key}: {skipped[case.item]}. {case.describe_names(hint='')}"
+        poll.notes.append(note.rstrip())
     if not requests:
         rows = judge.judge_made_for(source.key)
 
@@ -73,8 +78,8 @@ def _judge_object(
     return [_explain_lack_of_rows(poll, view, source, has_requests=bool(requests))]
 
 
-def _judge_request(poll: Poll, judge: RequestJudge, request: Request) -> list[Row]:
-    """Return the rows of a request. If it has none, the user is told why."""
+def _judge_request(poll: Poll, judge: RequestJudge, request: Request, skipped: dict[str, str]) -> list[Row]:
+    """Return the rows of a request. If it has none, `skipped` gets its name with the cause."""
     rows = judge.judge(request)
     outcome = request.outcome
     if rows or outcome is None or outcome.is_tls_wildcard:
@@ -84,7 +89,7 @@ def _judge_request(poll: Poll, judge: RequestJudge, request: Request) -> list[Ro
     cause = outcome.describe(outcome.cause) if outcome.cause else "it needs no record"
     if request.source.kind is DNS_ENDPOINT:  # each of its entries is meant for DNS
         return [_make_row(key, State.REFUSED if poll.is_stalled else State.PENDING, cause)]
-    poll.notes.append(f"Not waiting for {request.name} of {key}: {cause}.")
+    skipped[request.name] = cause
     return []
 
 

@@ -2,12 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.shared.plans.changes import ADOPT, Adoption, Place, PlannedAction, PlannedChange, PlanVerdict, record
 from kubectl_dns.shared.plans.manifests import ManifestKey
+from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.meta import ObjectKey
 
@@ -94,9 +96,29 @@ def _rank_change(change: PlannedChange) -> tuple[bool, Place, ManifestKey]:
 
 def lines(changes: Sequence[PlannedChange], domains: Domains) -> Iterator[str]:
     """Yield a line for each change, with its notes below."""
-    for change in select_reportable(changes):
+    for change in fold_refusals(select_reportable(changes), domains):
         yield f"  {_choose_sign(change)} {described(change, domains)}"
         yield from (f"      {note}" for note in change.notes)
+
+
+def fold_refusals(changes: Sequence[PlannedChange], domains: Domains) -> list[PlannedChange]:
+    """Return the changes, with one refusal for many names of an object that have the same cause."""
+
+    def find_name(change: PlannedChange) -> str:
+        if not change.place or not (change.is_refused or change.may_be_refused):
+            return ""  # What happens to a record is always listed, since the plan is there to review it.
+        before, after = record(change, domains)
+        latest = after or before
+        return latest.name if latest else ""
+
+    def find_cause(change: PlannedChange) -> tuple[ManifestKey, bool, str]:
+        return change.key, change.is_refused, strip_name(" ".join(change.notes), find_name(change))
+
+    folded = []
+    for case in fold_causes(changes, find_name, find_cause):
+        change = case.item
+        folded.append(replace(change, notes=(*change.notes, case.describe_names())) if case.names else change)
+    return folded
 
 
 def _choose_sign(change: PlannedChange) -> str:
