@@ -55,6 +55,7 @@ class SourceReconciler:
         published: Published,
         enqueue: Callable[[SourceKey, HostKey, timedelta], None],
         appeared: Callable[[SourceKey, datetime], None],
+        evaluated: Callable[[SourceKey], None],
         clock: Clock,
         grace: timedelta,
         naming: str = "",
@@ -62,9 +63,9 @@ class SourceReconciler:
     ) -> None:
         """Set up the evaluation of source objects. `enqueue` queues an object's host name after a delay.
 
-        `appeared` gets each object that is seen for the first time, and its creation time. `naming` is the hash of the
-        settings that decide about names. With `keeps_addresses`, protected Zones keep the last address of a load
-        balancer.
+        `appeared` gets each object that is seen for the first time, and its creation time. `evaluated` gets each
+        object after its evaluation. `naming` is the hash of the settings that decide about names. With
+        `keeps_addresses`, protected Zones keep the last address of a load balancer.
         """
         self._adapters = adapters
         self._evaluations = evaluations
@@ -72,6 +73,7 @@ class SourceReconciler:
         self._published = published
         self._enqueue = enqueue
         self._appeared = appeared
+        self._evaluated = evaluated
         self._long_work = LongWork()
         self._uids: dict[SourceKey, str] = {}
         self._keeps_addresses = keeps_addresses
@@ -81,7 +83,9 @@ class SourceReconciler:
     async def reconcile(self, key: SourceKey) -> Result:
         """Evaluate an object and queue its host names, including those that it published before."""
         async with self._long_work.keep_order(key.namespace, is_long=self._is_long_work(key)):
-            return await self._reconcile(key)
+            result = await self._reconcile(key)
+        self._evaluated(key)
+        return result
 
     def _is_long_work(self, key: SourceKey) -> bool:
         return self._adapters[key.kind].is_long_work(ObjectKey(key.namespace, key.name))

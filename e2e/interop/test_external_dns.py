@@ -12,8 +12,10 @@ from e2e.claims import verdict
 from e2e.interop.external_dns import run_once
 from e2e.kube import Document
 from e2e.polling import eventually
+from e2e.stack.installation import definitions
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.suite.cluster import Cluster
+from e2e.suite.endpoint_chart import upgrade_and_wait
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import LOAD_BALANCER, NAME, Installation
 from e2e.switch.providers import PROVIDERS
@@ -35,6 +37,7 @@ from e2e.switch.steps import (
 )
 from e2e.switch.workloads import publish, publish_usual
 from e2e.switch.zones import Route53Zone
+from e2e.toolchain import externaldns
 
 pytest_plugins = ("e2e.suite.sources_process", "e2e.switch.fixtures")
 pytestmark = pytest.mark.usefixtures("sources")
@@ -118,6 +121,26 @@ def test_a_host_comes_back_by_itself_and_the_status_lists_what_external_dns_does
     run_once(installation, kubeconfig, SOURCE)
     not_resumed = {name for name, address in read_addresses().items() if name in hosts and address != "192.0.2.99"}
     assert listed == not_resumed == {"new", "wiki"}
+
+
+def test_helm_finishes_an_edit_of_a_migrated_dnsendpoint(
+    cluster: Cluster, team: str, installation: Installation, reader: Reader
+) -> None:
+    zone, kubeconfig = installation.zone, cluster.kube.kubeconfig
+    definitions(cluster.kube, externaldns.definitions())
+    upgrade_and_wait(kubeconfig, reader.folder, team, f"www.{zone.domain}", "192.0.2.1")
+    run_once(installation, kubeconfig, "--source=crd")
+    (read,) = cluster.kube.list("externaldns.k8s.io/v1alpha1", "DNSEndpoint", team)
+    assert read["status"] == {"observedGeneration": 1}
+
+    cluster.apply(*installation.manifests("--source=crd"))
+    preview(cluster, reader, {("www", "A"): "False/WouldAdopt"})
+    reader.follow("Switch")
+    await_verdicts(cluster, {("www", "A"): PROGRAMMED})
+
+    upgrade_and_wait(kubeconfig, reader.folder, team, f"www.{zone.domain}", "192.0.2.2")
+    eventually(lambda: zone.records()["www", "A"].value, "192.0.2.2".__eq__, what="the new address")
+    cluster.delete(read)
 
 
 def test_dual_stack_aliases_with_markers_need_no_command_and_those_of_the_apex_need_two(

@@ -1,14 +1,19 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """DNSEndpoint objects of ExternalDNS end to end, with its own definition: manifests need no rewrite."""
 
+import json
+from pathlib import Path
+
 import pytest
 
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.suite.cluster import Cluster
+from e2e.suite.endpoint_chart import upgrade_and_wait
 from e2e.suite.sources import EXTERNAL_DNS, document
 from e2e.suite.sources_examples import Applied, Records, await_records
+from e2e.switch.reader import Reader
 from e2e.toolchain.externaldns import definitions
 from e2e.toolchain.gomodule import ModuleMissingError
 
@@ -61,4 +66,20 @@ def test_entries_of_all_types_are_published_and_a_refused_one_stops_no_other(
     assert cluster.get(made) == written, "an object of others is never written"
 
     cluster.delete(made)
+    await_records(cluster, {domain: {}})
+
+
+def test_helm_does_not_wait_for_the_generation_that_external_dns_has_left(
+    cluster: Cluster, team: str, domain: str, tmp_path: Path
+) -> None:
+    kubeconfig, host = cluster.kube.kubeconfig, f"www.{domain}"
+    upgrade_and_wait(kubeconfig, tmp_path, team, host, "192.0.2.1")
+    left = json.dumps({"status": {"observedGeneration": 1}})
+    patch = f"kubectl patch dnsendpoint shop --namespace {team} --subresource status --type merge --patch '{left}'"
+    Reader(kubeconfig, tmp_path).run(patch)
+
+    upgrade_and_wait(kubeconfig, tmp_path, team, host, "192.0.2.2")
+    await_records(cluster, {domain: {(host, "A"): (120, ("192.0.2.2",))}})
+
+    cluster.delete(document(EXTERNAL_DNS, "DNSEndpoint", team, "shop", {}))
     await_records(cluster, {domain: {}})

@@ -24,6 +24,11 @@ def test_without_the_value_nothing_reads_defines_or_grants_dnsendpoints(render: 
     assert "dnsendpoints" not in str(render(values))
 
 
+def test_the_sources_may_only_patch_the_status(render: Render) -> None:
+    rules = [rule for role in render({"sources": ON}) for rule in role.get("rules", ())]
+    assert [rule["verbs"] for rule in rules if "dnsendpoints/status" in rule["resources"]] == [["patch"]]
+
+
 @pytest.mark.parametrize(
     ("values", "sources"),
     [

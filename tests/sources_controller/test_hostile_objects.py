@@ -81,6 +81,7 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
         recorder, lambda _: None, SourcesMetrics(metrics.registry), reminders=Reminders(clock, lambda: False)
     )
     reconciler = SourceReconciler(
+        evaluated=lambda _: None,
         adapters={"HTTPRoute": Broken()},
         evaluations=evaluations,
         remarks=Remarks(events, PipelineTable, LabelSelector(), evaluations),

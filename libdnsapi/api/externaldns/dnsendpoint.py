@@ -1,6 +1,6 @@
 """DNSEndpoint: ExternalDNS's own records (`--source=crd`). We read them, so existing manifests work unchanged.
 
-The kind belongs to ExternalDNS. This model has only the fields that we use, and we never write to these objects.
+The kind belongs to ExternalDNS. This model has only the fields that we use, and we never write their specs.
 """
 
 from pydantic import Field

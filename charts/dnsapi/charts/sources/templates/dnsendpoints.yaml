@@ -81,7 +81,7 @@ spec:
                         description: A list of a provider's options, each with a name and a value. Both are strings.
                         x-kubernetes-preserve-unknown-fields: true
             status:
-              description: Only ExternalDNS writes it. For dnsapi, see the Events and the RecordSets.
+              description: It has no results. For those, see the Events and the RecordSets.
               type: object
               x-kubernetes-preserve-unknown-fields: true
 {{- end }}

@@ -66,6 +66,12 @@ traefik-proxy:
   resources: [{{ join ", " $resources }}]
   verbs: [list, watch]
 {{- end }}
+{{- if has "crd" .Values.settings.source }}
+# Helm and Flux wait while the observedGeneration that ExternalDNS has left in a DNSEndpoint is behind.
+- apiGroups: [externaldns.k8s.io]
+  resources: [dnsendpoints/status]
+  verbs: [patch]
+{{- end }}
 {{- range .Values.references }}
 {{- if or (has "secrets" .resources) (has "*" .resources) }}
 {{- fail "sources.references must name its resources, and never secrets" }}
