@@ -140,6 +140,7 @@ def test_helm_finishes_an_edit_of_a_migrated_dnsendpoint(
 
     upgrade_and_wait(kubeconfig, reader.folder, team, f"www.{zone.domain}", "192.0.2.2")
     eventually(lambda: zone.records()["www", "A"].value, "192.0.2.2".__eq__, what="the new address")
+    leave(cluster, reader, "Go back")
     cluster.delete(read)
 
 
