@@ -83,11 +83,11 @@ class KnownRecordSets:
         """Replace the stored data of a RecordSet. The old data is None for a new one, the new for a deleted one."""
         if before is not None:
             self._forget(before)
-            if before.held:
+            if before.is_visible:
                 self._withdraw(before)
         if after is not None:
             self._note(after)
-            if after.held:
+            if after.is_visible:
                 self._published.setdefault(after.zone, NameOrder()).add(after.name)
 
     def of(self, zone: ObjectKey) -> tuple[KnownRecordSet, ...]:

@@ -58,6 +58,11 @@ class KnownRecordSet:
     original: ObjectKey | None = field(default=None, kw_only=True)
     """For a follower's copy: the leader's RecordSet."""
 
+    @property
+    def is_visible(self) -> bool:
+        """True if it has a record, or is about to get one. Only then can it hide others, or end a wildcard."""
+        return self.held and not self.only_waits
+
     def gives_way_to(self, other: "KnownRecordSet") -> bool:
         """Return True if the other RecordSet's namespace may replace this one: a copy, or a team that only waits."""
         if self.only_waits:
