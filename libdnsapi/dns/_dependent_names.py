@@ -3,7 +3,7 @@
 The engine and `kubectl dns` share these rules. They apply outside the Zone's own namespace. A record waits if it would:
 
 1. as an NS, hide a record of somebody else at or below its name;
-2. change which records answer for the target of an unmanaged CNAME, MX, SRV, NS or alias;
+2. change which records answer for the target of an unmanaged or imported CNAME, MX, SRV, NS or alias;
 3. end an unmanaged wildcard's addresses for a name between the two.
 
 Rules 2 and 3 do not apply to a name that the Zone's rules spell out, because its owner has given it away on purpose.
@@ -36,6 +36,8 @@ class Record:
     targets: tuple[Target, ...] = ()
     is_bookkeeping: bool = False
     """True if no client needs it, as for ExternalDNS's markers. Its name exists nevertheless."""
+    is_imported: bool = False
+    """True if the Zone's own namespace has adopted it. An import must not be what gives its target away."""
 
 
 class ZoneNames(Protocol):
@@ -129,7 +131,7 @@ def describe_wait(new: Record, harm: Harm) -> str:
         case HarmKind.HIDES:
             return "This NS would hide records at or below its name that this namespace does not own, so it waits."
         case HarmKind.MOVES_TARGET:
-            return f"This {new.type} would change where the clients of an unmanaged record go, so it waits."
+            return f"This {new.type} would change where the clients of an existing record go, so it waits."
         case HarmKind.ENDS_WILDCARD:
             return (
                 f"This {new.type} would end an unmanaged wildcard's answers for {harm.lost_name}, so it waits until "
@@ -221,12 +223,12 @@ def _list_pointers(name: str, zone: ZoneNames) -> Iterator[tuple[Record, Target]
 
 
 def _list_unmanaged_origins(last: Record, new: Record, zone: ZoneNames) -> Iterator[Record]:
-    """Yield a record if it is unmanaged, and else the unmanaged records whose clients it sends on."""
+    """Yield a record if it is unmanaged or imported, and else such records whose clients it sends on."""
     seen = {last}
     waiting = [last]
     while waiting:
         record = waiting.pop()
-        if not record.namespace:
+        if not record.namespace or record.is_imported:
             yield record
             continue
         is_wildcard = record.name.startswith("*.")

@@ -7,8 +7,8 @@ from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from libdnsapi.dns._marked_records import MarkerReading, read_markers
 
 MARKED = (
-    "ExternalDNS has marked it, and may still write it: use `kubectl dns migrate`, or stop ExternalDNS and delete its "
-    "TXT marker"
+    "ExternalDNS has marked it, and may still write it: use `kubectl dns migrate`, or stop ExternalDNS, delete its "
+    "TXT marker and run `kubectl dns reconcile`"
 )
 _HERITAGE = "heritage=external-dns"
 

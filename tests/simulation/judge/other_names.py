@@ -18,7 +18,7 @@ from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zone_lists import ZoneLists
 from tests.simulation.judge.zone_namespace import ZONE_NAMESPACE
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.records import DOMAIN, Key, Records, at, without
+from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, without
 
 PROMISE = "An unmanaged name keeps its answers"
 
@@ -137,7 +137,15 @@ class OtherNameJudge:
         rules = objects.policies[-1][1]
         record = NewRecord(claim, self._provider, own=self._list_own(claim), asked_for=[claim.key.name], rules=rules)
         unmanaged = [found for found in records.values() if found.id not in self._ownership.ours]
-        return bool(record.find_changes(records, unmanaged))
+        return bool(record.find_changes(records, [*unmanaged, *self._list_imported_pointers(records)]))
+
+    def _list_imported_pointers(self, records: Records) -> list[Record]:
+        """Return what the Zone's namespace has adopted. Its targets stay protected."""
+        imported = []
+        for key, owners in self._ownership.owners.items():
+            if any(owner.namespace == ZONE_NAMESPACE and owner.adopts for owner in owners):
+                imported += at(records, key)
+        return imported
 
     def _list_own(self, claim: Claim) -> set[Key]:
         owned = self._ownership.owners.items()

@@ -8,8 +8,8 @@ from tests.simulation.judge.objects import Claim
 from tests.simulation.judge.resolver import is_within
 from tests.simulation.world.records import full_name
 
-_FORM = re.compile(r"(?P<below>\(\.\+\\\.\)\?|\.[*+]\\\.)?(?P<text>([-\w@]|\\[.*])+)")
-r"""Fixed text, perhaps after `(.+\.)?`, `.*\.` or `.+\.`."""
+_FORM = re.compile(r"(?P<below>\(\.\+\\\.\)\?|\.[*+]\\\.|\(\[a-z0-9-\]\+\\\.\)\+)?(?P<text>([-\w@]|\\[.*])+)")
+r"""Fixed text, perhaps after `(.+\.)?`, `.*\.`, `.+\.` or `([a-z0-9-]+\.)+`."""
 
 
 class SpelledNames(NamedTuple):

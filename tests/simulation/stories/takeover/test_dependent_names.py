@@ -195,8 +195,7 @@ def test_another_team_does_not_inherit_the_target_of_an_unmanaged_record(protect
         new = want(s, "app", namespace="team-b", series=2)
         s.tenants.delete(old)
         s.time.wait(900)
-        assert waits(s, new)
-        assert answers(s, "app") != ["192.0.2.1"]
+        assert (waits(s, new), answers(s, "app")) == (True, ["192.0.1.1"] if protected else [])
 
         ask_owner(s, new)
         assert answers(s, "app") == ["192.0.2.1"]
@@ -212,6 +211,42 @@ def test_another_team_does_not_inherit_a_target_from_a_delegation() -> None:
         assert (waits(s, new), answers(s, "app", "CNAME")) == (True, [])
 
 
+def test_a_deleted_record_goes_when_the_owner_refuses_the_team_that_waits_for_it() -> None:
+    with zone_with() as s:
+        old = want(s, "app", namespace="dns")
+        write_by_hand(s, ("www", "CNAME", "app.example.com"))
+        want(s, "app", series=2)
+        s.tenants.delete(old)
+        s.time.wait(900)
+        assert answers(s, "app") == ["192.0.1.1"]
+
+        s.owner.allow("other")
+        s.time.wait(900)
+        assert answers(s, "app") == []
+
+
+def test_an_import_does_not_give_a_target_away() -> None:
+    with zone_with(("*.apps", "A"), ("portal", "CNAME", "sso.apps.example.com")) as s:
+        claim = want(s, "sso.apps")
+        s.tenants.adopt("dns", "portal", "CNAME")
+        s.time.wait(90)
+        assert status(s, "dns/portal-cname").startswith("Programmed")
+        assert waits(s, claim)
+
+        ask_owner(s, claim)
+        assert answers(s, "sso.apps")
+
+
+def test_a_delegation_that_waits_hides_nothing() -> None:
+    with zone_with() as s:
+        host = want(s, "shop.eu", namespace="team-b")
+        delegation = want(s, "eu", "NS")
+        assert "warnings" not in read_claim(s, host).document["status"]
+
+        ask_owner(s, delegation)
+        assert "HiddenByDelegation" in str(read_claim(s, host).document["status"]["warnings"])
+
+
 @pytest.mark.parametrize("step", ["RecordSet", "by hand", "rule", "import"])
 def test_previews_below_an_unmanaged_wildcard_need_one_step_once(step: str) -> None:
     with zone_with(("*", "A")) as s:
@@ -224,7 +259,7 @@ def test_previews_below_an_unmanaged_wildcard_need_one_step_once(step: str) -> N
         elif step == "by hand":
             write_by_hand(s, ("preview", "A"))
         elif step == "rule":
-            s.owner.allow(r".+\.preview")
+            s.owner.allow(r"([a-z0-9-]+\.)+preview")
         else:
             s.tenants.adopt("dns", "any", "A")
         s.time.wait(120)
