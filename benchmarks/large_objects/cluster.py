@@ -10,7 +10,6 @@ from e2e.stack import CORE, ROUTE53, Stack, installation
 from e2e.stack.layout import SYSTEM_NAMESPACE
 from e2e.stack.sources import ACCOUNT
 from e2e.toolchain import daemons, externaldns, istio
-from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
 from tests.sources_controller.large_shapes import INGRESS_ROUTES, NAMESPACE, OPENSHIFT_ROUTES, SERVED, Objects
@@ -35,7 +34,7 @@ def prepare(found: Stack) -> None:
     everybody = {"selector": {"matchExpressions": [{"key": "kubernetes.io/metadata.name", "operator": "Exists"}]}}
     rule = {"namespaces": everybody, "records": [{"name": {"pattern": ".+"}, "types": ["A", "TXT"]}]}
     kube.apply_all([*before_zone, _with_spec(zone, {"allowedRecordSets": [rule]})])
-    kube.apply(_with_spec(pipeline(), {"config": {ROUTING_POLICIES: "true"}}))
+    kube.apply(pipeline())
     kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     kube.apply_all(_rights())
     kube.close()

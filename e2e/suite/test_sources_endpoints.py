@@ -60,7 +60,7 @@ def test_entries_of_all_types_are_published_and_a_refused_one_stops_no_other(
     await_records(cluster, {domain: wanted})
     eventually(
         lambda: {one["reason"] for one in cluster.kube.list("events.k8s.io/v1", "Event", team)},
-        lambda reasons: {"RecordTypeNotSupported", "RoutingPolicyNotSupported"} <= reasons,
+        lambda reasons: {"RecordTypeNotSupported", "InvalidRoutingPolicy"} <= reasons,
         what="events about the two refused entries",
     )
     assert cluster.get(made) == written, "an object of others is never written"

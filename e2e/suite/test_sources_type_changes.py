@@ -10,7 +10,7 @@ from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import REQUEST, last_batch
-from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
+from e2e.suite.sources import Implementer, document
 from e2e.suite.sources_examples import Applied, Records, await_records, published
 
 pytest_plugins = ("e2e.suite.sources_process",)
@@ -76,8 +76,6 @@ def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
 ) -> None:
     """Two weighted members stand together for a moment; all other changes are one batch."""
     zone_id, host = cluster.hosted_zone_id(zone), f"a.{domain}"
-    config = {"spec": {"config": {"aws-routing-policies": "true"}}}
-    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", config)
     applied.apply(_ingress(team, host), implementer=Implementer(cluster.kube, (BALANCER,)))
     await_records(cluster, {domain: {(host, "A"): ALIAS}})
     since = last_batch(cluster)
@@ -107,8 +105,6 @@ def test_a_primary_stays_while_its_new_identifier_is_refused_and_the_edit_can_be
 ) -> None:
     """The Secondary would get all traffic."""
     zone_id, host = cluster.hosted_zone_id(zone), f"a.{domain}"
-    config = {"spec": {"config": {"aws-routing-policies": "true"}}}
-    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", config)
     main = _ingress(team, host, set_identifier="main", aws_failover="PRIMARY")
     spare = _ingress(team, host, set_identifier="spare", aws_failover="SECONDARY")
     spare["metadata"]["name"] = "spare"
@@ -129,8 +125,6 @@ def test_failover_from_cloudfront_to_a_load_balancer_is_admitted_and_published(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:
     """AWS forbids to evaluate the health of a CloudFront target."""
-    spec = {"config": {"aws-routing-policies": "true"}}
-    cluster.kube.merge_patch(EXTERNAL_DNS, "DNSProvider", team, "main", {"spec": spec})
     main = _ingress(team, f"a.{domain}", set_identifier="main", aws_failover="PRIMARY", target=CLOUDFRONT)
     spare = _ingress(team, f"a.{domain}", set_identifier="spare", aws_failover="SECONDARY", target=BALANCER)
     spare["metadata"]["name"] = "spare"

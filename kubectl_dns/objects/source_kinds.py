@@ -57,11 +57,10 @@ DNS_ENDPOINT = Kind("DNSEndpoint", EXTERNALDNS_GROUP, "dnsendpoints", "crd")
 CERTIFICATE = Kind("Certificate", "cert-manager.io", "certificates", "", ("cert", "certs"))
 GATEWAY = Kind("Gateway", GATEWAY_API, "gateways", "", ("gtw",))
 """It is no source. It only gives its routes their addresses."""
-CHART_KINDS = (INGRESS, SERVICE, *map(_route, ("HTTPRoute", "GRPCRoute", "TLSRoute")))
+CHART_KINDS = (INGRESS, SERVICE, *map(_route, ("HTTPRoute", "GRPCRoute", "TLSRoute", "TCPRoute", "UDPRoute")))
 """The kinds that the chart's sources read by default."""
 KINDS = (
     *CHART_KINDS,
-    *map(_route, ("TCPRoute", "UDPRoute")),
     DNS_ENDPOINT,
     CERTIFICATE,
     Kind("VirtualService", ISTIO, "virtualservices", "istio-virtualservice", ("vs",)),

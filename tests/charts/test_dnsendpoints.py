@@ -6,7 +6,7 @@ from e2e.kube import Document
 from tests.charts.conftest import Render
 
 ON = {"dnsEndpoints": {"enabled": True}}
-RELEASED = ["gateway-httproute", "gateway-grpcroute", "gateway-tlsroute", "service", "ingress"]
+ROUTES = ["gateway-httproute", "gateway-grpcroute", "gateway-tlsroute", "gateway-tcproute", "gateway-udproute"]
 
 
 def verbs(documents: list[Document]) -> dict[str, set[str]]:
@@ -33,7 +33,7 @@ def test_the_sources_may_only_patch_the_status(render: Render) -> None:
     ("values", "sources"),
     [
         ({**ON, "enabled": False}, ["crd"]),
-        (ON, [*RELEASED, "crd"]),
+        (ON, [*ROUTES, "service", "ingress", "crd"]),
         ({**ON, "enabled": True, "settings": {"source": ["crd", "ingress"]}}, ["crd", "ingress"]),
     ],
 )

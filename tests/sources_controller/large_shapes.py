@@ -11,7 +11,6 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from libdnsapi._sources.objects.size_limits import MOST_NAMES
-from libdnsapi._sources.pipelines.model import ROUTING_POLICIES
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.testing.clock import settle
 from sources_controller.settings import KNOWN_SOURCES
@@ -63,7 +62,7 @@ def world_for_shapes() -> World:
     world = World(source=KNOWN_SOURCES)
     world.install(*CUSTOM_KINDS)
     world.zone(SERVED)
-    world.cluster_provider("main", "example-com", config={ROUTING_POLICIES: "true"})
+    world.cluster_provider("main", "example-com")
     return world
 
 

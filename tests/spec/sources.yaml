@@ -350,7 +350,7 @@ sections:
     SRC-EP-012: Annotations are read under both prefixes; the first wins, and a disagreement is told
     SRC-EP-013: ttl is whole seconds or a duration; a wrong one is told and the pipeline's is taken
     SRC-EP-014: An object that names another controller is left alone
-    SRC-EP-015: without the pipeline's opt-in, set-identifier is refused and told; what is published stays as it is
+    SRC-EP-015: a set-identifier that cannot be published is refused and told; what is published stays as it is
     SRC-EP-016: Annotation filters leave objects out
     SRC-EP-017: Networks say which addresses are published
     SRC-EP-018: Unknown sources and options that cannot be read stop the process at its start

@@ -26,14 +26,13 @@ NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this 
 class Forecaster:
     """Predicts what becomes of source objects, as they are stored or after some edits."""
 
-    def __init__(  # noqa: PLR0913 — the last three are keywords
+    def __init__(
         self,
         reader: ClusterReader,
         record_sets: Sequence[RecordSet],
         places: Callable[[str], KnownPlaces],
         edits: Edits | None = None,
         *,
-        allows_routing: bool = False,
         after_grace: bool = False,
         declared: Sequence[PipelineObject] = (),
     ) -> None:
@@ -43,7 +42,7 @@ class Forecaster:
         `declared` are the pipelines of files, for a forecast without a cluster.
         """
         self.objects = SourceObjects(reader, edits, after_grace=after_grace)
-        self.pipelines = Pipelines(self.objects, self._assume_zones, allows_routing=allows_routing, declared=declared)
+        self.pipelines = Pipelines(self.objects, self._assume_zones, declared=declared)
         self._places = cache(places)
         self._spellers = cache(self._make_speller)
         self._made: dict[str, list[RecordSet]] = {}

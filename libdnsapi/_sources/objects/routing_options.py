@@ -117,8 +117,6 @@ class RoutingOptions:
         return "set-identifier" if self.prefix == ANNOTATION else "setIdentifier"
 
     def _identifier_problem(self) -> str | None:
-        if not self.identifier:
-            return f"{self.identifier_name} is required beside {', '.join(self.written)}"
         if len(self.identifier) > _IDENTIFIER_MAX_LENGTH or not self.identifier.isprintable():
             return f"{self.identifier_name} must be one line of at most {_IDENTIFIER_MAX_LENGTH} characters"
         return None

@@ -277,7 +277,7 @@ def _placed(endpoint: SourceEndpoint, pipeline: Pipeline) -> Routing:
     return Routing(
         tuple(ZonePlacement(pipeline, zone) for zone in choice.chosen if zone not in refused),
         held=not choice.chosen,
-        findings=(*choice.findings, *refused.values(), *ignored_settings(endpoint, pipeline)),
+        findings=(*choice.findings, *refused.values(), *ignored_settings(endpoint)),
         frozen=(*choice.undecided, *refused),
     )
 

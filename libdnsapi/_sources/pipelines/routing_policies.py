@@ -1,7 +1,6 @@
 """Whether a pipeline publishes an endpoint with routing settings into a Zone. Pure.
 
-Earlier releases published no object with a set identifier, and ignored the other settings. An upgrade must change
-neither, so a pipeline has to opt in.
+Only a set identifier makes an endpoint a member of a group. Without one it is a simple record, whatever else it sets.
 """
 
 from libdnsapi._sources.objects.annotations import UNSUPPORTED, SourceFinding
@@ -17,14 +16,15 @@ _HELD = "Published records stay as they are"
 def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZone) -> SourceFinding | None:
     """Return why an endpoint is not published in a Zone. An invalid member is never published as a simple record."""
     wish = endpoint.options.routing
-    if not wish.identifier and not (pipeline.routing_policies and wish.written):
+    if not wish.identifier:
         return None
     name, whose = endpoint.name, pipeline.full_name
-    if wish.identifier and not zone.is_route53:
+    if not zone.is_route53:
         note = f"{name}: {wish.identifier_name} works only at Route 53, and not in Zone {zone.key}. {_HELD}"
         return SourceFinding(_NOT_SUPPORTED, note, pipelines=whose)
     if not pipeline.routing_policies:
-        note = f"{name}: {wish.identifier_name} needs {_opt_in(pipeline)}. {_HELD}"
+        setting = f'{pipeline.kind} {pipeline.key.name} has {ROUTING_POLICIES}: "false"'
+        note = f"{name}: {wish.identifier_name} is refused, because {setting}. {_HELD}"
         return SourceFinding(_NOT_SUPPORTED, note, pipelines=whose)
     try:
         wish.options()
@@ -34,17 +34,10 @@ def policy_refusal(endpoint: SourceEndpoint, pipeline: Pipeline, zone: TargetZon
     return None
 
 
-def ignored_settings(endpoint: SourceEndpoint, pipeline: Pipeline) -> tuple[SourceFinding, ...]:
+def ignored_settings(endpoint: SourceEndpoint) -> tuple[SourceFinding, ...]:
     """Report the routing settings that are ignored because the endpoint is published as a simple record."""
     wish = endpoint.options.routing
-    if wish.identifier or pipeline.routing_policies or not wish.settings or not wish.written:
+    if wish.identifier or not wish.settings or not wish.written:
         return ()
-    note = (
-        f"{endpoint.name}: ignored: {', '.join(wish.written)}. A routing policy needs {wish.identifier_name}, and"
-        f" {_opt_in(pipeline)}"
-    )
+    note = f"{endpoint.name}: ignored: {', '.join(wish.written)}. A routing policy needs {wish.identifier_name}"
     return (SourceFinding(UNSUPPORTED if wish.prefix == ANNOTATION else "PropertyNotSupported", note),)
-
-
-def _opt_in(pipeline: Pipeline) -> str:
-    return f'{ROUTING_POLICIES}: "true" in spec.config of {pipeline.kind} {pipeline.key.name}'

@@ -38,6 +38,9 @@ def _of_name(placement: ZonePlacement, same: Sequence[SourceEndpoint]) -> Iterat
         yield Difference.SHARED_NAME
     if any(endpoint.name == placement.zone.domain for endpoint in same):
         yield Difference.APEX
+    wishes = [endpoint.options.routing for endpoint in same]
+    if placement.zone.is_route53 and any(wish.written and not wish.identifier for wish in wishes):
+        yield Difference.POLICY_WITHOUT_IDENTIFIER
 
     values: set[str] = set()
     texts: list[str] = []

@@ -37,14 +37,14 @@ class Pipeline:
         self._world, self._is_managed = world, form == "managed"
         self._resource = DNS_PROVIDERS if form == "tenant" else CLUSTER_DNS_PROVIDERS
         self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
-        self._spec = {"type": "aws", "policy": policy, "config": {"aws-routing-policies": "true"}}
+        self._spec = {"type": "aws", "policy": policy}
         self._zone_fields = {"protection": {}} if protected else {}
         if rebuildable:
             self._zone_fields["activePassive"] = {"group": "main", "activation": "Automatic"}
         self._quotas = {}
         if self._is_managed:
             self._spec |= self._zone_fields
-            self._spec["config"]["aws-account-id"] = ACCOUNT
+            self._spec["config"] = {"aws-account-id": ACCOUNT}
             self._spec |= {"allowedNamespaces": SELECTOR, "allowedRecords": {"name": {"pattern": ".*"}}}
         else:
             self._spec["zones"] = SELECTOR

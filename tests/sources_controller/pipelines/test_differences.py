@@ -15,7 +15,7 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.libdnsapi._sources.kinds.service.pods import PODS, members
-from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, OLDER, POLICIES, node
+from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, OLDER, node
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
@@ -86,6 +86,7 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("unusable-targets", [(SERVICES, service(named(), {"hostname": "x.svc.cluster.local"}))], "a CNAME", LEFT),
     ("invalid-values", svc(HEADLESS, endpoints_type="Node"), "a A", LEFT),
     ("final-dots", crd("NS", "ns.example.net."), "a NS", NEW),
+    ("policy-without-identifier", svc(aws_weight="5"), "a A", NEW),
     ("geoproximity", svc(set_identifier="p", aws_geoproximity_region="us-east-1"), "a A", LEFT),
     ("mixed-prefixes", svc(**{OLDER + "controller": "other"}), "a A", LEFT),
     ("apex", svc(hostname="example.com"), " A", Result.LEFT),
@@ -109,7 +110,7 @@ def pipeline(world: World) -> Document:
 async def previewed(world: World, objects: Objects, record: str, result: Result) -> Row:
     """Return the row of a record for which the provider has reported this result."""
     world.install(DNS_ENDPOINTS)
-    world.cluster_provider("main", "example-com", preview=True, takeOver={"txtOwnerId": "prod"}, config=POLICIES)
+    world.cluster_provider("main", "example-com", preview=True, takeOver={"txtOwnerId": "prod"})
     await world.start()
     for kind, body in objects:
         world.put(kind, body)

@@ -93,7 +93,7 @@ settings:
   # - Gateway API: `gateway-httproute`, `gateway-grpcroute`, `gateway-tlsroute`, `gateway-tcproute`, `gateway-udproute`
   # - Istio: `istio-gateway`, `istio-virtualservice`
   # - Others: `crd` (DNSEndpoint), `traefik-proxy`, `openshift-route`
-  source: [gateway-httproute, gateway-grpcroute, gateway-tlsroute, service, ingress]
+  source: [gateway-httproute, gateway-grpcroute, gateway-tlsroute, gateway-tcproute, gateway-udproute, service, ingress]
   # Publish only source objects whose labels match this selector. Default: all.
   labelFilter: null
   # Publish only source objects whose annotations match this selector. Default: all.

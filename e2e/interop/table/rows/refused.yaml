@@ -9,7 +9,11 @@ target-hosts:
   external-dns: ""
   dnsapi: $ CNAME a.example.net
   difference: several-targets
-weight-alone: {Ingress: [{aws-weight: 5}, {hosts: ok.$}], both: ok.$ A 192.0.2.1}
+weight-alone:
+  Ingress: {aws-weight: 5}
+  external-dns: ""
+  dnsapi: $ A 192.0.2.1
+  difference: policy-without-identifier
 identifier-alone: {Ingress: [{set-identifier: a}, {hosts: ok.$}], both: ok.$ A 192.0.2.1}
 ing-alias-ip:
   Ingress: {alias: "true"}

@@ -21,7 +21,6 @@ _FOR_THE_OPERATOR = {
     "PipelineDeleted",
     "PipelineNotValid",
     "PodsNotRead",
-    "RoutingPolicyNotSupported",
     "WebhookUnreachable",
     "ZoneNotFound",
 }

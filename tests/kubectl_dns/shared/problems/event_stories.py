@@ -163,7 +163,6 @@ RULES = [
     }
 ]
 MAIN = pipeline()
-ROUTING = {"aws-routing-policies": "true"}
 EARLIER = ingress(HOST, OTHER_ADDRESS)
 FOR_MAIN = ingress(HOST, **{"cluster-provider": "main"})
 WITHOUT_HOSTS = APP | {"spec": {}}
@@ -280,13 +279,13 @@ OF_PIPELINES = {
     ),
     "the policy keeps the simple record": Story(
         "KeptByPolicy",
-        [pipeline(config=ROUTING, policy="upsert-only"), EARLIER, member("app")],
+        [pipeline(policy="upsert-only"), EARLIER, member("app")],
         "To finish the change of the set identifier, delete RecordSet team-a/app.example.com-a-ae8c",
         [delete_named_record_set],
     ),
     "the policy keeps the member": Story(
         "KeptByPolicy",
-        [pipeline(config=ROUTING, policy="upsert-only"), member("app", OTHER_ADDRESS), APP],
+        [pipeline(policy="upsert-only"), member("app", OTHER_ADDRESS), APP],
         "To finish the change of the set identifier, delete RecordSet team-a/app.example.com-a-app-",
         [delete_named_record_set],
     ),
@@ -401,19 +400,19 @@ OF_OBJECTS = {
     ),
     "a weight is no number": Story(
         "InvalidRoutingPolicy",
-        [pipeline(config=ROUTING), member("app", **{"aws-weight": "heavy"})],
+        [member("app", **{"aws-weight": "heavy"})],
         "must be a whole number from 0 to 255",
         [member("app")],
     ),
     "a simple record meets a member": Story(
         "RoutingPolicyConflict",
-        [pipeline(config=ROUTING), member("blue"), APP],
+        [member("blue"), APP],
         "Give all objects of the name a set identifier",
         [member("app")],
     ),
     "only one member has IPv6": Story(
         "UnevenAddressFamilies",
-        [pipeline(config=ROUTING), member("blue", target=f"{ADDRESS},2001:db8::1"), member("app")],
+        [member("blue", target=f"{ADDRESS},2001:db8::1"), member("app")],
         "Give all members the same address families",
         [member("app", target=f"{ADDRESS},2001:db8::2")],
         is_problem=False,

@@ -21,6 +21,7 @@ from tests.sources_controller.world import PREFIX
 HOST, APEX, CDN = "app.example.com", "example.com", "cdn.example.net"
 BALANCER = "web-123.us-east-1.elb.amazonaws.com"
 APP, GATEWAY, ROUTE, SERVICE = ingress(HOST), gateway(ADDRESS), route(HOST), service(HOST)
+WEIGHTED = ingress(HOST, **{"set-identifier": "blue", "aws-weight": "1"})
 PROXIED_TO_CDN = ingress(HOST, CDN, **{"cloudflare-proxied": "true"})
 TEXT = endpoint(HOST, "TXT", "verify")
 
@@ -213,11 +214,17 @@ RARE = {
         "`cluster-provider`",
         [ingress(HOST, **{"cluster-provider": "main"})],
     ),
-    "a set identifier needs the opt-in": Fault(
+    "the pipeline refuses routing policies": Fault(
         "RoutingPolicyNotSupported",
-        [ingress(HOST, **{"set-identifier": "blue", "aws-weight": "1"})],
-        'Set `aws-routing-policies: "true"` in the pipeline\'s `config`',
-        [pipeline(config={"aws-routing-policies": "true"})],
+        [pipeline(config={"aws-routing-policies": "false"}), WEIGHTED],
+        'ask the operator to remove `aws-routing-policies: "false"`',
+        [pipeline()],
+    ),
+    "an object gives up its routing policy": Fault(
+        "RoutingPolicyNotSupported",
+        [pipeline(config={"aws-routing-policies": "false"}), WEIGHTED],
+        "Remove the routing annotations",
+        [APP],
     ),
     "an annotation pins another hosted zone": Fault(
         "PinnedZoneNotFound",

@@ -116,7 +116,7 @@ def test_a_team_learns_the_cause_after_its_first_event_has_expired(install: Call
     listed = list_problems()
     assert {problem["reason"] for problem in listed["problems"]} == {
         "GatewayWithoutAddress",
-        "RoutingPolicyNotSupported",
+        "InvalidRoutingPolicy",
     }
     assert listed["untold"] == []
     explained = explain("httproute/late").out

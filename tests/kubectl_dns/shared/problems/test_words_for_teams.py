@@ -10,6 +10,7 @@ from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.name_server import serving
+from tests.kubectl_dns.shared.problems.faults import pipeline
 from tests.kubectl_dns.shared.problems.installation import (
     ADDRESS,
     TEAM,
@@ -48,8 +49,10 @@ def test_the_list_of_problems_asks_the_given_name_server(install: Install) -> No
     assert "needs --problems and --dns" in called(*PROBLEMS, "--name-server=127.0.0.1").err
 
 
-def test_the_operator_allows_routing_policies(cluster: Installation) -> None:
-    cluster.put(ingress(HOST, **{"set-identifier": "blue", "aws-weight": "1"}))
+def test_the_operator_gives_a_pipeline_a_zone(cluster: Installation) -> None:
+    zones = {"refs": [{"namespace": "bench", "name": "missing"}]}
+    cluster.put(pipeline("empty", zones=zones, domainFilter={"include": [HOST]}))
+    cluster.put(ingress(HOST, **{"cluster-provider": "empty"}))
 
     assert [problem["who"] for problem in list_problems()["problems"]] == ["operator"]
     assert "Who can act: operator." in explain("ingress/app").out

@@ -124,7 +124,7 @@ def test_every_kind_is_generated() -> None:
 PIPELINES = (
     {},
     {"rdataTypes": []},
-    {"defaults": {"ttl": 120}, "config": {"aws-routing-policies": "true"}},
+    {"defaults": {"ttl": 120}, "config": {"aws-routing-policies": "false"}},
     {"policy": "upsert-only"},
 )
 
@@ -161,7 +161,8 @@ SRV = {"dnsName": "_a._tcp.example.com", "recordType": "SRV", "targets": ["0 0 1
 BLUE = A | {"setIdentifier": "blue", "providerSpecific": [{"name": "aws/weight", "value": "90"}]}
 FROM_THE_FIELD = {
     # the pipeline, the object, the TTL and the value of its record or else the cause, and the verdict for a tenant
-    "weights": ({}, endpoint(BLUE), "setIdentifier needs aws-routing-policies", "unknown"),
+    "weights": ({}, endpoint(BLUE), (300, ["192.0.2.1"]), "accepted"),
+    "refused weights": ({"config": {"aws-routing-policies": "false"}}, endpoint(BLUE), "is refused", "accepted"),
     "a misspelt pipeline": ({}, endpoint(A, cluster_provider="pubilc"), "ClusterDNSProvider pubilc", "unknown"),
     "another hosted zone": ({}, endpoint(A, aws_hosted_zone_id="Z0000000000001"), "Z0000000000001", "unknown"),
     "an alias": ({}, endpoint(A | {"targets": [ELB]}, alias="true"), (None, [f"ALIAS {ELB}"]), "accepted"),

@@ -4,7 +4,6 @@ from tests.sources_controller.world import Document
 
 OLDER = "external-dns.alpha.kubernetes.io/"
 CLOUDFRONT = "d111111abcdef8.cloudfront.net"
-POLICIES = {"aws-routing-policies": "true"}
 
 
 def node(name: str, *internal: str, external: str, cordoned: bool = False) -> Document:

@@ -11,7 +11,6 @@ from tests.libdnsapi._sources.pipelines.zones import pipeline, zone
 from tests.sources_controller.world import World, values_of
 
 PLACEMENT = ZonePlacement(pipeline("main", zone("example.com")), zone("example.com"))
-OPT_IN = {"aws-routing-policies": "true"}
 
 
 def endpoint(type_: str, *values: str, name: str = "one", age: int = 1, **options: object) -> SourceEndpoint:

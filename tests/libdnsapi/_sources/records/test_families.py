@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.libdnsapi._sources.records.contents import OPT_IN, members, weighted
+from tests.libdnsapi._sources.records.contents import members, weighted
 from tests.sources_controller.objects.sources import heir
 from tests.sources_controller.services import ELB
 from tests.sources_controller.world import SERVICES, World
@@ -18,7 +18,7 @@ def put(world: World, member: str, targets: str, **annotations: str) -> None:
 
 
 async def group(world: World, blue: str, green: str, **of_green: str) -> None:
-    world.cluster_provider("main", "example-com", config=OPT_IN)
+    world.cluster_provider("main", "example-com")
     put(world, "green", green, **of_green)
     put(world, "blue", blue)
     await world.start()

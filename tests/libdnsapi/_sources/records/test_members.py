@@ -13,7 +13,7 @@ from tests.libdnsapi._sources.kinds.istio import istio_objects
 from tests.libdnsapi._sources.kinds.openshift import openshift_objects
 from tests.libdnsapi._sources.kinds.traefik import traefik_objects
 from tests.libdnsapi._sources.pipelines.deployments import ingress, warnings
-from tests.libdnsapi._sources.records.contents import OPT_IN, members, weighted
+from tests.libdnsapi._sources.records.contents import members, weighted
 from tests.sources_controller.one_name import OneName
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
@@ -30,6 +30,7 @@ from tests.sources_controller.world import (
 )
 
 ONE, TWO = "192.0.2.1", "192.0.2.2"
+REFUSING = {"aws-routing-policies": "false"}
 
 
 def primary(identifier: str) -> dict[str, str]:
@@ -48,7 +49,7 @@ async def name() -> AsyncIterator[OneName]:
     world = World(source=["service", "crd"])
     world.install(DNS_ENDPOINTS)
     world.zone("example.com")
-    world.cluster_provider("main", "example-com", config=OPT_IN)
+    world.cluster_provider("main", "example-com")
     await world.start()
     yield OneName(world)
     await world.stop()
@@ -82,7 +83,7 @@ async def test_every_kind_of_source_publishes_members() -> None:
     world = World(source=list(KINDS))
     world.install(GATEWAYS, *(kind for kind, _ in objects[2:]))
     world.zone("example.com")
-    world.cluster_provider("main", "example-com", config=OPT_IN)
+    world.cluster_provider("main", "example-com")
     world.put(GATEWAYS, gateway())
     for kind, body in objects:
         own = {PREFIX + "set-identifier": kind.kind, PREFIX + "aws-weight": "7"}
@@ -101,11 +102,10 @@ async def test_every_kind_of_source_publishes_members() -> None:
 @pytest.mark.parametrize(
     ("config", "provider", "annotations", "reason", "told"),
     [
-        ({}, {}, weighted("blue"), "RoutingPolicyNotSupported", "needs aws-routing-policies"),
-        (OPT_IN, {"provider": CLOUDFLARE_PROVIDER}, weighted("blue"), "RoutingPolicyNotSupported", "only at Route 53"),
-        (OPT_IN, {}, weighted("blue", "ten"), "InvalidRoutingPolicy", "aws-weight is 'ten'"),
-        (OPT_IN, {}, {"set_identifier": "blue"}, "InvalidRoutingPolicy", "needs a routing policy"),
-        (OPT_IN, {}, {"aws_weight": "0"}, "InvalidRoutingPolicy", "set-identifier is required"),
+        (REFUSING, {}, weighted("blue"), "RoutingPolicyNotSupported", "main has aws-routing-policies"),
+        ({}, {"provider": CLOUDFLARE_PROVIDER}, weighted("blue"), "RoutingPolicyNotSupported", "only at Route 53"),
+        ({}, {}, weighted("blue", "ten"), "InvalidRoutingPolicy", "aws-weight is 'ten'"),
+        ({}, {}, {"set_identifier": "blue"}, "InvalidRoutingPolicy", "needs a routing policy"),
     ],
 )
 @pytest.mark.spec("SRC-EP-015")
@@ -125,16 +125,22 @@ async def test_a_member_that_cannot_be_published_changes_no_record_and_makes_non
     assert told in world.notes()
 
 
-async def test_without_the_opt_in_a_weight_alone_is_still_ignored(world: World) -> None:
+@pytest.mark.parametrize("config", [{}, REFUSING, {"aws-routing-policies": "true"}])
+async def test_a_weight_without_an_identifier_is_ignored_and_freezes_nothing(world: World, config: Document) -> None:
+    world.cluster_provider("main", "example-com", config=config)
     world.put(SERVICES, service(named(aws_weight="5"), {"ip": ONE}))
     await world.start()
 
-    assert (members(world), warnings(world)) == ({"A": ([ONE], None)}, ["AnnotationNotSupported"])
+    world.put(SERVICES, service(named(aws_weight="5"), {"ip": TWO}))
+    await world.settle()
+
+    assert (members(world), set(warnings(world))) == ({"A": ([TWO], None)}, {"AnnotationNotSupported"})
+    assert "ignored: aws-weight. A routing policy needs set-identifier" in world.notes()
 
 
-async def test_of_two_pipelines_only_the_one_that_opted_in_changes_over(name: OneName) -> None:
+async def test_of_two_pipelines_the_one_that_refuses_members_keeps_its_record(name: OneName) -> None:
     name.world.zone("example.com", "twin")
-    name.world.cluster_provider("other", "twin")
+    name.world.cluster_provider("other", "twin", config=REFUSING)
     await put(name, "one", {"cluster_provider": "main,other"})
 
     await put(name, "one", weighted("blue", cluster_provider="main,other"))
@@ -166,6 +172,39 @@ async def test_objects_of_one_name_merge_by_identifier(
     await put(name, "two", second)
 
     assert (members(name.world), warnings(name.world)) == (published, told)
+
+
+BOTH_FAMILIES = f"{ONE},2001:db8::1"
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "answering"),
+    [
+        (weighted("blue"), weighted("green"), {"A blue", "A green"}),
+        (weighted("blue"), {}, {"A"}),
+        ({}, weighted("green"), {"A"}),
+        (weighted("blue", "ten"), weighted("green", "ten"), {"A"}),
+        (weighted("blue", "ten"), weighted("green", "0"), {"A"}),
+        ({"set_identifier": "blue"}, {"set_identifier": "green"}, {"A"}),
+        ({"aws_weight": "0"}, {"aws_weight": "1"}, {"A"}),
+        (weighted("blue", target=BOTH_FAMILIES), weighted("green"), {"A blue", "A green", "AAAA blue"}),
+    ],
+)
+async def test_a_published_name_keeps_its_answers_when_its_refused_members_are_allowed(
+    name: OneName, first: dict[str, str], second: dict[str, str], answering: set[str]
+) -> None:
+    name.world.cluster_provider("main", "example-com", config=REFUSING)
+    await put(name, "one", {"target": first.get("target", ONE)})
+    await put(name, "two", {})
+    await put(name, "one", first)
+    await put(name, "two", second)
+    before = {address for addresses in name.answers.values() for address in addresses}
+
+    name.world.cluster_provider("main", "example-com")
+    await name.run()
+
+    assert (set(name.answers), name.gaps) == (answering, 0)
+    assert {address for addresses in name.answers.values() for address in addresses} == before
 
 
 async def test_the_ipv6_alias_of_a_member_waits_with_its_ipv4_alias(name: OneName) -> None:
@@ -228,7 +267,7 @@ async def test_a_policy_that_deletes_nothing_names_the_record_set_to_delete(
     name: OneName, policy: str, change: str
 ) -> None:
     before, after, old, new = CHANGES[change]
-    name.world.cluster_provider("main", "example-com", config=OPT_IN, policy=policy)
+    name.world.cluster_provider("main", "example-com", policy=policy)
     await put(name, "one", before)
     (key,) = name.world.api.keys(RECORD_SETS)
 
@@ -289,7 +328,7 @@ async def test_an_object_of_another_namespace_learns_that_it_cannot_join(name: O
 
 
 async def test_members_are_previewed_and_taken_over_with_their_ipv6_aliases(name: OneName) -> None:
-    world, spec = name.world, {"config": OPT_IN, "takeOver": {"txtOwnerId": "old"}}
+    world, spec = name.world, {"takeOver": {"txtOwnerId": "old"}}
     world.cluster_provider("main", "example-com", preview=True, **spec)
     await put_entries(name, entry("blue", "CNAME", ELB, weight="1"), entry("green", "CNAME", ELB, weight="2"))
     keys = {one.spec.set_identifier: one.key for one in name.record_sets()}
@@ -304,7 +343,7 @@ async def test_members_are_previewed_and_taken_over_with_their_ipv6_aliases(name
 
 
 async def test_an_ipv6_alias_that_was_taken_over_follows_its_object_into_a_group(name: OneName) -> None:
-    name.world.cluster_provider("main", "example-com", config=OPT_IN, takeOver={"txtOwnerId": "old"})
+    name.world.cluster_provider("main", "example-com", takeOver={"txtOwnerId": "old"})
     await put(name, "one", {"target": ELB})
     await report_ipv6_alias(name.world, *name.world.api.keys(RECORD_SETS))
     await name.run()
@@ -347,7 +386,7 @@ async def test_a_kept_member_yields_to_a_passive_one_only_if_that_needs_its_plac
     name: OneName, old: dict[str, str], new: dict[str, str], left: set[str]
 ) -> None:
     name.passive = {"apps"}
-    name.world.cluster_provider("main", "example-com", config=OPT_IN, policy="upsert-only")
+    name.world.cluster_provider("main", "example-com", policy="upsert-only")
     await put(name, "one", old)
     await name.world.delete(SERVICES, "apps", "one")
     await put(name, "two", new)

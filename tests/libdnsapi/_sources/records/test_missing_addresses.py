@@ -206,7 +206,7 @@ def members(world: World) -> str:
 async def test_a_member_goes_only_if_its_group_answers_its_clients(
     world: World, member: Callable[..., Put], lost: str, left: str
 ) -> None:
-    world.cluster_provider("main", "example-com", config={"aws-routing-policies": "true"})
+    world.cluster_provider("main", "example-com")
     await publish(world, member("a"), member("b"))
     await after(world, *(member(name, "") for name in lost))
     assert members(world) == left
@@ -214,7 +214,7 @@ async def test_a_member_goes_only_if_its_group_answers_its_clients(
 
 @pytest.mark.parametrize("status", [LIVE, PASSIVE])
 async def test_a_member_that_a_person_wrote_answers_once_it_is_live(world: World, status: Document) -> None:
-    world.cluster_provider("main", "example-com", config={"aws-routing-policies": "true"})
+    world.cluster_provider("main", "example-com")
     await publish(world, weighted("a"))
     by_hand = named("by-hand") | {"spec": world.record_sets()[0]["spec"] | {"setIdentifier": "h"}}
     await after(world, weighted("a", ""), (RECORD_SETS, by_hand))

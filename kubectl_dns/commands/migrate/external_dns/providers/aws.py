@@ -37,7 +37,6 @@ def translate(draft: Draft, given: Mapping[str, Given]) -> None:
     draft.put("spec.defaults.ttl", seconds(draft, "min-ttl") or TTL)
     for flag in ("aws-evaluate-target-health", "aws-prefer-cname"):
         draft.put(f"spec.config.{flag}", draft.get_value(flag))
-    draft.put("spec.config.aws-routing-policies", "true")
     zone_types.translate(draft)
     _parents(draft)
     if not draft.request.zones:

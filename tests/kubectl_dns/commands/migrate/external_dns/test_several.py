@@ -39,7 +39,7 @@ def test_the_narrower_of_two_deployments_uses_the_zones_of_the_wider_one_which_a
 
     assert second["zones"] == {"selector": {"matchLabels": {PIPELINE_LABEL: Pipeline(ObjectKey("", "b"), "b").label}}}
     assert {"allowedRecords", "allowedNamespaces"}.isdisjoint(second)
-    assert second["config"] == {"aws-routing-policies": "true", "aws-zone-type": "any"}
+    assert second["config"] == {"aws-zone-type": "any"}
     assert first["allowedRecords"]["types"] == ["A", "AAAA", "CNAME", "MX"]
     assert first["allowedNamespaces"]["selector"]["matchExpressions"][0]["values"] == ["b", "a"]
     assert (first["namespaces"], first["managedRecordTypes"]) == (["b"], ["A", "AAAA", "CNAME"])
@@ -175,7 +175,7 @@ def test_existing_zones_need_no_identity_but_the_permission_to_take_over() -> No
     done = translated(deployment(*AWS, "--aws-prefer-cname"), options="--zone dns/example-com")
 
     assert done.spec["zones"] == {"refs": [{"namespace": "dns", "name": "example-com"}]}
-    assert done.spec["config"] == {"aws-prefer-cname": "true", "aws-routing-policies": "true", "aws-zone-type": "any"}
+    assert done.spec["config"] == {"aws-prefer-cname": "true", "aws-zone-type": "any"}
     assert "managed" not in done.values["sources"]
     assert """dns example-com 'dns.appthrust.io/allow-marker-adoption={"txtOwnerId":"default"}'""" in done.report
     assert ("allow-adoption" in done.report, "--overwrite" in done.report) == (False, False)
