@@ -21,6 +21,7 @@ from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.late_finalizers import is_admitted
 from core_controller.zoneunit.indexes.neighbours import Neighbours
 from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
+from core_controller.zoneunit.indexes.wildcard_hosts import WildcardWatch
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
@@ -80,6 +81,7 @@ class Mappers:
         """Listen to every store; call it before the informers run, so that every object is seen."""
         Neighbours(self._caches, self.queue_names).attach()
         Delegations(self._caches, self.queue_names).attach()
+        WildcardWatch(self._caches, self.queue_names).attach()
         self._caches.record_sets.add_listener(self.record_set)
         self._caches.zones.add_listener(self.zone)
         self._caches.units.add_listener(self._caches.usages.note_unit)

@@ -55,8 +55,9 @@ WARNINGS: dict[str, Advice] = {
         "Wait. If the Zone holds its deletions, its owner must confirm them.",
     ),
     WarningReason.SAME_VALUES: Advice(
-        "Another RecordSet owns the name, and its live record has the same values. In a private Zone and for a proxied "
-        "record, only RecordSets in the namespace of that RecordSet or of the Zone get this warning.",
+        "Another RecordSet owns the name, and its live record has the same values. Or the Zone refuses a source "
+        "object's host, and a managed wildcard answers with them. In a private Zone and for a proxied record, only "
+        "RecordSets in the namespace of that RecordSet or of the Zone get this warning.",
         "Nothing. If the Zone allows it the name, this RecordSet takes over when the other one is deleted.",
     ),
     WarningReason.SAME_VALUES_PENDING: Advice(

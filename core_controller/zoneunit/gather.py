@@ -10,12 +10,20 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
 from core_controller.zoneunit.gather_followers import add_leader, add_originals, find_unaddressed_servers
 from core_controller.zoneunit.indexes.acme_copies import compare_with_wildcard
-from core_controller.zoneunit.indexes.caches import BY_DOMAIN, BY_ZONE, BY_ZONE_AND_NAME, CoreCaches, unit_and_name
+from core_controller.zoneunit.indexes.caches import (
+    BY_DOMAIN,
+    BY_ZONE,
+    BY_ZONE_AND_NAME,
+    CoreCaches,
+    is_host_without_record,
+    unit_and_name,
+)
 from core_controller.zoneunit.indexes.delegations import find_serving_partners, parent_claims, parent_zones, same_domain
 from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.names_in_use import NamesInUse
 from core_controller.zoneunit.indexes.neighbours import VisibleZone
 from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
+from core_controller.zoneunit.indexes.wildcard_hosts import WildcardLookup, has_wildcard
 from core_controller.zoneunit.pacing.limits import AT_ONCE
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
@@ -102,6 +110,10 @@ class CoreGatherer:
             groups.sort(key=_list_creation_times)
         if zone is not None and zone.leader_key is not None:
             groups = add_originals(groups, LedgerEntries(self._caches, zone.leader_key))
+        uses_wildcards = has_wildcard(self._caches, key)
+        if unit is not None and uses_wildcards:
+            wildcards = WildcardLookup(self._caches, entries, unit)
+            groups = [_add_wildcard(group, wildcards) for group in groups]
         serving_partners = find_serving_partners(self._caches, zone, unit)
 
         snapshot = UnitSnapshot(
@@ -120,6 +132,7 @@ class CoreGatherer:
             quotas=self._gather_quotas(key, groups),
             unaddressed_servers=find_unaddressed_servers(self._caches, serving_partners, key.name),
             names_in_use=self._find_names_in_use(key, zone, unit, groups),
+            has_wildcard=uses_wildcards,
             limits=self._limits,
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),
@@ -361,6 +374,12 @@ class CoreGatherer:
         except UndecodableError:
             return True
         return False
+
+
+def _add_wildcard(group: NameGroup, wildcards: WildcardLookup) -> NameGroup:
+    if not any(is_host_without_record(facts.claim) for facts in group.claims):
+        return group
+    return replace(group, wildcard=wildcards.find(group.name))
 
 
 def _list_creation_times(group: NameGroup) -> list[datetime]:

@@ -153,6 +153,13 @@ class ClaimFacts:
         return PublishedClaim(self.claim)
 
 
+class AnsweringWildcard(NamedTuple):
+    """The address records of the wildcard that reaches a name, and the warnings of their RecordSets about followers."""
+
+    places: tuple[PlacedItem, ...]
+    follower_warnings: tuple[Advice, ...]
+
+
 @dataclass(frozen=True)
 class NameGroup:
     """All claims and all items of one owner name."""
@@ -169,6 +176,8 @@ class NameGroup:
     """In a follower with an override here: the leader's items that have a record, or are about to get one."""
     awaits_followers: bool = False
     """True for the moment in which a follower has yet to act on a completed deletion here."""
+    wildcard: AnsweringWildcard | None = None
+    """Only where a source object has no record."""
 
     def find_claim(self, key: ObjectKey | None) -> ClaimFacts | None:
         """Return the claim with this key. Any number of rivals may wait for a name, and each asks for its owner."""
@@ -307,6 +316,8 @@ class UnitSnapshot:
     """Under Together: the name servers of both Zones that need an address in the leader, and have none."""
     names_in_use: tuple[NameInUse, ...] = ()
     """The first few of the whole Zone, whatever names this pass decides about."""
+    has_wildcard: bool = False
+    """True if any ledger object has a wildcard for hosts."""
 
     @property
     def own_partner(self) -> ServingPartner | None:

@@ -25,6 +25,7 @@ LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OT
 STRAY_COPY = "CopiedFromOtherNamespace"
 """The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
 PRIVATE_NAME = "the name belongs to a private Zone, so this Zone gets no new record for it"
+_MARKER_QUERY = "it only looks for a marker of ExternalDNS, and needs no record"
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 NOT_AT_PROVIDER = {
@@ -68,7 +69,7 @@ def read_wait_for_other_names(claim: RecordSet) -> str:
 
 
 def has_shared_answer(claim: RecordSet) -> bool:
-    """Return True if core reports that the owner of a RecordSet's name publishes its present values."""
+    """Return True if core reports that the owner of a RecordSet's name, or a wildcard, publishes its values."""
     return _has_current_warning(claim, WarningReason.SAME_VALUES)
 
 
@@ -89,9 +90,12 @@ def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     return is_generated and summary.reason in _OTHERS_RECORD and not claim.spec.set_identifier
 
 
-def is_idle_probe(claim: RecordSet, summary: Summary) -> bool:
-    """Return True if a RecordSet only looked for an earlier public record of a private name, and got none."""
-    return is_adopt_only(claim.metadata.annotations) and summary.state is not State.LIVE and _is_stuck(summary)
+def explain_needless(claim: RecordSet, summary: Summary) -> str:
+    """Return why a RecordSet needs no record, or "". The sources write such RecordSets to look at the provider."""
+    if origins.is_marker_query(claim):
+        return _MARKER_QUERY
+    has_found_nothing = summary.state is not State.LIVE and _is_stuck(summary)
+    return PRIVATE_NAME if is_adopt_only(claim.metadata.annotations) and has_found_nothing else ""
 
 
 def hides(reason: str, zone: Zone | None) -> bool:
@@ -106,7 +110,7 @@ def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, z
     # Whether it is live or waits for the name, it will publish the values of the day on which it was copied.
     if origins.is_stray_copy(claim) and not claim.metadata.deleting:
         return STRAY_COPY
-    if origins.is_marker_query(claim) or is_idle_probe(claim, summary):
+    if explain_needless(claim, summary):
         return ""
     if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
         return ""

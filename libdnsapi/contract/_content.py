@@ -4,7 +4,7 @@ For example, `2001:0db8::0001` equals `2001:db8::1`, and `proxied: false` equals
 compares in its own dialect instead. `test_one_comparison.py` checks that all agree.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -117,6 +117,29 @@ def has_same_values(spec: Spec, other: Spec) -> bool:
             return False
     content = read_content(spec)
     return bool(content.values) and content.answers_like(read_content(other))
+
+
+def find_wildcard_answer(spec: Spec, asked_types: Collection[str], wildcard: Sequence[Spec]) -> int | None:
+    """Return which of a wildcard's address records answers as a spec asks, or None.
+
+    `asked_types` are all that the spec's namespace wants at the host. Its clients must not get other addresses in a
+    family that it has not asked for.
+    """
+    content = read_content(spec)
+    found = None
+    for index, other in enumerate(wildcard):
+        has_same_host = bool(content.host) and content.host == read_content(other).host
+        if other["type"] not in asked_types and not has_same_host:
+            return None
+        if has_same_values(spec, other) or (has_same_host and _can_replace_alias(other, spec)):
+            found = index
+    return found
+
+
+def _can_replace_alias(cname: Spec, alias: Spec) -> bool:
+    """Return True for a simple CNAME and a simple alias. With one target, the CNAME gives all that the alias would."""
+    is_simple = not cname.get("setIdentifier") and not alias.get("setIdentifier")
+    return is_simple and cname["type"] == "CNAME" and alias["type"] != "CNAME"
 
 
 def hides_values(spec: Spec) -> bool:

@@ -30,6 +30,23 @@ def find_wildcard(name: str, exists: Callable[[str], bool]) -> tuple[str, str]:
     return "*", missing
 
 
+def find_answering_wildcard(
+    name: str, has_records: Callable[[str], bool], has_names_below: Callable[[str], bool], *, covers_empty_names: bool
+) -> str:
+    """Return the only wildcard that can answer for a name, or "" if the name exists. It may have no records itself.
+
+    With `covers_empty_names`, a name that has only records below it does not exist.
+    """
+
+    def exists(candidate: str) -> bool:
+        return has_records(candidate) or (not covers_empty_names and has_names_below(candidate))
+
+    if name == APEX or exists(name):
+        return ""
+    wildcard, _ = find_wildcard(name, lambda above: exists(above) or has_records(f"*.{above}"))
+    return wildcard
+
+
 def host_of(name: str) -> str:
     """Return the host that a name is about: `shop` for `shop`, `_verify.shop` and `s1._domainkey.shop`."""
     if not name.startswith("_") and "._" not in name:

@@ -63,6 +63,11 @@ class LedgerState:
             (claim_key(item), str(item["name"])) for item in entries(self._document, "spec") if item.get("disposable")
         }
 
+    def unmanaged_names(self) -> object:
+        """Return what a ZoneUnit tells of the names of unmanaged records: their filter, and whether there are none."""
+        reported = object_at(object_at(self._document, "status"), "zone")
+        return reported.get("unmanagedFilter"), reported.get("unmanagedRecordSets") == 0
+
     def zone(self) -> object:
         """Return the data that all record sets of a ZoneUnit need: its identity, and whether the zone is accepted."""
         conditions = object_at(object_at(self._document, "status"), "zone").get("conditions")

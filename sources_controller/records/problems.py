@@ -1,6 +1,7 @@
 """Judges the status of a RecordSet for its source objects, with what the caches know of its surroundings."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.pipelines.model import PipelineTable
@@ -9,10 +10,12 @@ from libdnsapi.api._problem_warnings import is_problem
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.dns._wildcards import ancestors
 from libdnsapi.runtime.store import Store
 from sources_controller.records import outcomes
+from sources_controller.records.finalizers import BY_OWNER_NAME
 from sources_controller.records.reconciler import BY_HOST
 
 
@@ -29,11 +32,24 @@ class RecordSetProblems:
         """Return the findings to report after a change of status."""
         if not is_ours(new):
             return []
-        return outcomes.outcome_findings(old, new, hands_over=self._hands_over(new), is_problem=self.is_problem)
+        findings = outcomes.outcome_findings(old, new, hands_over=self._hands_over(new), is_problem=self.is_problem)
+        return [self._await_wildcard(new, finding) for finding in findings]
 
     def list_faults(self, record_set: RecordSet) -> list[SourceFinding]:
         """Return the findings that need a person now."""
-        return outcomes.list_faults(record_set, hands_over=self._hands_over(record_set), is_problem=self.is_problem)
+        findings = outcomes.list_faults(record_set, hands_over=self._hands_over(record_set), is_problem=self.is_problem)
+        return [self._await_wildcard(record_set, finding) for finding in findings]
+
+    def _await_wildcard(self, record_set: RecordSet, finding: SourceFinding) -> SourceFinding:
+        """Delay the refusal of a host below a wildcard. Both may come with one apply, or get a new address together."""
+        if finding.reason != Reason.NOT_ALLOWED_BY_ZONE:
+            return finding
+        wildcards = [*(f"*.{above}" for above in ancestors(record_set.spec.name)), "*"]
+        for wildcard in wildcards:
+            is_own_name = wildcard == record_set.spec.name
+            if not is_own_name and self._record_sets.count(BY_OWNER_NAME, f"{record_set.zone_key}/{wildcard}"):
+                return replace(finding, report_after_delay=True)
+        return finding
 
     def is_problem(self, record_set: RecordSet, reason: str) -> bool:
         """Return True if a warning of a RecordSet is a problem for its objects."""

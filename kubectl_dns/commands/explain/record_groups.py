@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.commands.explain.sources import served
 from kubectl_dns.commands.explain.subjects import Subject
-from kubectl_dns.objects import grants, problems, zone_facts
+from kubectl_dns.objects import grants, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
@@ -43,12 +43,9 @@ def explain_group(
     first = next(iter(group.owners.values()))
     judged = [judge_record(pair, view, servers) for pair in group.owners.values()]
     excuse = judged[0].excuse
-    # Who asks for the wildcard by its name wants to know why it does not answer.
-    excuses_unwanted = subject.is_object or excuse == excuses.PRIVATE_NAME
-    if excuse is not None and (excuse.result is not Result.NOT_WANTED or excuses_unwanted):
+    if excuse is not None and (subject.is_object or not excuse.is_about_object):
         own = [_with_excuse(explanation, excuse) for explanation in own]
-        is_unmanaged = problems.meets_unmanaged_record(first.claim, first.record.summary)
-        if excuse.result is not Result.OTHER_RECORD or is_unmanaged or excuse == excuses.IN_CHILD:
+        if not excuse.is_given_here:
             return [Explained(explanation) for explanation in own]
     elif excuses.may_be_answered(first, view, servers):
         # The conflict keeps its step and its advice, since the record would follow no edit.

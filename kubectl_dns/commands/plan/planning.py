@@ -50,7 +50,7 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     provider_records = unmanaged.ProviderRecords(cluster, context)
     planned = unmanaged.judge_changes(entries.mark_record_sets(planned), provider_records)
     planned = dependent_names.judge_new_records(planned, context, provider_records)
-    planned = shared_hosts.judge_shared_hosts(planned, context)
+    planned = shared_hosts.judge_shared_hosts(planned, provider_records)
 
     # The verdicts are final now, so it is known what the Zones will answer.
     answers = FutureAnswers(planned, provider_records)

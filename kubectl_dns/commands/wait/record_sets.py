@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
-from kubectl_dns.objects import claims, origins, problems, zone_facts
+from kubectl_dns.objects import claims, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.outlooks import judge_published
@@ -34,18 +34,12 @@ class RecordSetJudge:
             return Row(key, str(key), None, ABSENT)
         record = claims.describe_record(claim, {})
         row = _read_status(claim, record)
-        if problems.is_idle_probe(claim, record.summary) and poll.goal is not Goal.GONE:
-            return replace(row, state=State.LIVE, message=problems.PRIVATE_NAME, reason="")
-        if origins.is_marker_query(claim) and poll.goal is not Goal.GONE:
-            message = "it only looks for a marker of ExternalDNS, and needs no record"
-            return replace(row, state=State.LIVE, message=message, reason="")
-        may_be_excused = (
-            row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim)
-        )
-        if may_be_excused and poll.goal is not Goal.GONE:
-            row, record = _judge_conflict(poll, row, claim, record)
         if poll.goal is Goal.GONE:
             return row
+        if needless := problems.explain_needless(claim, record.summary):
+            return replace(row, state=State.LIVE, message=needless, reason="")
+        if row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim):
+            row, record = _judge_conflict(poll, row, claim, record)
         if record.summary.state is State.LIVE or problems.has_shared_answer(claim):
             return self._judge_published(poll, row, claim, record)
         return self._ask_dns(poll, row, claim, record)
@@ -127,7 +121,7 @@ def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecor
         message = f"an unmanaged record is in its way, and may give the same answer. {row.message}"
         return replace(row, message=message, is_unknown=True), record
     if _is_refused_host(row, claim):
-        return row, record
+        return replace(row, is_provisional=True), record  # its wildcard may have come with the same apply
 
     beside = view.at_name(record.zone, record.name)
     deleted = [other for _, other in beside if other.deleted and other.owner.namespace == record.owner.namespace]

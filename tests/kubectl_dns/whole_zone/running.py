@@ -67,7 +67,7 @@ class Running(Looking):
         engine = self.prepare_provider(zone)
         api.seed(ZONES, zone)
         core = partial(add_zoneunit, CoreSettings(_cli_parse_args=[], leader_elect=False, zone_grants_owner="core"))
-        Process("core", api, Network(self.clock, Counter()), self.events, core)
+        self.core = Process("core", api, Network(self.clock, Counter()), self.events, core)
         self.engine = Process("engine", api, Network(self.clock, Counter()), self.events, engine)
         self.run()
 
