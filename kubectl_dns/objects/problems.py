@@ -7,10 +7,11 @@ from kubectl_dns.objects import origins, zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api import _problem_warnings
-from libdnsapi.api._waits import UNMANAGED_CAUSES, WaitCause
+from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.conditions import find_condition
+from libdnsapi.api.externaldns._leaving_out import is_unmanaged_conflict
 from libdnsapi.api.externaldns._private_names import is_adopt_only
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.names import RECORDSET_FINALIZER
@@ -40,7 +41,6 @@ QUOTA_REMEDY = (
     "The team can delete RecordSets, or the Zone's owner can raise the quota. "
     "A held deletion makes no room until the owner confirms it."
 )
-_OTHERS_RECORD = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
 _NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY} - {Reason.PASSIVE}
 
 
@@ -83,11 +83,7 @@ def _has_current_warning(claim: RecordSet, reason: WarningReason) -> bool:
 def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     """Return True if a record at the provider keeps out a RecordSet that was made for a source object."""
     is_generated = CONTRIBUTORS_ANNOTATION in claim.metadata.annotations
-    # Such a record has another type or name, so it neither gives the same answer nor has to be taken over in its place.
-    if summary.waits_for in UNMANAGED_CAUSES:
-        return False
-    # The conflict of a member may be one within its own group.
-    return is_generated and summary.reason in _OTHERS_RECORD and not claim.spec.set_identifier
+    return is_generated and is_unmanaged_conflict(summary.reason, summary.waits_for, claim.spec.set_identifier)
 
 
 def explain_needless(claim: RecordSet, summary: Summary) -> str:

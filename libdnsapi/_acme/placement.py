@@ -220,16 +220,17 @@ def _why_missing(record: ChallengeRecord, better: Zone | None) -> str:
 
 def _not_allowed(place: PlacedRecord, *, is_excepted: bool) -> Unsolvable:
     namespace, pattern = place.record.namespace, place.name.replace(".", r"\.")
-    request = "Ask the Zone's owner for this rule in spec.allowedRecordSets"
+    option = f"to add --owner {namespace}={place.name} to kubectl dns init"
+    request = f"Ask the Zone's owner {option}, or for this rule in spec.allowedRecordSets"
     if is_excepted:
         request = (
             "The rule for this namespace has an exception for that name. If the host is yours, ask the Zone's owner "
-            "for this rule in spec.allowedRecordSets"
+            f"{option}, or for this rule in spec.allowedRecordSets"
         )
     elif any(selects_all(rule.namespaces) for rule in place.zone.spec.allowed_record_sets or ()):
         request = (
             "Its rule for all namespaces must not allow that, or every team could get this certificate. Use an issuer "
-            "with HTTP-01. Or ask the Zone's owner for your own subdomain (kubectl dns init --subdomains), or for this "
+            f"with HTTP-01. Or ask the Zone's owner {option}, for your own subdomain (--subdomains), or for this "
             "separate rule in spec.allowedRecordSets"
         )
     return Unsolvable(

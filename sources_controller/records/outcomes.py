@@ -15,6 +15,7 @@ from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 
@@ -125,7 +126,10 @@ def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
 def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: bool) -> SourceFinding:
     """Return the finding for a condition that is not True."""
     is_conflict = condition.reason == Reason.RECORD_SET_CONFLICT
-    note = f"{_shown(record_set)} is not {condition.type}: {condition.message}"
+    message = condition.message
+    if condition.type == ConditionType.PROGRAMMED and (first_step := advise_leaving_out(record_set)):
+        message = f"Its name has a record already. {first_step} {message}"
+    note = f"{_shown(record_set)} is not {condition.type}: {message}"
     if is_conflict and hands_over:
         note = f"{note.removesuffix('.')}. {_HANDOVER}"
     if step := _choose_step(record_set, condition.reason):

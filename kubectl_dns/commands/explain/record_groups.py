@@ -20,6 +20,7 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import excuses
 from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
 from kubectl_dns.shared.diagnosis.view import View
+from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
 
@@ -122,6 +123,7 @@ def _explain_owner(
         sources=authors,
         source_actions=[finding.action for finding in of_sources if finding.action],
         own_action=refusal.action,
+        leaving_out=advise_leaving_out(claim),
         handover=handovers.advise_holder(record, view) if group.waiting_for(record) else None,
         is_asked_for=any(_asks_for(request, record) for request in subject.requests),
     )

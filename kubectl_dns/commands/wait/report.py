@@ -13,6 +13,7 @@ from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
 
@@ -118,7 +119,8 @@ def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:
     if first is None:
         return "Timed out; it may still succeed."
     if code is ExitCode.UNKNOWN:
-        return f"Cannot tell whether DNS gives what is asked for. To ask DNS: {_spell_explain(first)}"
+        next_step = _choose_step(first, f"To ask DNS: {_spell_explain(first)}")
+        return f"Cannot tell whether DNS gives what is asked for. {next_step}"
     if code is ExitCode.TIMEOUT:
         command = _spell_explain(first)
         if goal is Goal.GONE and first.kind != "RecordSet":  # explain would not find a deleted object
@@ -132,8 +134,14 @@ def _advise_refusal(final: Sequence[Row], first: Row) -> str:
     if all(row.reason == Reason.QUOTA_EXCEEDED for row in final):
         return problems.QUOTA_REMEDY
     result = "Somebody must make room first." if all(map(_lacks_room, final)) else "Waiting does not help."
-    next_step = first.next_step or f"To see who can act: {_spell_explain(first)}"
+    next_step = first.next_step or _choose_step(first, f"To see who can act: {_spell_explain(first)}")
     return f"{result} {next_step}"
+
+
+def _choose_step(row: Row, usual_step: str) -> str:
+    """Return the usual step. For a host that has somebody else's record, first say how to leave it out."""
+    first_step = advise_leaving_out(row.record_set) if row.record_set is not None else ""
+    return f"{first_step} {usual_step}" if first_step else usual_step
 
 
 def _spell_explain(row: Row) -> str:

@@ -77,6 +77,8 @@ class Explanation:
     """The advice for faults of these objects."""
     own_action: Action | None = None
     """The advice for the RecordSet's reason, if there is better than the general one."""
+    leaving_out: str = ""
+    """How the author can do without the record. It comes before the Zone's owner replaces somebody else's."""
     handover: Action | None = None
     """The advice for giving the name of this record set to a team that waits for it."""
     excuse: Result | None = None
@@ -123,6 +125,8 @@ class Explanation:
         Faults of the RecordSet itself follow, because they remain after that step is fixed.
         """
         actions = self._list_own_actions()
+        if self.leaving_out and actions and actions[0].who == ZONE_OWNER:
+            actions.insert(0, Action(AUTHOR, self.leaving_out))
         if self.handover is not None and self.handover not in actions:
             actions.append(self.handover)
         return actions

@@ -1,5 +1,7 @@
 """Which name and Zone a Challenge gets, and what a team reads if it gets none."""
 
+import re
+
 import pytest
 import yaml
 
@@ -9,6 +11,7 @@ from libdnsapi._acme.placement import PlacedRecord, Unsolvable, place_record, re
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns.names import is_subdomain
+from tests.kubectl_dns.calls import called
 from tests.libdnsapi._acme.objects import FQDN, NAME, NAME_LABEL, challenge, rule, zone
 from tests.sources_controller.world import Document
 
@@ -130,3 +133,29 @@ def test_the_rule_in_a_refusal_allows_that_name_and_no_other(team: str) -> None:
     asked = yaml.safe_load(placed([zone()], team=team).message.partition("allowedRecordSets: ")[2])
     assert placed([zone(rules=[asked])], team=team).name == "_acme-challenge.team-a"
     assert isinstance(placed([zone(rules=[asked])], team=team, dns_name=f"www.{NAME}"), Unsolvable)
+
+
+def print_rules(*options: str) -> list[Document]:
+    printed = called("init", "example.com", "--provider=route53", "--aws-account-id=123456789012", *options)
+    (found,) = [document for document in yaml.safe_load_all(printed.out) if document["kind"] == "Zone"]
+    return list(found["spec"]["allowedRecordSets"])
+
+
+@pytest.mark.parametrize(
+    ("options", "host"),
+    [
+        (["--owner=team-a=shop"], "shop.example.com"),
+        (["--owner=team-a=@,*"], "example.com"),
+        (["--owner=team-a=shop", "--owner=team-b=**"], "shop.example.com"),
+        (["--owner=team-a=shop", "--all-namespaces"], "shop.example.com"),
+        (["--all-namespaces"], "shop.example.com"),
+    ],
+)
+def test_the_option_in_a_refusal_gives_the_certificate_to_that_team_alone(options: list[str], host: str) -> None:
+    message = placed([zone(rules=print_rules(*options))], dns_name=host).message
+    (added,) = re.findall(r"add (--owner \S+) to kubectl dns init", message)
+
+    zones = [zone(rules=print_rules(*options, *added.split()))]
+
+    assert isinstance(placed(zones, dns_name=host), PlacedRecord)
+    assert isinstance(placed(zones, dns_name=host, team="team-b"), Unsolvable)

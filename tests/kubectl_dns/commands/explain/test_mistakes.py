@@ -109,7 +109,8 @@ MISTAKES = {
         "certificate/www",
         ["Certificate web/www asks for it", "does not allow namespace web the TXT record", GRANT],
         'to allow TXT at "_acme-challenge.www.web" for namespace web in `spec.allowedRecordSets`. That needs a rule '
-        "for this namespace alone, or its own subdomain, as `init --subdomains` gives. An issuer with HTTP-01 needs",
+        "for this namespace alone, as `init --owner web=_acme-challenge.www.web` writes it, or its own subdomain, as "
+        "`init --subdomains` gives. An issuer with HTTP-01 needs",
     ),
     "a deleted record": ("gone.web.shop.test", ["the RecordSet was deleted. The record stays until"], "To keep the"),
 }
