@@ -57,8 +57,16 @@ def _as_applied(manifest: Document, live: Document) -> Document:
     if manifest["apiVersion"].startswith(GATEWAY_API) and spec.get("parentRefs") and _is_unjudged(spec, live):
         # The listeners' own rules still apply, so this only assumes that the Gateway's controller follows them.
         parents = [{"parentRef": parent, "conditions": _ACCEPTED} for parent in items(spec, "parentRefs")]
-        applied["status"] = {"parents": parents}
+        applied["status"] = {"parents": parents + _list_default_parents(spec, live)}
     return applied
+
+
+def _list_default_parents(spec: Document, live: Document) -> list[Document]:
+    """Return the status entries of the default Gateways that have claimed a route, and that it still asks for."""
+    if "useDefaultGateways" not in spec:
+        return []
+    named = {parent.get("name") for parent in items(live, "spec", "parentRefs")}
+    return [entry for entry in items(live, "status", "parents") if named.isdisjoint(items(entry, "parentRef", "name"))]
 
 
 def _is_unjudged(spec: Document, live: Document) -> bool:

@@ -12,7 +12,7 @@ from libdnsapi._sources.pipelines.unselected import unselected
 from libdnsapi._sources.records.coexistence import note_flattening
 from libdnsapi._sources.records.delegated_names import Placed, drop_delegating_parents
 from libdnsapi._sources.records.families import drop_incomplete_families
-from libdnsapi._sources.records.loopback import drop_loopback
+from libdnsapi._sources.records.local_addresses import drop_local_addresses
 from libdnsapi._sources.records.member_limit import limit_members
 from libdnsapi._sources.records.members import merge_members
 from libdnsapi._sources.records.merged import Content
@@ -62,7 +62,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         zone = placement.zone
         relative = relative_name(host.hostname, zone.domain)
         live = standing_in(pipeline.key, zone.key, existing)
-        asked, over_limit = limit_members(drop_loopback(result, zone, requests, live), live)
+        asked, over_limit = limit_members(drop_local_addresses(result, zone, requests, live), live)
         result.findings += over_limit
         merged = merge_members(relative, note_flattening(placement, relative, asked), rejoined(asked), live)
         answering = live + standing_in(pipeline.key, zone.key, deleted_members)

@@ -19,6 +19,8 @@ PROTOCOLS = {
 }
 """Which listener protocols serve which kind of route."""
 ROUTES_WITH_HOSTNAMES = frozenset({GRPC_ROUTE, HTTP_ROUTE, TLS_ROUTE})
+NO_SCOPE = "None"
+"""A route with this scope uses no default Gateway, and a Gateway with it is none."""
 
 
 def _or_empty(value: object) -> object:
@@ -58,6 +60,7 @@ class RouteSpec(WireModel):
 
     parent_refs: Annotated[tuple[ParentRef, ...], BeforeValidator(_or_empty)] = ()
     hostnames: Annotated[tuple[str, ...], BeforeValidator(_or_empty)] = ()
+    use_default_gateways: str = NO_SCOPE
 
 
 class RouteStatus(WireModel):
@@ -109,6 +112,7 @@ class GatewayAddress(WireModel):
 
     type: str = "IPAddress"
     value: str = ""
+    routability: str = "External"
 
 
 class ListenerNamespaces(RouteNamespaces):
@@ -129,6 +133,7 @@ class GatewaySpec(WireModel):
     gateway_class_name: str = ""
     listeners: Annotated[tuple[Listener, ...], BeforeValidator(_or_empty)] = ()
     allowed_listeners: AllowedListeners = Field(default_factory=AllowedListeners)
+    default_scope: str = NO_SCOPE
 
 
 class GatewayStatus(WireModel):
@@ -169,4 +174,4 @@ def trim_route(document: JsonObject) -> None:
     """Drop a route's rules: only names and parents matter."""
     spec = document.get("spec")
     if isinstance(spec, dict):
-        document["spec"] = {key: spec[key] for key in ("parentRefs", "hostnames") if key in spec}
+        document["spec"] = {key: spec[key] for key in ("parentRefs", "hostnames", "useDefaultGateways") if key in spec}

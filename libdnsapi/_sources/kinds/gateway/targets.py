@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from libdnsapi._sources.kinds.gateway.attachment import Attachment
-from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayRoute
+from libdnsapi._sources.kinds.gateway.model import Gateway, GatewayAddress, GatewayRoute
 from libdnsapi._sources.kinds.gateway.parents import RouteParents
 from libdnsapi._sources.objects.claimant import Claimant, Rules
 from libdnsapi._sources.objects.endpoints import MissingValue, ServedBy, SourceHold
@@ -15,6 +15,8 @@ from libdnsapi.api.meta import ObjectKey
 
 REACHED_BY = frozenset({"IPAddress", "Hostname"})
 """The address types that can be published. The others have a meaning only to the Gateway's implementation."""
+_CLUSTER = "Cluster"
+"""The routability of an address that only the cluster's pods are sure to reach, such as a ClusterIP."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,18 +41,26 @@ class Reached:
 def through(gateway: Gateway) -> ServedBy:
     """Return the facts about a Gateway that pipelines select by."""
     labels = tuple(sorted(gateway.metadata.labels.items()))
-    return _shared(gateway.key, gateway.spec.gateway_class_name, labels)
+    is_cluster_only = any(address.routability == _CLUSTER for address in _choose_addresses(gateway))
+    return _shared(gateway.key, gateway.spec.gateway_class_name, labels, is_cluster_only=is_cluster_only)
 
 
 @lru_cache(maxsize=1024)
-def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...]) -> ServedBy:
+def _shared(key: ObjectKey, class_name: str, labels: tuple[tuple[str, str], ...], *, is_cluster_only: bool) -> ServedBy:
     """Return one object for all routes of a Gateway, so that thousands of them take no more memory."""
-    return ServedBy(key, class_name, labels)
+    return ServedBy(key, class_name, labels, is_cluster_only=is_cluster_only)
+
+
+def _choose_addresses(gateway: Gateway) -> list[GatewayAddress]:
+    """Return the addresses to publish. Clients pick any of them, so a cluster's own count only if there is no other."""
+    usable = [address for address in gateway.status.addresses if address.type in REACHED_BY]
+    external = [address for address in usable if address.routability != _CLUSTER]
+    return external or usable
 
 
 def gateway_targets(gateway: Gateway, rules: Rules) -> Targets | SourceHold:
     """Return the addresses of a Gateway. If it has none, the published records stay for the grace time."""
-    found, _ = sort_targets(address.value for address in gateway.status.addresses if address.type in REACHED_BY)
+    found, _ = sort_targets(address.value for address in _choose_addresses(gateway))
     if targets := outside(found, rules.cluster_domain):
         return targets
     hold = SourceHold(

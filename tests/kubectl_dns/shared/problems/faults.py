@@ -99,6 +99,21 @@ COMMON = {
         "set the annotation `target`",
         [ingress(HOST, "127.0.0.1", target=ADDRESS)],
     ),
+    "a Gateway has only an address of the cluster": Fault(
+        "LocalAddress",
+        [changed(GATEWAY, "status.addresses.0.routability", "Cluster"), ROUTE],
+        "report an address that clients reach",
+        [GATEWAY],
+    ),
+    "no default Gateway has accepted a route": Fault(
+        "RouteNotAccepted",
+        [GATEWAY, ROUTE | {"spec": {"hostnames": [HOST], "useDefaultGateways": "All"}, "status": {}}],
+        "ask the Gateway's owner to admit it",
+        [
+            changed(GATEWAY, "spec.defaultScope", "All"),
+            ROUTE | {"spec": {"hostnames": [HOST], "useDefaultGateways": "All"}},
+        ],
+    ),
     "an Ingress is at localhost": Fault(
         "LocalAddress", [ingress(HOST, "localhost")], "report an address that clients reach", [APP]
     ),

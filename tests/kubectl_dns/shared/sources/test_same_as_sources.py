@@ -16,7 +16,7 @@ from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.sources import beside
 from tests.kubectl_dns.shared.sources.beside import TEAM, Beside, manifest, resource_of
 from tests.sources_controller.services import ELB
-from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, INGRESSES, SERVICES, gateway
+from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, INGRESSES, SERVICES, gateway
 
 Records = dict[tuple[str, str, str | None], tuple[int | None, list[str]]]
 SOURCES = (INGRESSES, SERVICES, *beside.CUSTOM)
@@ -206,6 +206,22 @@ async def test_plan_and_wait_agree_with_the_sources(  # noqa: PLR0913, PLR0917 â
     else:
         assert [*read_records().values()] == [*after({}, [as_admin]).values()] == [expected]
         assert waited.status == 0
+
+
+async def test_a_plan_knows_the_default_gateways_of_a_route_once_they_have_answered(
+    start: Callable[..., Beside], tmp_path: Path
+) -> None:
+    cluster = start()
+    await cluster.apply(GATEWAY | {"spec": GATEWAY["spec"] | {"defaultScope": "All"}})
+    spec = {"useDefaultGateways": "All", "hostnames": ["a.example.com"]}
+    route = manifest(HTTP_ROUTES, "web", spec)
+
+    (new,) = read_plan(tmp_path, [route])
+    assert (new["action"], new["verdict"], new["addressKnown"]) == ("create", "accepted", False)
+
+    await cluster.apply(with_status(route, has_address=True))
+    with_mesh = route | {"spec": spec | {"parentRefs": [{"group": "", "kind": "Service", "name": "web"}]}}
+    assert [change["action"] for change in read_plan(tmp_path, [with_mesh])] == ["none"]
 
 
 async def test_a_plan_says_that_an_address_is_not_known_yet(start: Callable[..., Beside], tmp_path: Path) -> None:

@@ -26,6 +26,7 @@ from tests.sources_controller.world import (
 )
 
 HOST, PUBLIC = "a.example.com", "192.0.2.1"
+CLUSTER_IP = "10.96.0.42"
 INTERNAL, EXTERNAL = "internal-a-1.eu-west-1.elb.amazonaws.com", "k8s-b-2.eu-west-1.elb.amazonaws.com"
 KINDS = ["ingress", "service", "gateway-httproute", "istio-virtualservice"]
 
@@ -159,3 +160,39 @@ async def test_of_two_host_names_a_public_zone_gets_the_public_one(kind: str, vi
 
     assert list_values(world) == [INTERNAL]
     await world.stop()
+
+
+@pytest.mark.parametrize(
+    ("visibility", "scopes", "published", "reasons"),
+    [
+        ("public", {PUBLIC: "External", CLUSTER_IP: "Cluster"}, [PUBLIC], set()),
+        ("private", {PUBLIC: "External", CLUSTER_IP: "Cluster"}, [PUBLIC], set()),
+        ("public", {PUBLIC: "example.net/VPC", "fd00::42": "Cluster"}, [PUBLIC], set()),
+        ("public", {CLUSTER_IP: "Cluster", "fd00::42": "Cluster"}, [], {"LocalAddress"}),
+        ("public", {"gw.example.net": "Cluster"}, [], {"LocalAddress"}),
+        ("private", {CLUSTER_IP: "Cluster"}, [CLUSTER_IP], set()),
+    ],
+)
+async def test_an_address_of_the_cluster_is_the_last_resort_of_a_private_zone(
+    visibility: str, scopes: dict[str, str], published: list[str], reasons: set[str]
+) -> None:
+    world = make_world("gateway-httproute", visibility)
+    addresses = [{"value": value, "routability": scope} for value, scope in scopes.items()]
+    world.put(GATEWAYS, gateway() | {"status": {"addresses": addresses}})
+    world.put(HTTP_ROUTES, http_route(hosts=(HOST,)))
+    await world.start()
+    await world.stop()
+
+    assert (list_values(world), list_reasons(world)) == (published, reasons)
+    assert ("has `routability: Cluster`" in world.notes()) is bool(reasons)
+
+
+async def test_a_gateway_with_only_an_address_of_the_cluster_can_name_a_target() -> None:
+    world = make_world("gateway-httproute")
+    status = {"addresses": [{"value": CLUSTER_IP, "routability": "Cluster"}]}
+    world.put(GATEWAYS, gateway(annotations={f"{PREFIX}target": PUBLIC}) | {"status": status})
+    world.put(HTTP_ROUTES, http_route(hosts=(HOST,)))
+    await world.start()
+    await world.stop()
+
+    assert (list_values(world), list_reasons(world)) == ([PUBLIC], set())

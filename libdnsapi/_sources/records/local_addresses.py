@@ -1,6 +1,7 @@
-"""Keeps the loopback address in an object's status out of public Zones. Pure.
+"""Keeps the addresses in a status that no outside client reaches out of public Zones. Pure.
 
 Local clusters and misconfigured ingress controllers report 127.0.0.1, which sends each client to its own machine.
+A Gateway may have only addresses with `routability: Cluster`. Pods resolve private Zones, so these may have them.
 A target that a person wrote is published, and so is an address that the name's RecordSet has already.
 """
 
@@ -18,18 +19,18 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._differences import Difference
 
 
-def drop_loopback(
+def drop_local_addresses(
     result: Desired, zone: TargetZone, requests: list[SourceEndpoint], live: Sequence[RecordSet]
 ) -> list[SourceEndpoint]:
-    """Return the requests of one name without new loopback addresses. Note in `result` who has no other target."""
-    if zone.visibility is Visibility.PRIVATE or not any(map(_list_reported_loopback, requests)):
+    """Return the requests of one name without new local addresses. Note in `result` who has no other target."""
+    if zone.visibility is Visibility.PRIVATE or not any(map(_list_reported_local, requests)):
         return requests
     published = set[str]().union(*map(targets_of, live))
 
     usable = []
     emptied = []
     for request in requests:
-        refused = set(_list_reported_loopback(request)) - published
+        refused = set(_list_reported_local(request)) - published
         values = tuple(value for value in request.values if value not in refused)
         if values:
             usable.append(replace(request, values=values))
@@ -42,10 +43,24 @@ def drop_loopback(
     return usable
 
 
-def _list_reported_loopback(request: SourceEndpoint) -> list[str]:
-    if request.written is not False or request.type not in ALIAS_TYPES:
+def _list_reported_local(request: SourceEndpoint) -> list[str]:
+    if request.written is not False:
+        return []
+    if _is_cluster_only(request):
+        return list(request.values)
+    if request.type not in ALIAS_TYPES:
         return []
     return [value for value in request.values if is_loopback(value)]
+
+
+def _is_cluster_only(request: SourceEndpoint) -> bool:
+    return request.through is not None and request.through.is_cluster_only
+
+
+def _describe_address(request: SourceEndpoint) -> str:
+    if _is_cluster_only(request):
+        return f"the Gateway's address {request.values[0]} has `routability: Cluster`, so it"
+    return f"the loopback address {request.values[0]}"
 
 
 def _refuse(result: Desired, zone: TargetZone, requests: Iterable[SourceEndpoint]) -> None:
@@ -55,9 +70,7 @@ def _refuse(result: Desired, zone: TargetZone, requests: Iterable[SourceEndpoint
         if request.source in told:
             continue
         told.add(request.source)
-        note = (
-            f"{request.name}: the loopback address {request.values[0]} is not published in the public Zone {zone.key}"
-        )
+        note = f"{request.name}: {_describe_address(request)} is not published in the public Zone {zone.key}"
         finding = SourceFinding(LOCAL_ADDRESS, note, difference=Difference.UNUSABLE_TARGETS)
         result.findings.append((request.source, finding))
         result.unreplaced_in_zone |= {(request.source, type_, zone.key) for type_ in TARGET_TYPES}
