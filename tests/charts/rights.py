@@ -84,7 +84,7 @@ EXPECTED: dict[str, set[Right]] = {
     "sources": {
         *SOURCES,
         *((GATEWAY, kind, FOLLOW) for kind in ("gateways", "listenersets")),
-        *((GATEWAY, f"{protocol}routes", FOLLOW) for protocol in ("http", "grpc", "tls")),
+        *((GATEWAY, f"{protocol}routes", FOLLOW) for protocol in ("http", "grpc", "tls", "tcp", "udp")),
         *(("", kind, FOLLOW) for kind in ("services", "nodes", "pods")),
         ("discovery.k8s.io", "endpointslices", FOLLOW),
         ("networking.k8s.io", "ingresses", FOLLOW),
