@@ -12,7 +12,20 @@ from e2e.followers.internet import lookup
 from e2e.judge.manifests import API_VERSIONS, PLATFORM, apply_asker, apply_gateway, write_manifest
 from e2e.judge.providers import Account
 from e2e.judge.scenes import Features
-from e2e.judge.world import ADDRESSES, CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, NETWORK, TEAM, Asker, Kind, Round, World
+from e2e.judge.world import (
+    ADDRESSES,
+    CHILD,
+    DOMAIN,
+    MISSING_HOST,
+    NEIGHBOUR,
+    NEIGHBOURS_LABEL,
+    NETWORK,
+    TEAM,
+    Asker,
+    Kind,
+    Round,
+    World,
+)
 from e2e.kube import Document, Kube, load_documents
 from e2e.plugin import called
 from e2e.polling import eventually
@@ -77,7 +90,8 @@ def admit_teams(kube: Kube, features: Features) -> None:
 
 def apply_init(kube: Kube, account: Account, features: Features) -> Document:
     """Apply what `init` prints, also for a child, and return the Zone when it is ready."""
-    teams = ["--all-namespaces"] if features.is_grown else [f"--owner={TEAM}=@,*.apps", f"--owner={NEIGHBOUR}=*.apps"]
+    owners = [f"--owner={TEAM}=@,*.apps", f"--owner={NEIGHBOUR}=*.apps,*.{NEIGHBOURS_LABEL}"]
+    teams = ["--all-namespaces"] if features.is_grown else owners
     zone = _apply_zone(kube, DOMAIN, [*account.init_options, *teams])
     if account.child_options:
         _apply_zone(kube, CHILD, [*account.child_options, *teams])

@@ -23,6 +23,9 @@ def write_manifest(asker: Asker, provider: Document) -> Document:
         annotations["target"] = asker.target
     if asker.kind is Kind.SERVICE:
         annotations["hostname"] = ",".join(asker.hosts)
+    if asker.left_out_hosts:
+        picker = "ingress-hostname-source" if asker.kind is Kind.INGRESS else "gateway-hostname-source"
+        annotations |= {picker: "annotation-only", "hostname": ",".join(asker.wanted_hosts)}
     if asker.wants_alias:
         annotations["alias"] = "true"
     if asker.is_opted_out:

@@ -37,6 +37,8 @@ class Scene:
     domain: str = DOMAIN
     askers: list[Asker] = field(default_factory=list)
     has_existing_records: bool = False
+    is_told_all: bool = False
+    """True if the tenant must hear the exact truth, although another namespace has a part."""
 
     def host(self, label: str = "www") -> str:
         """Return a name that both teams may use, and that no other scene has."""
@@ -97,6 +99,8 @@ class Scene:
 
     def has_hidden_parts(self) -> bool:
         """Return True if the tenant's own namespace does not show all that decides about the answers."""
+        if self.is_told_all:
+            return False
         for asker in self.askers:
             depends_on_other_records = not asker.target or asker.target.endswith(DOMAIN)
             is_unread = asker.kind is Kind.ENDPOINT and not self.features.reads_endpoints

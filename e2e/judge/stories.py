@@ -7,7 +7,7 @@ from functools import partial
 from itertools import count, cycle
 
 from e2e.judge.scenes import Features, Scene
-from e2e.judge.world import CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, Kind, Round, World
+from e2e.judge.world import CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, NEIGHBOURS_LABEL, Kind, Round, World
 
 
 def change_address(scene: Scene, kind: Kind) -> None:
@@ -137,6 +137,27 @@ def rely_on_wildcard(scene: Scene) -> None:
     scene.add(scene.host("api"), special, must_be_met=True)
 
 
+def stay_below_foreign_wildcard(scene: Scene) -> None:
+    """The neighbour's wildcard leads to the team's address, for a host that the team may not use. Then it moves."""
+    old, new = scene.pick_targets()
+    parent = f"{scene.label}.{NEIGHBOURS_LABEL}.{DOMAIN}"
+    wildcard = scene.add(f"*.{parent}", old, namespace=NEIGHBOUR, when=Round.EARLIER, must_be_met=True)
+    scene.add(f"www.{parent}", old, Kind.INGRESS, when=Round.EARLIER)
+    scene.edit(wildcard, target=new)
+    scene.is_told_all = not scene.features.is_grown
+
+
+def serve_behind_cdn(scene: Scene) -> None:
+    """A hand-made CNAME leads one host of an object to a CDN. Then the team leaves that host out."""
+    cdn = scene.chance.choice(scene.features.balancer_hosts)
+    scene.add_existing(scene.host(), cdn)
+    # No controller reads this object. It makes the resolver check that the host still leads to the CDN.
+    scene.add(scene.host(), cdn, Kind.INGRESS, is_opted_out=True, must_be_met=True)
+    kind = scene.chance.choice([Kind.INGRESS, Kind.ROUTE])
+    site = scene.add(scene.host("origin"), scene.pick_address(), kind, hosts=(scene.host("origin"), scene.host()))
+    scene.edit(site, left_out_hosts=(scene.host(),), must_be_met=True)
+
+
 def wait_for_address(scene: Scene) -> None:
     """A load balancer gets its address late."""
     site = scene.add(scene.host(), "", scene.chance.choice([Kind.INGRESS, Kind.SERVICE]))
@@ -219,6 +240,8 @@ STORIES: tuple[Callable[[Scene], None], ...] = (
     opt_out,
     meet_equal_cname,
     add_text_beside_cname,
+    stay_below_foreign_wildcard,
+    serve_behind_cdn,
 )
 WHEN_GROWN: tuple[tuple[Callable[[Scene], None], str], ...] = (
     (replace_previews, DOMAIN),

@@ -9,6 +9,8 @@ CHILD = f"inner.{DOMAIN}"
 TEAM = "shop"
 """The namespace of the tenant."""
 NEIGHBOUR = "blog"
+NEIGHBOURS_LABEL = "platform"
+"""Unless all namespaces may publish, only the neighbour may use the names below it."""
 NETWORK = "network"
 """The namespace of the shared Gateways, which the tenant may not read."""
 ADDRESSES = tuple(f"198.18.0.{number}" for number in range(1, 5))
@@ -48,6 +50,8 @@ class Asker:
     type: str = "A"
     """A, TXT or MX. A host name as the target still asks for an address."""
     certificate_hosts: tuple[str, ...] = ()
+    left_out_hosts: tuple[str, ...] = ()
+    """The hosts of an Ingress or a route that its annotations do not publish."""
     has_target_annotation: bool = False
     """Otherwise the status of an Ingress or a Service has the target."""
     wants_alias: bool = False
@@ -63,7 +67,7 @@ class Asker:
     def wanted_hosts(self) -> list[str]:
         """The names that clients will use. A wildcard certificate says nothing about those."""
         named = [host for host in self.certificate_hosts if not host.startswith("*")]
-        return sorted({*self.hosts, *named})
+        return sorted({*self.hosts, *named} - {*self.left_out_hosts})
 
     @property
     def has_host_target(self) -> bool:
