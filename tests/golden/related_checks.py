@@ -14,7 +14,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from tests.golden.installation import Installation, installation
-from tests.golden.scenes import RELATED, WAITING
+from tests.golden.scenes import RELATED, WAITING, remove_new_target_fields
 
 TakeOver = Callable[..., Awaitable[Installation]]
 PARENT, LEADER = "route53-parent", "route53"
@@ -27,16 +27,20 @@ async def take_over(sites: tuple[str, ...], tmp_path: Path) -> AsyncIterator[Tak
         yield lambda name, *fewer: stack.enter_async_context(installation(name, tmp_path, fewer or sites))
 
 
-def _remove_reports_about_following(target: dict[str, object], status: dict[str, Any]) -> None:
-    """A follower's ledger gets `follows`, and with it a new generation."""
+def _remove_new_fields_of_ledger(unit: dict[str, Any], stored_generation: int) -> None:
+    """A ledger gets new fields in its spec, and with them a new generation."""
+    status = unit["status"]
+    remove_new_target_fields(unit["spec"])
+    status["zone"].pop("unmanagedFilter", None)
     has_controller = status["zone"].pop("answers", None) is not None
-    if target.pop("follows", None) and has_controller:
+    if unit["spec"]["zone"].pop("follows", None) and has_controller:
         del status["zone"]["unmanaged"]
-        for observed in (status, *status["conditions"]):
-            observed["observedGeneration"] -= 1
+    for observed in (status, *status["conditions"]):
+        if observed["observedGeneration"] == unit["metadata"]["generation"]:
+            observed["observedGeneration"] = stored_generation
 
 
-def without_new_fields(world: Installation) -> list[object]:
+def without_new_fields(world: Installation, generations: dict[str, int]) -> list[object]:
     """Return the objects that get a field which the release did not have, without that field."""
     found = []
     for resource in (ZONES, ZONE_UNITS, ZONE_GRANTS):
@@ -44,7 +48,8 @@ def without_new_fields(world: Installation) -> list[object]:
             spec, status = document["spec"], document.get("status", {})
             status.get("zone", status).pop("unmanagedRecordSets", None)
             if resource is ZONE_UNITS:
-                _remove_reports_about_following(spec["zone"], status)
+                metadata = document["metadata"]
+                _remove_new_fields_of_ledger(document, generations.setdefault(metadata["uid"], metadata["generation"]))
             for child in status.get("zone", status).get("childZones", ()):
                 child.update(basis=None, ttl=None)
             found.append((spec | {"nameServers": None} if resource is ZONE_GRANTS else spec, status))
@@ -56,11 +61,12 @@ async def test_nothing_is_sent_and_only_new_fields_are_written_also_by_the_next_
     take_over: TakeOver, name: str
 ) -> None:
     world = await take_over(name)
-    stored = without_new_fields(world)
+    generations: dict[str, int] = {}
+    stored = without_new_fields(world, generations)
 
     await world.work(rounds=8)
-    assert without_new_fields(world) == stored
-    written = {"zones/status", "zoneunits/status", "zonegrants"} | ({"zoneunits"} if name == FOLLOWING else set())
+    assert without_new_fields(world, generations) == stored
+    written = {"zones/status", "zoneunits/status", "zonegrants", "zoneunits"}
     assert {plural for _, plural in world.api.writes()} == written
     world.api.requests.clear()
     await world.work_after(timedelta(minutes=20), rounds=3)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 from e2e.claims import title
 from e2e.repetitions import repeated
@@ -202,3 +203,9 @@ SCENES = {
     **{name: partial(scene, name) for name in ("settled", "in-flight", "put-off")},
     **{f"{one}/{moment}": partial(provider_scene, one, moment) for one in RECORDED for moment in RECORDED[one]},
 }
+
+
+def remove_new_target_fields(unit_spec: dict[str, Any]) -> bool:
+    """Remove the fields that core adds to each stored ZoneUnit that needs them. Return True if there were any."""
+    removed = [unit_spec["zone"].pop(name, None) for name in ("namePatterns", "wantsUnmanagedFilter")]
+    return any(removed)

@@ -6,6 +6,7 @@ import pytest
 
 from core_controller.zoneunit.snapshot import LedgerLimits
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.testing.faults import WRITES
 from tests.core_controller.zoneunit.world import World
@@ -22,6 +23,7 @@ from tests.golden.scenes import (
     Scene,
     pipeline_scene,
     provider_scene,
+    remove_new_target_fields,
     repeated_scenes,
 )
 
@@ -44,7 +46,23 @@ async def taken_over(recorded: Scene) -> World:
     world.provided = False
     world.put(*recorded.objects)
     await world.settle()
+    _check_ledgers_only_got_new_fields(world, recorded)
     return world
+
+
+def _check_ledgers_only_got_new_fields(world: World, recorded: Scene) -> None:
+    """A ZoneUnit is written once at most. The tests then look at all other writes."""
+    stored = {ObjectKey.parse(_title(body)): body["spec"] for kind, body in recorded.objects if kind is ZONE_UNITS}
+    writes = [one for one in world.api.requests if one.verb == "replace" and one.resource is ZONE_UNITS]
+    for write in writes:
+        spec = world.api.read(ZONE_UNITS, write.key)["spec"]
+        assert remove_new_target_fields(spec)
+        assert spec == stored.pop(write.key)
+        world.api.requests.remove(write)
+
+
+def _title(document: JsonObject) -> str:
+    return f"{document['metadata']['namespace']}/{document['metadata']['name']}"
 
 
 def said(claims: list[RecordSet]) -> dict[ObjectKey, list[tuple[str, str, str]]]:

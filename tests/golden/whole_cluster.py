@@ -9,10 +9,11 @@ from pathlib import Path
 from e2e.claims import verdict
 from e2e.stack.layout import SYSTEM_NAMESPACE
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from tests.golden.installation import Installation, installation
-from tests.golden.scenes import LEDGER_KINDS
+from tests.golden.scenes import LEDGER_KINDS, remove_new_target_fields
 from tests.sources_controller.world import DNS_ENDPOINTS
 from tests.sources_controller.world import World as Sources
 
@@ -34,13 +35,15 @@ class Cluster:
         await self.sources.settle()
 
     def read_specs(self, *kinds: ResourceType) -> dict[tuple[str, ObjectKey], JsonObject]:
-        """Return the spec of each object that is not being deleted."""
+        """Return the spec of each object that is not being deleted, without the fields that a ZoneUnit gets."""
         specs = {}
         for kind in kinds:
             for key in self.world.api.keys(kind):
                 stored = self.world.api.read(kind, key)
                 if "deletionTimestamp" not in stored["metadata"]:
                     specs[kind.kind, key] = stored["spec"]
+                if kind is ZONE_UNITS:
+                    remove_new_target_fields(stored["spec"])
         return specs
 
     def read_verdicts(self) -> dict[ObjectKey, tuple[str, str]]:
