@@ -37,11 +37,14 @@ class SourceEvents:
         *,
         reminders: Reminders,
         names: Callable[[SourceKey], Iterable[str]] = lambda _: (),
+        may_warn: Callable[[SourceKey], bool],
     ) -> None:
         """Start with no reported findings.
 
-        `evaluation_of` returns the last evaluation of an object, and `names` its host names.
+        `evaluation_of` returns the last evaluation of an object, and `names` its host names. An object gets no Warning
+        while `may_warn` returns False. Its findings are kept, so that `reminders` can report them later.
         """
+        self.may_warn = may_warn
         self._reminders = reminders
         self._names = names
         self._evaluation_of = evaluation_of
@@ -163,7 +166,9 @@ class SourceEvents:
             return
 
         def is_admitted() -> bool:
-            return stands() and (not finding.warning or self._reminders.admit(source, finding))
+            if not finding.warning:
+                return stands()
+            return self.may_warn(source) and stands() and self._reminders.admit(source, finding)
 
         def build() -> Event:
             return replace(self._build_event(source, regarding, finding, action, hosts), applies=applies)

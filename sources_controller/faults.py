@@ -60,6 +60,8 @@ class Faults:
 
     def find(self, source: SourceKey) -> Iterator[Fault]:
         """Yield the faults of an object."""
+        if not self._events.may_warn(source):
+            return
         yield from self._find_in_record_sets(source)
 
         reasons = set()

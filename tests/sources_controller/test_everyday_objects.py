@@ -176,6 +176,7 @@ async def test_a_gateway_is_told_that_its_hostname_publishes_nothing(
 async def test_a_gateways_hostname_is_requested_until_the_last_namespace_gives_it_up(
     world: World, deleted: list[str], *, is_reported: bool
 ) -> None:
+    add_pipeline(world)
     for namespace in ("apps", "default"):
         world.put(HTTP_ROUTES, http_route(namespace=namespace, hosts=("edge.example.com",)))
     world.put(GATEWAYS, gateway())

@@ -78,7 +78,11 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
     evaluations.expect(WEB)
     recorder = EventRecorder(FakeKubernetes(clock), Reporter("dns.appthrust.io/test", "test"), clock)
     events = SourceEvents(
-        recorder, lambda _: None, SourcesMetrics(metrics.registry), reminders=Reminders(clock, lambda: False)
+        recorder,
+        lambda _: None,
+        SourcesMetrics(metrics.registry),
+        reminders=Reminders(clock, lambda: False),
+        may_warn=lambda _: True,
     )
     reconciler = SourceReconciler(
         evaluated=lambda _: None,

@@ -215,7 +215,9 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     if may_be_mistyped and (meant := table.find_meant_name(source.namespace, endpoint.name)):
         step = f"Do you mean {meant}?"
         return Routing(findings=(SourceFinding(UNROUTED, f"{note}. {step}", step=step),))
-    if is_expected or options.asked:
+    # Without any pipeline, an annotation asks another tool for the name, such as ExternalDNS.
+    asks_us = options.asked and bool(table.pipelines)
+    if is_expected or asks_us:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=is_expected),))
     if not table.has_zone_for(endpoint.name) or endpoint.is_new_tls_wildcard:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=True),))
