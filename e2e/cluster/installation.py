@@ -56,9 +56,9 @@ def publish_ingress(layout: Layout, kube: Kube, domain: str, address: str) -> st
     """Follow the README from `kubectl dns init` on, in an existing zone of this domain. Return what dig prints."""
     zone_id = hosted_zone(os.environ["ROUTE53_EMULATOR_URL"], domain)
     lines = [line.replace("example.com", domain).replace("Z0123456789ABCDEFGHIJ", zone_id) for line in README]
-    init, namespace, ingress, wait, dig = lines[-5:]
+    init, namespace, service, ingress, wait, dig = lines[-6:]
 
-    for line in (init, namespace, ingress):
+    for line in (init, namespace, service, ingress):
         type_line(layout, line)
     Implementer(kube, (address,)).implement(kube.get("networking.k8s.io/v1", "Ingress", "team-a", "app"))
     type_line(layout, wait)

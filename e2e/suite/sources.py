@@ -31,7 +31,7 @@ class Implementer:
             case "Gateway" if document["apiVersion"] == GATEWAY:
                 asked = [one["value"] for one in document["spec"].get("addresses", ())]
                 self.put_status(document, {"addresses": [_address(one) for one in asked or self.addresses]})
-            case "HTTPRoute":
+            case "HTTPRoute" | "GRPCRoute" | "TLSRoute" | "TCPRoute" | "UDPRoute":
                 self.put_status(document, {"parents": [self._accepted(ref) for ref in _parents(document)]})
             case "Service" if document["spec"].get("type") == "LoadBalancer":
                 self.put_status(document, balanced(*self.addresses))

@@ -8,7 +8,7 @@ _INSTALL = Path(__file__).parents[2] / "docs" / "how-to" / "install.md"
 _BUILD = commands(_INSTALL, "Before you begin")
 (FIRST_PLAN,) = [command for command in commands(_INSTALL) if "kubectl dns plan" in command]
 """The preview before the first apply. test_documented_commands.py types it."""
-FIRST_INGRESS = [command for command in commands(_INSTALL)[len(_BUILD) :] if command != FIRST_PLAN][:7]
+FIRST_INGRESS = [command for command in commands(_INSTALL)[len(_BUILD) :] if command != FIRST_PLAN][:8]
 """From an empty cluster to an Ingress that answers. test_documented_commands.py types these commands, and the next."""
 WITHOUT_HELM = commands(_INSTALL, "Without Helm")
 REFUSED_NAME = "kubectl dns create blog.example.com A 192.0.2.30 -n team-a"

@@ -8,6 +8,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -17,11 +18,13 @@ from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import Kube
 from e2e.nameservers.programs import find_dig
 from e2e.pages import commands, inline, manifests
+from e2e.polling import eventually
 from e2e.repetitions import repeated
 from e2e.stack import Stack, sources
 from e2e.stack.bringup import run_services
 from e2e.suite.sources import Implementer, hosted_zone
 from e2e.toolchain.helm import find_helm, find_oldest_helm
+from tests.apiserver import everyday_objects
 from tests.apiserver.documented import FIRST_PLAN, REFUSED_NAME, WITHOUT_HELM, runs_on_an_api_server
 from tests.package.installed import install
 from tools.release import dist
@@ -153,10 +156,10 @@ def replace_pods(plane: ControlPlane, desk: Path) -> Iterator[Stack]:
 def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that_answers(
     plane: ControlPlane, desk: Path
 ) -> None:
-    """The README's RecordSet must also fit the Zone that these commands create."""
+    """The Zone must also fit the README's RecordSet. With one more team, all everyday objects need no other option."""
     (wheel,) = desk.glob("*.whl")
     install(desk / "plugin", f"{wheel}[cli]")
-    crds, chart, init, namespace, ingress, wait, dig = commands(README, "Install it")
+    crds, chart, init, namespace, service, ingress, wait, dig = commands(README, "Install it")
     (desk / "www.yaml").write_text(yaml.safe_dump_all(manifests(README)))
 
     typed(crds, plane, desk)
@@ -166,7 +169,8 @@ def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that
         planned = typed(FIRST_PLAN.replace("Z0123456789ABCDEFGHIJ", zone_id), plane, desk).splitlines()
         assert "ClusterDNSProvider dns-platform.example.com is new." in planned
         assert set(planned) <= set((ROOT / "docs/how-to/install.md").read_text().splitlines())
-        for line in (init.replace("Z0123456789ABCDEFGHIJ", zone_id), namespace, ingress):
+        init = init.replace("Z0123456789ABCDEFGHIJ", zone_id)
+        for line in (init, namespace, service, ingress):
             typed(line, plane, desk)
         Implementer(kube, ("192.0.2.80",)).implement(kube.get("networking.k8s.io/v1", "Ingress", "team-a", "app"))
         assert typed(wait, plane, desk) == "Ingress team-a/app app.example.com A: Live\n"
@@ -183,6 +187,12 @@ def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that
         typed("kubectl apply -f www.yaml", plane, desk)
         typed("kubectl wait --for=condition=Programmed rset/www -n team-a", plane, desk)
         assert typed(local_dig.replace("app.", "www."), plane, desk) == "192.0.2.10\n"
+
+        typed(init.replace("--owner", f"--owner {everyday_objects.TEAM} --owner"), plane, desk)
+        with everyday_objects.deployed(kube):
+            expected = everyday_objects.RECORDS
+            published = partial(everyday_objects.list_records, stack.emulator, zone_id)
+            eventually(published, lambda found: found == expected, within=60, what="a record for each object")
 
 
 @pytest.mark.parametrize("page", repeated(PAGES, first=["docs/how-to/upgrade.md"]))

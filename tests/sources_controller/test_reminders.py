@@ -12,7 +12,6 @@ from libdnsapi.api._problem_warnings import MISLEADING
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.events import EVENTS
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
@@ -202,7 +201,8 @@ def test_a_wait_becomes_a_warning_if_it_lasts_and_needs_a_person(
 def test_a_name_without_a_pipeline_is_a_fault_unless_a_record_set_answers(
     cluster: Cluster, written: str, reasons: set[str]
 ) -> None:
-    cluster.time.loop.run_until_complete(cluster.api.delete(CLUSTER_DNS_PROVIDERS, ObjectKey("", "main")))
+    of_another_zone = {"type": "dns-api", "zones": {"refs": [{"namespace": "dns", "name": "example-org"}]}}
+    cluster.put(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "main"}, "spec": of_another_zone})
     provider = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
     spec = {"zoneRef": {"name": "example-com"}, "provider": provider, "name": written, "type": "A"}
     metadata = {"name": "own", "namespace": "dns"}

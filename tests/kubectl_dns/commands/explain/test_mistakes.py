@@ -14,7 +14,7 @@ MISTAKES = {
     "an Ingress without an address": (
         "site.web.shop.test",
         ["Ingress web/site asks for it", "IngressWithoutAddress"],
-        "author. Wait if the Ingress is new. Otherwise check `spec.ingressClassName`",
+        "author. Wait if the Ingress is new. Otherwise check its Services",
     ),
     "a host outside the pattern, before the Ingress has an address": (
         "store.shop.test",
