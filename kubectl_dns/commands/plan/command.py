@@ -61,7 +61,9 @@ def command(  # noqa: PLR0913 — one argument an option
     Each change is sent to the API server as a dry run, so you need the RBAC permission to make it. All changes are then
     judged together: a deletion frees its name, and a Zone's new rules apply. An Ingress, route, Service or DNSEndpoint
     gets a line for each record set that dnsapi would publish for it. A new, changed or deleted pipeline adds a line
-    for each record set of the cluster's objects that it concerns. These lines never change the exit status.
+    for each record set of the cluster's objects that it concerns. Changed rules of a Zone, or changed labels of a
+    Namespace, add a line for each record that gets published, freezes or follows edits again. These lines never change
+    the exit status.
 
     A line begins with + for a new record, ~ for a change, - for a deletion, or = for the adoption of an existing
     record. With !, the change would be refused; for an invalid value, the line names the file, the field and the
@@ -80,7 +82,8 @@ def command(  # noqa: PLR0913 — one argument an option
     before = manifests.read(old, namespace, recursive=recursive)
     has_sources = new.endpoints or before.endpoints or manifests.source_keys(new) or manifests.source_keys(before)
     has_pipelines = pipelines.list_pipelines(new) or pipelines.list_pipelines(before)
-    if not any((new.objects, new.unnamed, before.objects, has_sources, has_pipelines, offline and new.unplanned)):
+    has_own_kinds = new.objects or new.unnamed or before.objects or (offline and new.unplanned)
+    if not (has_own_kinds or has_sources or has_pipelines or new.labels):
         raise CommandError(
             f"there are no Zones, ZoneClasses, RecordSets and source objects in these files: {', '.join(files)}"
         )
@@ -99,9 +102,7 @@ def _print(plan: planning.Plan, shape: str, name: str, limit: int) -> None:
         listed = [texts.as_json(change, plan.domains) for change in plan.changes]
         output.document("Plan", {"summary": texts.totals(plan.changes), "changes": listed, "notes": plan.notes})
     elif shape == "markdown":
-        comment = markdown.comment(
-            plan.changes, plan.domains, plan.notes, name, limit, changes_pipeline=plan.changes_pipeline
-        )
+        comment = markdown.comment(plan.changes, plan.domains, plan.notes, name, limit, notes_matter=plan.notes_matter)
         click.echo(comment, nl=False)
     else:
         for line in texts.lines(plan.changes, plan.domains):

@@ -79,7 +79,11 @@ def _repeat_waits(waiting: Sequence[PlannedChange], today: ZoneToday) -> dict[Ma
         name = change.place.name if change.place else ""
         is_near_edit = name in above_edited or not edited.isdisjoint((name, *ancestors(name)))
         if is_near_edit or today.is_zone_edited:
-            judged[change.key] = change.warned(f"Today it is not published: {_read_wait(change)}")
+            # Changed rules have made it a new record, but nothing shows that it gets one.
+            action = PlannedAction.NONE if change.action is PlannedAction.CREATE else change.action
+            judged[change.key] = replace(change, action=action).warned(
+                f"Today it is not published: {_read_wait(change)}"
+            )
         else:
             judged[change.key] = change.refused(_read_wait(change))
     return judged

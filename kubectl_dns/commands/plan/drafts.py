@@ -12,6 +12,11 @@ _IF_READ = "If a pipeline reads this object, it gets no record:"
 _TLS_ONLY = "This wildcard gets no record. Only spec.tls has it, so the hosts of the rules work without it."
 
 
+def select_shown_fields(spec: Document) -> Document:
+    """Return a RecordSet's spec without what the pipeline adds to all of them."""
+    return {field: value for field, value in spec.items() if field not in {"provider", "adoption"}}
+
+
 @dataclass(frozen=True, slots=True)
 class Draft:
     """A source object's change, and the RecordSet whose verdict it shares. Without `manifest`, that one is deleted."""
@@ -39,6 +44,8 @@ class Draft:
         return change
 
     def _copy_verdict(self, judged: PlannedChange) -> PlannedChange:
+        if self.change.is_indirect and judged.is_unpublished:  # only a RecordSet without a record goes
+            return replace(self.change, action=PlannedAction.NONE, stored=judged.stored)
         change = replace(
             self.change,
             verdict=judged.verdict,
@@ -47,12 +54,20 @@ class Draft:
             is_passive=judged.is_passive,
             adoption=judged.adoption,
             lacks_name=judged.lacks_name,
+            rule_effect=judged.rule_effect,
+            stored=judged.stored,
         )
+        # After a change of rules, a stored RecordSet can get its first record, or an edit that was refused.
+        if judged.stored is not None and judged.action is PlannedAction.CREATE:
+            change = replace(change, action=PlannedAction.CREATE, before=None)
+        elif judged.rule_effect and judged.before:
+            change = replace(change, action=judged.action, before=select_shown_fields(judged.before))
         if judged.is_answered:
             change = replace(change, action=PlannedAction.NONE, is_answered=True)
 
         notes = [f"{change.entry}: {note}" if change.entry else note for note in judged.notes]
         is_deleted = self.manifest is None
-        if is_deleted and judged.notes and not judged.is_passive:
+        is_replaced_outside = change.is_indirect and judged.is_replaced
+        if is_deleted and judged.notes and not (judged.is_passive or is_replaced_outside):
             notes.append(_COMES_BACK.format("pipeline" if change.is_indirect else change.key.kind))
         return change.with_notes(*notes)

@@ -7,8 +7,8 @@ links after they have resolved them.
 import re
 from collections.abc import Iterator, Sequence
 
-from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange
-from kubectl_dns.shared.plans.texts import Domains, described, fold_refusals, select_reportable, summary
+from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange, RuleEffect
+from kubectl_dns.shared.plans.texts import Domains, described, find_mere_effect, fold_refusals, select_reportable, summary
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.printable import printable
 
@@ -16,6 +16,7 @@ FOLDED = 20
 """Lists with more lines than this are folded."""
 CUT = "\n\n... The rest is cut off here: see the log.\n"
 _TITLES = {"delete": "Deleted", "change": "Changed", "create": "Created", ADOPT: "Adopted", "none": "Unchanged"}
+_EFFECT_TITLES = {RuleEffect.FREEZES: "Frozen", RuleEffect.RESUMES: "Following edits again"}
 _END = "\n\n</details>"
 _MANY_BACKTICKS = re.compile("`{16,}")
 """Parsers limit the length of a code span's delimiter, which must be longer than any run of backticks inside."""
@@ -28,11 +29,11 @@ def comment(
     name: str,
     limit: int,
     *,
-    changes_pipeline: bool = False,
+    notes_matter: bool = False,
 ) -> str:
     """Return the comment, which a bot finds by its first line; only that line where nothing changes."""
     marker = f"<!-- dnsapi plan: {printable(name).replace('<', '&lt;').replace('>', '&gt;')} -->"
-    if not (select_reportable(changes) or changes_pipeline):
+    if not (select_reportable(changes) or notes_matter):
         return f"{marker}\n"
     pieces = list(_pieces(changes, domains, notes))
     whole = marker + "".join(text for text, _ in pieces) + "\n"
@@ -59,8 +60,11 @@ def _pieces(changes: Sequence[PlannedChange], domains: Domains, notes: Sequence[
     yield from _list("Refused", [change for change in shown if change.is_refused], domains)
     yield from _list("May be refused", [change for change in shown if change.may_be_refused], domains)
     accepted = [change for change in shown if not (change.is_refused or change.may_be_refused)]
+    others = [change for change in accepted if not find_mere_effect(change)]
     for action, title in _TITLES.items():
-        yield from _list(title, [change for change in accepted if change.shown_action == action], domains)
+        yield from _list(title, [change for change in others if change.shown_action == action], domains)
+    for effect, title in _EFFECT_TITLES.items():
+        yield from _list(title, [change for change in accepted if find_mere_effect(change) is effect], domains)
 
 
 def _list(title: str, changes: Sequence[PlannedChange], domains: Domains) -> Iterator[tuple[str, str]]:

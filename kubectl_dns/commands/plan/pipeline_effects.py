@@ -22,22 +22,10 @@ NEEDS_RIGHTS = (
     "Its effect on records is not predicted, because you may not list all pipelines, Zones and RecordSets. "
     "A cluster administrator can run this plan."
 )
-RULES_NOT_PREDICTED = "This plan does not predict which objects outside these files get records by them."
 DISCOVERS = (
-    "It finds its zones at the DNS provider, so this plan knows only the Zones that exist today, with today's rules. "
+    "It finds its zones at the DNS provider, so this plan knows only the Zones that exist today. "
     "A new pipeline with `preview: true` finds the others, and publishes nothing."
 )
-
-
-def describe_changed_rules(changes: Iterable[PlannedChange]) -> Iterator[str]:
-    """Yield a note for each Zone with new or edited rules. The webhook names only the RecordSets that lose a rule."""
-    for change in changes:
-        if change.key.kind != "Zone" or change.is_refused or change.before is None or change.after is None:
-            continue
-        old_rules = change.before.get("allowedRecordSets") or ()
-        new_rules = change.after.get("allowedRecordSets") or ()
-        if any(rule not in old_rules for rule in new_rules):
-            yield f"Zone {change.key.object_key} has new rules. {RULES_NOT_PREDICTED}"
 
 
 def list_namespaces(pipelines: Iterable[PipelineChange]) -> list[str]:
@@ -111,6 +99,8 @@ def mark_races(lines: Sequence[PlannedChange]) -> list[PlannedChange]:
 def _wants_free_name(line: PlannedChange) -> bool:
     """Return True for a new record set that nothing but another RecordSet can keep from its name."""
     if not line.is_indirect or line.before is not None:
+        return False
+    if line.stored is not None:  # Among stored RecordSets, the oldest wins.
         return False
     is_created = line.action is PlannedAction.CREATE and line.verdict is PlanVerdict.ACCEPTED
     return is_created or line.lacks_name or line.is_answered

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.plan import (
@@ -9,13 +10,16 @@ from kubectl_dns.commands.plan import (
     new_targets,
     pipeline_effects,
     pipelines,
+    rule_changes,
     shared_hosts,
     unmanaged,
     wildcards,
 )
 from kubectl_dns.commands.plan.answers import FutureAnswers
 from kubectl_dns.commands.plan.pipelines import PipelineChange
+from kubectl_dns.commands.plan.rule_effects import RuleEffects
 from kubectl_dns.commands.plan.sources import SourcePlan
+from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.shared.plans import changes, dry_run, evaluation, targets, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import PlanContext
@@ -32,8 +36,8 @@ class Plan:
     notes: Sequence[str]
     domains: texts.Domains
     summary: str
-    changes_pipeline: bool = False
-    """True if a pipeline differs. The notes then matter, even without any `changes`."""
+    notes_matter: bool = False
+    """True if a pipeline differs, or the effect of a rule is not predicted. The notes then matter without `changes`."""
 
 
 def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *, ask: bool = False) -> Plan:
@@ -42,11 +46,16 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     if prune:
         gone += [key for key in dry_run.labelled(cluster, prune) if key not in new.objects and key not in gone]
     changed_pipelines = pipelines.find_changes(cluster, new, old, prune)
-    entries = SourcePlan(cluster, new, old, prune, changed_pipelines)
+    effects = RuleEffects(cluster, new, old, changed_pipelines)
+    entries = SourcePlan(cluster, new, old, prune, changed_pipelines, effects.admitted.values())
     gone += [key for key in entries.gone if key not in gone]
-    planned = evaluation.online(cluster, entries.with_record_sets(new), old, gone, ask=ask, indirect=entries.indirect)
+    written = entries.with_record_sets(new)
+    asking = effects.list_asking({*written.objects, *gone, *(change.key for change in entries.indirect)})
+    # Core gives names and room in the quotas to the oldest RecordSets.
+    indirect = sorted([*effects.zone_edits, *entries.indirect, *asking], key=_rank_by_age)
+    planned = evaluation.online(cluster, written, old, gone, ask=ask, indirect=indirect, restate=effects.restate)
 
-    context = PlanContext(new, old, cluster)
+    context = effects.context
     provider_records = unmanaged.ProviderRecords(cluster, context)
     planned = unmanaged.judge_changes(entries.mark_record_sets(planned), provider_records)
     planned = dependent_names.judge_new_records(planned, context, provider_records)
@@ -57,10 +66,16 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     planned = new_targets.warn_of_missing_targets(wildcards.warn_of_lost_hosts(planned), answers)
     planned = wildcards.tell_of_taken_hosts(planned, answers)
     entries.judge_overlooked(answers)
-    planned = entries.merge_lines(planned)
+    planned = effects.add_lines(entries.merge_lines(planned), asking)
     refused_pipelines = [pipeline.refuse() for pipeline in changed_pipelines if pipeline.problems]
     planned = planned._replace(changes=[*refused_pipelines, *pipeline_effects.mark_races(planned.changes)])
-    return _complete_plan(planned, new, entries, changed_pipelines, is_online=True)
+    return _complete_plan(planned, new, entries, changed_pipelines, effects.notes, is_online=True)
+
+
+def _rank_by_age(change: PlannedChange) -> tuple[bool, datetime, ManifestKey]:
+    """Put stored objects first, the oldest first."""
+    created = change.stored.metadata.creation_timestamp if change.stored else None
+    return change.stored is None, created or UNKNOWN_TIME, change.key
 
 
 def offline(new: Manifests, old: Manifests) -> Plan:
@@ -70,7 +85,8 @@ def offline(new: Manifests, old: Manifests) -> Plan:
     planned = dependent_names.judge_new_records(planned, PlanContext(new, old))
     planned = wildcards.warn_of_lost_hosts(planned)
     changed_pipelines = pipelines.find_changes(None, new, old)
-    return _complete_plan(entries.merge_lines(planned), new, entries, changed_pipelines, is_online=False)
+    about_rules = [f"{edit} {pipeline_effects.NEEDS_CLUSTER}" for edit in rule_changes.list_offline_edits(new, old)]
+    return _complete_plan(entries.merge_lines(planned), new, entries, changed_pipelines, about_rules, is_online=False)
 
 
 def _complete_plan(
@@ -78,20 +94,20 @@ def _complete_plan(
     new: Manifests,
     entries: SourcePlan,
     changed_pipelines: Sequence[PipelineChange],
+    about_rules: Sequence[str],
     *,
     is_online: bool,
 ) -> Plan:
-    """Add the last notes and the summary."""
+    """Add the last notes and the summary. `about_rules` say which effects of changed rules are not predicted."""
     found = [change.in_file(new.files.get(change.key, "")) for change in planned.changes]
     for manifest in new.unnamed:
         after = None if manifest.key.kind == "DNSEndpoint" else manifest.spec
         change = PlannedChange(PlannedAction.CREATE, manifest.key, after=after, file=manifest.file)
         found.append(change.refused(manifest.problem))
     notes = [*planned.notes, *changes.warn_of_mass_deletions(found)]
-    about_rules: list[str] = []
     if is_online:
-        about_rules += pipeline_effects.describe_changed_rules(found)
-        notes += [*targets.dangling(found), *about_rules]
+        notes += targets.dangling(found)
+    notes += about_rules
 
     summary = texts.summary(found)
     skipped = new.others - entries.previewed
@@ -111,7 +127,7 @@ def _complete_plan(
         summary += f" The effect of {count(len(accepted), 'pipeline')} on records is not predicted."
     elif accepted and not about_rules and not any(change.is_indirect for change in found):
         summary += " No effect on objects outside these files was found."
-    return Plan(found, notes, texts.marked(planned.domains), summary, changes_pipeline=bool(accepted))
+    return Plan(found, notes, texts.marked(planned.domains), summary, notes_matter=bool(accepted or about_rules))
 
 
 def _describe_pipeline(pipeline: PipelineChange, entries: SourcePlan, *, is_online: bool) -> str:

@@ -124,8 +124,10 @@ def _asks_for_record(change: PlannedChange) -> bool:
     if change.new_record_set is None or claims.is_preview(change.new_record_set):
         return False
     stored = change.stored_record_set
+    if change.action is PlannedAction.CREATE:
+        return True
     if stored is None:
-        return change.action is PlannedAction.CREATE
+        return False
     # A stored RecordSet lacks its name while it is a preview, or core refuses it.
     is_admitted_now = change.action is PlannedAction.CHANGE and not claims.has_name(stored)
     return is_admitted_now or bool(_read_conflict(change))

@@ -64,6 +64,14 @@ class Adoption(Enum):
     """The plan cannot compare the two."""
 
 
+class RuleEffect(StrEnum):
+    """What changed rules do to a record that stays published."""
+
+    FREEZES = "freeze"
+    RESUMES = "resume"
+    """It follows the edits of its RecordSet again."""
+
+
 class PlanVerdict(StrEnum):
     """Whether the change would be accepted."""
 
@@ -111,7 +119,8 @@ class PlannedChange:
     of_source: bool = False
     """True if the specs are those of a source object's record set. In the finished plan, `key` is that object."""
     is_indirect: bool = False
-    """True if the object is not in the files, and only a changed pipeline concerns it. It never fails the plan."""
+    """True if the object is not in the files, but a changed pipeline or rule concerns it. It never fails the plan."""
+    rule_effect: RuleEffect | None = None
     is_assumed: bool = False
     """True if it rests on an assumed pipeline."""
     may_lack_pipeline: bool = False

@@ -1,7 +1,7 @@
 """The facts that a plan needs besides its manifests. They come from the cluster, if the user may read them."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from enum import Enum, auto
 from functools import cache
@@ -13,6 +13,7 @@ from kubectl_dns.objects import active_passive, claims, grants, ledgers, reading
 from kubectl_dns.objects.models import Namespace, RecordSet, Stored, Zone, ZoneClass, ZoneGrant
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.shared.plans import forms
+from kubectl_dns.shared.plans.changes import PlannedChange
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns._adoption import is_preview
@@ -40,13 +41,21 @@ class NamespaceLabels:
     known: Mapping[str, str]
     complete: bool = True
     changed: bool = False
+    today: Mapping[str, str] = field(default_factory=dict)
+    """The stored labels, if they may be read."""
 
 
 class PlanContext:
     """Reads each object once, and only when it is needed."""
 
-    def __init__(self, new: Manifests, old: Manifests, cluster: Cluster | None = None) -> None:
-        """Take a plan's new and old manifests. Without a cluster, all other objects are unknown."""
+    def __init__(
+        self, new: Manifests, old: Manifests, cluster: Cluster | None = None, indirect: Iterable[PlannedChange] = ()
+    ) -> None:
+        """Take a plan's new and old manifests. Without a cluster, all other objects are unknown.
+
+        `indirect` are the changes that the sources will make. Those of Zones count like manifests.
+        """
+        self._managed_specs = {change.key.object_key: change.after for change in indirect if change.key.kind == "Zone"}
         self._new = new
         self._old = old
         self._cluster = cluster
@@ -55,6 +64,7 @@ class PlanContext:
         self._kinds: dict[tuple[str, str], KindReader] = {}
         self._models: dict[tuple[str, ObjectKey], Stored] = {}
         self._listed: dict[str, dict[RecordPlace, list[RecordSet]]] = {}
+        self.labels = cache(self._read_labels)
         self.zone = cache(self._find_zone)
         self.own_domains = cache(self._read_own_domains)
         self.known_zones = cache(self._read_known_zones)
@@ -93,18 +103,6 @@ class PlanContext:
         found = self._get_document(kind.plural, key, kind.api_version)
         return self._old.unplanned.get(ManifestKey(kind.kind, *key)) if isinstance(found, Absent) else found
 
-    def labels(self, namespace: str) -> NamespaceLabels:
-        """Return a namespace's labels. Its manifest adds its own, and removes those that only the old one has."""
-        live = self._get_model(Namespace, ObjectKey("", namespace))
-        given = self._new.labels.get(namespace)
-        own = {**(given or {}), NAME_LABEL: namespace}
-        if isinstance(live, Absent):
-            return NamespaceLabels(own, complete=given is not None)
-        today = live.metadata.labels
-        removed = self._old.labels.get(namespace, {}) if given is not None else {}
-        labels = {name: value for name, value in today.items() if name not in removed} | own
-        return NamespaceLabels(labels, changed=labels != today)
-
     def has_manifest(self, namespace: str) -> bool:
         """Return True if the files have this Namespace."""
         return namespace in self._new.labels
@@ -136,12 +134,26 @@ class PlanContext:
         zone = self.zone(key)
         return zone if zone and zone_facts.is_protected(zone) else None
 
+    def _read_labels(self, namespace: str) -> NamespaceLabels:
+        """Return a namespace's labels. Its manifest adds its own, and removes those that only the old one has."""
+        live = self._get_model(Namespace, ObjectKey("", namespace))
+        given = self._new.labels.get(namespace)
+        own = {**(given or {}), NAME_LABEL: namespace}
+        if isinstance(live, Absent):
+            return NamespaceLabels(own, complete=given is not None)
+        today = {**live.metadata.labels, NAME_LABEL: namespace}
+        removed = self._old.labels.get(namespace, {}) if given is not None else {}
+        labels = {name: value for name, value in today.items() if name not in removed} | own
+        return NamespaceLabels(labels, changed=labels != today, today=today)
+
     def _find_zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone as it is after the plan, if it is known."""
         if not all(map(is_object_name, key)):
             return None
         found = self.stored_zone(key)
         stored = None if isinstance(found, Absent) else found
+        if stored is not None and key in self._managed_specs:
+            return Zone.read(stored.document | {"spec": self._managed_specs[key]})
         manifest = self._new.objects.get(ManifestKey("Zone", *key))
         if manifest is None or forms.problems("Zone", manifest):
             return stored

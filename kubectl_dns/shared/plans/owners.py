@@ -113,7 +113,6 @@ def _judge_others(contest: Contest, planned: Sequence[PlannedChange], draft: Pla
         return []
     zone = draft.by_key.get(ManifestKey("Zone", *contest.zone))
     local = PlanDraft(index_changes([zone, *others] if zone else others), draft.context)
-    rules.check_zones(local)
     rules.check_record_sets(local)
     return [local.by_key[change.key] for change in others]
 

@@ -78,6 +78,10 @@ class References:
             spec = change.after or change.before
         if spec is None:
             return Referent()
+        # A Zone can have a thousand rules and ten thousand RecordSets, so its change reads it only once.
+        zone = change.new_zone if spec is change.after else None
+        if isinstance(zone, model) and not zone.unfit:
+            return Referent(zone)
         return Referent(model.model_validate({"metadata": as_reference(key.object_key), "spec": spec}))
 
     def _explain_absence(self, key: ManifestKey, why: Absent, referrer: PlannedChange) -> tuple[str, str]:

@@ -13,7 +13,7 @@ from kubectl_dns.shared.plans.references import References
 from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
-from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Quota, ZoneSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
@@ -213,29 +213,46 @@ def _check_in_zone(
     if namespace == key.namespace:
         return change
 
-    # It is refused only if no value of the unknown labels would let it in.
+    # It is accepted only if the known labels are enough.
     labels = context.labels(namespace)
     rules = zone.allowed_record_sets or ()
+    if not policy_refusal(_select_decided(rules, labels), labels.known, content.name, content.type, namespace):
+        return change
+
+    # It is refused only if no value of the unknown labels would let it in.
     at_best = list(_assume_best_labels(rules, labels))
     if refusal := policy_refusal(at_best, labels.known, content.name, content.type, namespace):
         meant = meant_name(content, zone.domain_name)
         if meant and not policy_refusal(at_best, labels.known, meant, content.type, namespace):
             return change.refused(f"{refusal}.").with_notes(*name_advice(content, zone.domain_name))
         return change.refused(f"{refusal}. The owner of Zone {key} can add a rule for it to spec.allowedRecordSets.")
+    return _mark_unseen(change, context)
 
-    # It is accepted only if the known labels are enough.
-    certain = [rule for rule in rules if is_decided(rule, labels)]
-    doubt = policy_refusal(certain, labels.known, content.name, content.type, namespace)
-    return _mark_unseen(change, context) if doubt else change
+
+def is_allowed(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels, claim: RecordSet) -> bool | None:
+    """Return whether rules allow a team's RecordSet, or None if that depends on a label that is unknown."""
+    request = labels.known, claim.spec.name, claim.spec.type, claim.metadata.namespace
+    if not policy_refusal(_select_decided(rules, labels), *request):
+        return True
+    if labels.complete or policy_refusal(_assume_best_labels(rules, labels), *request):
+        return False
+    return None
+
+
+def _select_decided(rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels) -> Sequence[AllowedRecordSetsRule]:
+    return rules if labels.complete else [rule for rule in rules if is_decided(rule, labels)]
 
 
 def _assume_best_labels(
     rules: Sequence[AllowedRecordSetsRule], labels: NamespaceLabels
 ) -> Iterator[AllowedRecordSetsRule]:
     """Yield a Zone's rules, assuming that each unknown label has the value that a selector or a placeholder needs."""
+    if labels.complete:
+        yield from rules
+        return
 
     def assume_value(key: str | None) -> str | None:
-        return "[a-z0-9-]+" if key and key not in labels.known and not labels.complete else None
+        return "[a-z0-9-]+" if key and key not in labels.known else None
 
     for given in rules:
         rule = given.model_copy(update={"records": tuple(fill_entry(entry, assume_value) for entry in given.records)})

@@ -7,7 +7,16 @@ from dataclasses import replace
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.shared.plans import differences
-from kubectl_dns.shared.plans.changes import ADOPT, Adoption, Place, PlannedAction, PlannedChange, PlanVerdict, record
+from kubectl_dns.shared.plans.changes import (
+    ADOPT,
+    Adoption,
+    Place,
+    PlannedAction,
+    PlannedChange,
+    PlanVerdict,
+    RuleEffect,
+    record,
+)
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.output import count
@@ -15,6 +24,9 @@ from libdnsapi.api.meta import ObjectKey
 
 SIGNS: Mapping[str, str] = {"create": "+", ADOPT: "=", "change": "~", "delete": "-", "none": " "}
 _COUNTED = ("create", ADOPT, "change", "delete")
+_RULE_EFFECTS = {RuleEffect.FREEZES: "to freeze", RuleEffect.RESUMES: "to follow edits again"}
+MOST_ALIKE = 20
+"""Text shows only so many unchanged records with the same effect of a rule."""
 _NO_PLACE = Place(ObjectKey("", ""), "", "")
 Domains = Mapping[ObjectKey, str]
 
@@ -32,7 +44,7 @@ def marked(domains: Domains) -> Domains:
 
 
 def summary(changes: Sequence[PlannedChange]) -> str:
-    """Return the sums for the objects in the files, and then for those that a changed pipeline concerns."""
+    """Return the sums for the objects in the files, and then for those that a changed pipeline or rule concerns."""
     indirect = [change for change in changes if change.is_indirect]
     own = _sum_up([change for change in changes if not change.is_indirect])
     return f"{own} Outside these files: {_sum_up(indirect, are_indirect=True)}" if indirect else own
@@ -54,12 +66,20 @@ def _sum_up(changes: Sequence[PlannedChange], *, are_indirect: bool = False) -> 
             parts.append(f"{number} {word}")
     if doubtful := sum(change.may_be_refused for change in changes):
         parts.append(f"{doubtful} may be refused")
-    rest = actions[PlannedAction.NONE] - doubtful
+    effects = Counter(filter(None, map(find_mere_effect, changes)))
+    parts += [f"{effects[effect]} {words}" for effect, words in _RULE_EFFECTS.items() if effects[effect]]
+    rest = actions[PlannedAction.NONE] - doubtful - effects.total()
     if not are_indirect:
         parts.append(f"{rest} unchanged")
     elif rest:  # the unchanged objects of the cluster have no line
         parts.append(f"{rest} with a note")
     return f"{head}{', '.join(parts)}."
+
+
+def find_mere_effect(change: PlannedChange) -> RuleEffect | None:
+    """Return what changed rules do to a record, if nothing else happens to it."""
+    is_unchanged = change.action is PlannedAction.NONE and change.verdict is PlanVerdict.ACCEPTED
+    return change.rule_effect if is_unchanged else None
 
 
 def totals(changes: Sequence[PlannedChange]) -> Document:
@@ -96,9 +116,17 @@ def _rank_change(change: PlannedChange) -> tuple[bool, Place, ManifestKey]:
 
 def lines(changes: Sequence[PlannedChange], domains: Domains) -> Iterator[str]:
     """Yield a line for each change, with its notes below."""
+    effects = Counter[RuleEffect]()
     for change in fold_refusals(select_reportable(changes), domains):
+        if effect := find_mere_effect(change):
+            effects[effect] += 1
+            if effects[effect] > MOST_ALIKE:
+                continue
         yield f"  {_choose_sign(change)} {described(change, domains)}"
         yield from (f"      {note}" for note in change.notes)
+    for effect, number in effects.items():
+        if number > MOST_ALIKE:
+            yield f"    ... and {number - MOST_ALIKE} more {_RULE_EFFECTS[effect]}. To list all, add --output json."
 
 
 def fold_refusals(changes: Sequence[PlannedChange], domains: Domains) -> list[PlannedChange]:
@@ -151,6 +179,8 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         fields["adoption"] = change.adoption.name.lower()
     if change.is_indirect:
         fields["indirect"] = True
+    if change.rule_effect and not change.is_refused:
+        fields["ruleEffect"] = change.rule_effect.value
     if change.is_passive:
         fields["passive"] = True
     fields["file"] = change.file or None

@@ -9,19 +9,18 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.plan.pipeline_effects import DISCOVERS, NEEDS_CLUSTER, NEEDS_RIGHTS, RULES_NOT_PREDICTED
-from libdnsapi.api.dns.zone import ZONES
+from kubectl_dns.commands.plan.pipeline_effects import DISCOVERS, NEEDS_CLUSTER, NEEDS_RIGHTS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import ADMIN, Right
 from tests.kubectl_dns.whole_zone.pipeline_preview import DOMAIN, BeforeFirstApply
+from tests.kubectl_dns.whole_zone.planned_records import follow_plan, read_records
 from tests.kubectl_dns.whole_zone.publishing import PIPELINE, Publishing, ingress
-from tests.kubectl_dns.whole_zone.running import NEW, OLD, ZONE, read_json, record_set, stranger
+from tests.kubectl_dns.whole_zone.running import NEW, OLD, read_json, record_set, stranger
 from tests.sources_controller.world import INGRESSES
 
 Publish = Callable[..., Publishing]
-Records = dict[tuple[str, str], tuple[int, list[str]]]
 MAIN = ObjectKey("", "main")
 WWW = record_set("team-a", "www", "A", OLD)
 AN_HOUR = 3600
@@ -37,27 +36,6 @@ MANAGED = {
 def pipeline(name: str = "main", **spec: object) -> Document:
     head = {"apiVersion": CLUSTER_DNS_PROVIDERS.api_version, "kind": "ClusterDNSProvider"}
     return head | {"metadata": {"name": name}, "spec": PIPELINE | spec}
-
-
-def read_records(running: Publishing, zone_id: str) -> Records:
-    records = {}
-    for key, found in running.route53.records(zone_id).items():
-        if key.type not in ("NS", "SOA"):
-            records[key.name, str(key.type)] = (found.ttl, sorted(value.rstrip(".") for value in found.values))
-    return records
-
-
-def follow_plan(records: Records, changes: list[Document]) -> Records:
-    """Return the records after the accepted lines of a plan."""
-    after = dict(records)
-    for change in changes:
-        if change["verdict"] != "accepted" or change["action"] == "none":
-            continue
-        if change["action"] == "delete":
-            del after[change["name"], change["type"]]
-        elif change["name"]:
-            after[change["name"], change["type"]] = (change["after"]["ttl"], sorted(change["after"]["values"]))
-    return after
 
 
 def plan_and_edit(running: Publishing, *in_files: Document, **spec: object) -> dict[str, str]:
@@ -213,19 +191,6 @@ def test_a_plan_says_what_it_cannot_know(published: Publishing, tmp_path: Path) 
     assert published.plan(edited).out == f"ClusterDNSProvider main may be new or changed. {NEEDS_RIGHTS}\n"
     published.rights = ADMIN
     assert "Outside these files: 1 to delete" in published.plan(edited, options=("-omarkdown",)).out
-
-
-def test_a_plan_says_that_it_does_not_predict_the_effect_of_a_zones_rules(published: Publishing) -> None:
-    spec = published.api.read(ZONES, ZONE)["spec"]
-    zone = {"apiVersion": ZONES.api_version, "kind": "Zone", "metadata": ZONE._asdict(), "spec": spec}
-    rule = spec["allowedRecordSets"][0] | {"namespaces": {"selector": {"matchLabels": {"team": "new"}}}}
-    opened = zone | {"spec": spec | {"allowedRecordSets": [*spec["allowedRecordSets"], rule]}}
-
-    ended = published.plan(opened, pipeline(), pipeline("second", namespaces=["nobody"]))
-
-    assert RULES_NOT_PREDICTED in " ".join(ended.out.split())
-    assert "No effect" not in ended.err
-    assert "rules" not in published.plan(zone, pipeline()).out
 
 
 def test_the_zone_of_a_dns_server_may_have_records_without_an_adoption(published: Publishing) -> None:
