@@ -49,7 +49,8 @@ def _publishes(change: PlannedChange) -> bool:
 def _needs_first_record(change: PlannedChange, context: PlanContext) -> bool:
     if not _publishes(change):
         return False
-    return not holds.has_record(change, context) or bool(_read_wait(change))
+    is_new = change.action is PlannedAction.CREATE or not holds.has_record(change, context)
+    return is_new or bool(_read_wait(change))
 
 
 def _read_wait(change: PlannedChange) -> str:

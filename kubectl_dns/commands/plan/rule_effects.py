@@ -1,10 +1,10 @@
 """Says what changed rules do to the stored RecordSets: which get a record, which freeze, and which follow edits again.
 
 A RecordSet that a Zone begins to allow joins the plan as a change, so that all its checks judge it. One that a Zone
-stops allowing keeps its record and its name, and needs no check.
+stops allowing keeps its record, and needs no check.
 """
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 
@@ -13,7 +13,7 @@ from kubectl_dns.commands.plan import rule_changes
 from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.commands.plan.rule_changes import Permission, ZoneRules
 from kubectl_dns.commands.plan.unawaited_records import list_unawaited
-from kubectl_dns.objects import claims, origins, problems
+from kubectl_dns.objects import claims, origins, problems, reading
 from kubectl_dns.objects.contents import content_of, replace_content
 from kubectl_dns.objects.ledgers import Row
 from kubectl_dns.objects.models import RecordSet
@@ -52,7 +52,7 @@ class RuleEffects:
         """What is not predicted."""
         self._forbidden: dict[ObjectKey, RecordSet] = {}
         self._waiting: dict[ObjectKey, RecordSet] = {}
-        """Those that wait for other names. A rule that spells out their name ends that."""
+        """The allowed ones whose wait may end. For example, a new rule may spell out a name that others depend on."""
         self._unknown_namespaces: set[str] = set()
         self._unread_zones: set[ObjectKey] = set()
         self._edited = rule_changes.find_edited_rules(cluster, new, self.context)
@@ -91,11 +91,19 @@ class RuleEffects:
             self.admitted[claim.key] = claim
         elif permission == Permission(today=True, after=False):
             self._forbidden[claim.key] = claim
+            self._waiting |= reading.index_by_key(self._list_overruling(claim))
         elif permission is not None and None in (permission.today, permission.after):
             self._unknown_namespaces.add(claim.key.namespace)
-        elif zone_rules.differing and problems.read_wait_for_other_names(claim):
-            if rules.is_allowed(zone_rules.after, labels, claim):
-                self._waiting[claim.key] = claim
+        elif _waits(claim) and rules.is_allowed(zone_rules.after, labels, claim):
+            self._waiting[claim.key] = claim
+
+    def _list_overruling(self, forbidden: RecordSet) -> Iterator[RecordSet]:
+        """Yield the RecordSets of the Zone's namespace that may get a name from a team that has no record there."""
+        zone = forbidden.zone_key
+        for other in self.context.record_sets(zone, forbidden.spec.name, zone.namespace):
+            asks = not (claims.has_name(other) or claims.is_preview(other) or other.metadata.deleting)
+            if asks and other.key.namespace == zone.namespace and not self._is_published(forbidden):
+                yield other
 
     def _read_rules(self, key: ObjectKey) -> ZoneRules | None:
         if key in self._edited:
@@ -173,6 +181,11 @@ class RuleEffects:
         if ledger is None:
             return None
         return {row.item.key: row for row in ledger.rows()}
+
+
+def _waits(claim: RecordSet) -> bool:
+    """Return True if a RecordSet waits for other names, or for room in a quota."""
+    return bool(problems.read_wait_for_other_names(claim) or claims.read_quota_refusal(claim))
 
 
 def _make_unchanged(claim: RecordSet) -> PlannedChange:

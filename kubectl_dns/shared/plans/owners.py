@@ -213,16 +213,19 @@ def _make_claim(
         is_delayed=contest.is_protected and can_wait,
         can_wait=can_wait,
         is_immediate=is_pruned and claims.deletion_policy(stored) == IMMEDIATE,
-        only_waits=is_owner and _only_waits(stored, context),
+        only_waits=is_owner and _only_waits(stored, context, is_refused=change.is_refused_by_core),
         original=stored.original_key,
         is_held=stored.metadata.deleting and not is_pruned and not _waits_for_successor(stored),
     )
 
 
-def _only_waits(stored: RecordSet, context: PlanContext) -> bool:
+def _only_waits(stored: RecordSet, context: PlanContext, *, is_refused: bool) -> bool:
     """Return True if a team's RecordSet does not hold its name against the Zone's own namespace."""
     if problems.read_wait_for_other_names(stored):
         return not stored.metadata.deleting
+    is_of_team = stored.key.namespace != stored.zone_key.namespace
+    if is_refused and is_of_team and claims.is_accepted(stored):  # the plan takes its rule away
+        return not claims.describe_record(stored, {}).is_published
     accepted = find_condition(stored.status.conditions, ConditionType.ACCEPTED)
     if accepted is None or accepted.reason != Reason.NOT_ALLOWED_BY_ZONE:
         return False
