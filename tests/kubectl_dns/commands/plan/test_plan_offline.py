@@ -162,7 +162,7 @@ MANY = record_set("TXT", values=["a", "b", "c"])
     ids=lambda part: part if isinstance(part, str) else "",
 )
 def test_a_change_shows_only_what_differs(before: Document, after: Document, shown: str, tmp_path: Path) -> None:
-    assert planned(tmp_path, [after], [before]).out.rstrip().split("  ")[2] == shown
+    assert planned(tmp_path, [after], [before]).out.splitlines()[0].split("  ")[2] == shown
 
 
 def test_a_deletion_that_keeps_its_record_says_so(tmp_path: Path) -> None:
