@@ -1,10 +1,11 @@
 """CPU time of the plan for a Zone's changed rules, with 10,000 RecordSets and a rule for each of 1,000 teams.
 
-`python -m benchmarks.rules [--runs N] [--teams N]` prints JSON lines. The cluster is in memory, so the CPU time includes
-the encoding of its answers. It does not include the imports. The Zone has no ledger, so nothing is spent on reading one.
+`python -m benchmarks.rules [--runs N] [--teams N]` prints JSON lines. The cluster is in memory, so the CPU time
+includes the encoding of its answers. The Zone has no ledger, so nothing is spent on reading one.
 """
 
 import argparse
+import gc
 import json
 import tempfile
 import time
@@ -46,12 +47,15 @@ def make_team(name: str) -> list[Document]:
 
 
 def measure(case: str, file: Path, options: argparse.Namespace) -> None:
-    """Print the row of one plan."""
+    """Print the row of one plan. The garbage collector is off, as it is in a command."""
     seconds = []
     for _ in range(options.runs):
+        gc.collect()
+        gc.disable()
         began = time.process_time()
         ended = called("plan", "-f", file, "--namespace=default")
         seconds.append(round(time.process_time() - began, 3))
+        gc.enable()
         assert ended.status == 0, ended
     row = summary([{"cpu_seconds": spent} for spent in seconds])
     emit({"bench": "rules", "case": case, "n": options.teams * HOSTS_OF_A_TEAM, "result": ended.err.strip(), **row})

@@ -3,7 +3,7 @@
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
-.PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-large-objects
+.PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
 
 N ?= 10000
 ZONES ?= 200
@@ -102,6 +102,9 @@ bench-namespaces: $(VENV) ## CPU and requests of `records --problems`, `zones` a
 
 bench-preview: $(VENV) ## CPU of `plan` for a first pipeline and 1,000 Ingresses, beside that of `records --problems`; JSON lines
 	@$(PY) -m benchmarks.preview $(call given,RUNS,runs) $(BENCH_ARGS)
+
+bench-rules: $(VENV) ## CPU of `plan` for changed rules in a Zone with 10,000 RecordSets and 1,000 rules; JSON lines
+	@$(PY) -m benchmarks.rules $(call given,RUNS,runs) $(BENCH_ARGS)
 
 bench-libraries: $(VENV) ## our CEL evaluator and Kubernetes client beside those of cel-python and kubernetes-asyncio; JSON lines
 	@$(PY) -m benchmarks.cel_python $(BENCH_ARGS)

@@ -20,6 +20,7 @@ IN_MEMORY = {
     "bench-namespaces": "RUNS=1 BENCH_ARGS='--namespaces 2'",
     "bench-plan": "BENCH_ARGS='--sizes 10 20 --runs 1'",
     "bench-preview": "RUNS=1 BENCH_ARGS='--teams 2'",
+    "bench-rules": "RUNS=1 BENCH_ARGS='--teams 2'",
     "bench-protection": "BENCH_ARGS='--records 10 20 --runs 1'",
     "bench-takeover": "BENCH_ARGS='--records 10 20 --runs 1'",
     "bench-unmanaged": "N=100 BENCH_ARGS='--runs 1'",

@@ -8,7 +8,14 @@ import re
 from collections.abc import Iterator, Sequence
 
 from kubectl_dns.shared.plans.changes import ADOPT, PlannedChange, RuleEffect
-from kubectl_dns.shared.plans.texts import Domains, described, find_mere_effect, fold_refusals, select_reportable, summary
+from kubectl_dns.shared.plans.texts import (
+    Domains,
+    described,
+    find_mere_effect,
+    fold_refusals,
+    select_reportable,
+    summary,
+)
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.printable import printable
 

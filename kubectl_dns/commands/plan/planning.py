@@ -1,7 +1,7 @@
 """Makes the whole plan for manifests, with a cluster or without one."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster
@@ -53,9 +53,11 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     asking = effects.list_asking({*written.objects, *gone, *(change.key for change in entries.indirect)})
     # Core gives names and room in the quotas to the oldest RecordSets.
     indirect = sorted([*effects.zone_edits, *entries.indirect, *asking], key=_rank_by_age)
-    planned = evaluation.online(cluster, written, old, gone, ask=ask, indirect=indirect, restate=effects.restate)
-
     context = effects.context
+    planned = evaluation.online(
+        cluster, written, old, gone, ask=ask, indirect=indirect, restate=effects.restate, context=context
+    )
+
     provider_records = unmanaged.ProviderRecords(cluster, context)
     planned = unmanaged.judge_changes(entries.mark_record_sets(planned), provider_records)
     planned = dependent_names.judge_new_records(planned, context, provider_records)
@@ -69,7 +71,8 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     planned = effects.add_lines(entries.merge_lines(planned), asking)
     refused_pipelines = [pipeline.refuse() for pipeline in changed_pipelines if pipeline.problems]
     planned = planned._replace(changes=[*refused_pipelines, *pipeline_effects.mark_races(planned.changes)])
-    return _complete_plan(planned, new, entries, changed_pipelines, effects.notes, is_online=True)
+    counted = replace(new, others=new.others - len(effects.relabelled))  # these are not skipped
+    return _complete_plan(planned, counted, entries, changed_pipelines, effects.notes, is_online=True)
 
 
 def _rank_by_age(change: PlannedChange) -> tuple[bool, datetime, ManifestKey]:

@@ -17,6 +17,7 @@ from libdnsapi._sources.pipelines.managed import spell_team_rules
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.dns.policy import select_rules
 
 _RULES = "allowedRecordSets"
 Rules = Sequence[AllowedRecordSetsRule]
@@ -44,15 +45,36 @@ class ZoneRules:
         after = {rule.model_dump_json(): rule for rule in self.after}
         return [rule for text, rule in (today | after).items() if (text in today) != (text in after)]
 
-    def compare(self, claim: RecordSet, labels: NamespaceLabels) -> Permission | None:
-        """Return a team's permission for a RecordSet, or None if the plan cannot change it."""
-        # Rules add up. So the unchanged ones are asked only about a RecordSet that a changed rule or label concerns.
-        if not labels.changed and rules.is_allowed(self.differing, labels, claim) is False:
+    def select(self, labels: NamespaceLabels) -> "TeamRules | None":
+        """Return the rules for one namespace, or None if it has the same ones as today."""
+        # Rules add up. So the unchanged ones matter only to a namespace that a changed rule or label concerns.
+        if not labels.changed and not _select_possible(self.differing, labels):
             return None
         labels_today = replace(labels, known=labels.today) if labels.changed else labels
-        return Permission(
-            rules.is_allowed(self.today, labels_today, claim), rules.is_allowed(self.after, labels, claim)
-        )
+        today = _select_possible(self.today, labels_today)
+        return TeamRules(today, labels_today, _select_possible(self.after, labels), labels)
+
+
+@dataclass(frozen=True, slots=True)
+class TeamRules:
+    """The rules that may apply to one namespace, and its labels."""
+
+    today: Rules
+    labels_today: NamespaceLabels
+    after: Rules
+    labels_after: NamespaceLabels
+
+    def judge(self, claim: RecordSet) -> Permission:
+        """Return the permission for one of its RecordSets."""
+        today = rules.is_allowed(self.today, self.labels_today, claim)
+        return Permission(today, rules.is_allowed(self.after, self.labels_after, claim))
+
+
+def _select_possible(all_rules: Rules, labels: NamespaceLabels) -> Rules:
+    if labels.complete:
+        return select_rules(all_rules, labels.known)
+    undecided = [rule for rule in all_rules if not rules.is_decided(rule, labels)]
+    return [*select_rules(all_rules, labels.known), *undecided]
 
 
 def find_edited_rules(cluster: Cluster, new: Manifests, context: PlanContext) -> dict[ObjectKey, ZoneRules]:

@@ -11,13 +11,13 @@ from functools import cache
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.plan import rule_changes
 from kubectl_dns.commands.plan.pipelines import PipelineChange
-from kubectl_dns.commands.plan.rule_changes import Permission, ZoneRules
+from kubectl_dns.commands.plan.rule_changes import Permission, TeamRules, ZoneRules
 from kubectl_dns.commands.plan.unawaited_records import list_unawaited
 from kubectl_dns.objects import claims, origins, problems, reading
 from kubectl_dns.objects.contents import content_of, replace_content
 from kubectl_dns.objects.ledgers import Row
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans import differences, rules
+from kubectl_dns.shared.plans import differences
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, RuleEffect
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
@@ -46,6 +46,7 @@ class RuleEffects:
         """The edits that managed pipelines make at their Zones."""
         self.context = PlanContext(new, old, cluster, self.zone_edits)
         self.relabelled = [namespace for namespace in new.labels if self.context.labels(namespace).changed]
+        """The Namespaces in the files that get other labels."""
         self.admitted: dict[ObjectKey, RecordSet] = {}
         """The RecordSets that only the new rules allow."""
         self.notes: list[str] = []
@@ -57,7 +58,7 @@ class RuleEffects:
         self._unread_zones: set[ObjectKey] = set()
         self._edited = rule_changes.find_edited_rules(cluster, new, self.context)
         self._edited |= rule_changes.index_rules(self.zone_edits)
-        self._find_rules = cache(self._read_rules)
+        self._find_team_rules = cache(self._select_team_rules)
         self._find_rows = cache(self._index_rows)
         if self._edited or self.relabelled:
             self._sort_record_sets()
@@ -82,20 +83,18 @@ class RuleEffects:
             self.notes.append(_describe_gap("these Zones", {str(key) for key in self._unread_zones}))
 
     def _sort_record_set(self, claim: RecordSet) -> None:
-        zone_rules = self._find_rules(claim.zone_key)
-        if zone_rules is None:
-            return
-        labels = self.context.labels(claim.key.namespace)
-        permission = zone_rules.compare(claim, labels)
-        if permission == Permission(today=False, after=True):
+        team_rules = self._find_team_rules(claim.zone_key, claim.key.namespace)
+        permission = team_rules.judge(claim) if team_rules else None
+        if permission is None or permission == Permission(today=True, after=True):
+            if _waits(claim):
+                self._waiting[claim.key] = claim
+        elif permission == Permission(today=False, after=True):
             self.admitted[claim.key] = claim
         elif permission == Permission(today=True, after=False):
             self._forbidden[claim.key] = claim
             self._waiting |= reading.index_by_key(self._list_overruling(claim))
-        elif permission is not None and None in (permission.today, permission.after):
+        elif None in (permission.today, permission.after):
             self._unknown_namespaces.add(claim.key.namespace)
-        elif _waits(claim) and rules.is_allowed(zone_rules.after, labels, claim):
-            self._waiting[claim.key] = claim
 
     def _list_overruling(self, forbidden: RecordSet) -> Iterator[RecordSet]:
         """Yield the RecordSets of the Zone's namespace that may get a name from a team that has no record there."""
@@ -105,15 +104,17 @@ class RuleEffects:
             if asks and other.key.namespace == zone.namespace and not self._is_published(forbidden):
                 yield other
 
-    def _read_rules(self, key: ObjectKey) -> ZoneRules | None:
+    def _select_team_rules(self, key: ObjectKey, namespace: str) -> TeamRules | None:
+        labels = self.context.labels(namespace)
         if key in self._edited:
-            return self._edited[key]
+            return self._edited[key].select(labels)
         zone = self.context.stored_zone(key)
         if zone is Absent.UNKNOWN:
             self._unread_zones.add(key)
         if isinstance(zone, Absent):
             return None
-        return ZoneRules(rule_changes.list_rules(zone), rule_changes.list_rules(zone))
+        unchanged = rule_changes.list_rules(zone)
+        return ZoneRules(unchanged, unchanged).select(labels)
 
     def list_asking(self, planned: Collection[ManifestKey]) -> list[PlannedChange]:
         """Return the RecordSets that may get a record or an edit now, except for those that the plan has already."""

@@ -49,13 +49,13 @@ class PlanContext:
     """Reads each object once, and only when it is needed."""
 
     def __init__(
-        self, new: Manifests, old: Manifests, cluster: Cluster | None = None, indirect: Iterable[PlannedChange] = ()
+        self, new: Manifests, old: Manifests, cluster: Cluster | None = None, zone_edits: Iterable[PlannedChange] = ()
     ) -> None:
         """Take a plan's new and old manifests. Without a cluster, all other objects are unknown.
 
-        `indirect` are the changes that the sources will make. Those of Zones count like manifests.
+        `zone_edits` are those that managed pipelines will make. They count like manifests.
         """
-        self._managed_specs = {change.key.object_key: change.after for change in indirect if change.key.kind == "Zone"}
+        self._managed_specs = {change.key.object_key: change.after for change in zone_edits}
         self._new = new
         self._old = old
         self._cluster = cluster

@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from kubectl_dns.shared.plans import owners, quotas
-from kubectl_dns.shared.plans.changes import PlannedChange
 from kubectl_dns.shared.plans.draft import PlanDraft
 
 
@@ -16,7 +15,7 @@ def assign_names_and_room(draft: PlanDraft) -> None:
         quotas.check_quotas(draft)
 
         contested = {change.place.without_type for change in draft.list_changes() if change.place and change.lacks_name}
-        in_the_way: list[PlannedChange] = []
+        in_the_way = []
         for change in with_name:
             judged = draft.by_key[change.key]
             if judged.is_refused and judged.place and judged.place.without_type in contested:
