@@ -49,6 +49,7 @@ def make_team(name: str) -> list[Document]:
 def measure(case: str, file: Path, options: argparse.Namespace) -> None:
     """Print the row of one plan. The garbage collector is off, as it is in a command."""
     seconds = []
+    result = ""
     for _ in range(options.runs):
         gc.collect()
         gc.disable()
@@ -57,8 +58,9 @@ def measure(case: str, file: Path, options: argparse.Namespace) -> None:
         seconds.append(round(time.process_time() - began, 3))
         gc.enable()
         assert ended.status == 0, ended
+        result = ended.err.strip()
     row = summary([{"cpu_seconds": spent} for spent in seconds])
-    emit({"bench": "rules", "case": case, "n": options.teams * HOSTS_OF_A_TEAM, "result": ended.err.strip(), **row})
+    emit({"bench": "rules", "case": case, "n": options.teams * HOSTS_OF_A_TEAM, "result": result, **row})
 
 
 def main() -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.commands.plan.pipelines import PipelineChange
-from kubectl_dns.objects import reading
+from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CHART_KINDS, DNS_ENDPOINT, KINDS
@@ -100,7 +100,8 @@ def _wants_free_name(line: PlannedChange) -> bool:
     """Return True for a new record set that nothing but another RecordSet can keep from its name."""
     if not line.is_indirect or line.before is not None:
         return False
-    if line.stored is not None:  # Among stored RecordSets, the oldest wins.
+    stored = line.stored_record_set
+    if stored is not None and not claims.is_preview(stored):  # Among stored RecordSets, the oldest wins.
         return False
     is_created = line.action is PlannedAction.CREATE and line.verdict is PlanVerdict.ACCEPTED
     return is_created or line.lacks_name or line.is_answered

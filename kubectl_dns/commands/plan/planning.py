@@ -109,7 +109,7 @@ def _complete_plan(
         found.append(change.refused(manifest.problem))
     notes = [*planned.notes, *changes.warn_of_mass_deletions(found)]
     if is_online:
-        notes += targets.dangling(found)
+        notes += targets.dangling([change for change in found if not (change.of_source or change.is_indirect)])
     notes += about_rules
 
     summary = texts.summary(found)

@@ -111,7 +111,7 @@ def list_rules(zone: Zone) -> Rules:
 
 def list_managed_edits(cluster: Cluster, new: Manifests, pipelines: Sequence[PipelineChange]) -> list[PlannedChange]:
     """Return the edits by which managed pipelines hand their changed rules and quotas to their Zones."""
-    edits = []
+    edits: list[PlannedChange] = []
     for pipeline in pipelines:
         is_cluster_wide = not pipeline.key.namespace
         if is_cluster_wide and not pipeline.problems and pipeline.discovers_zones and pipeline.after:

@@ -132,11 +132,11 @@ class RuleEffects:
         if key in self._waiting or not self._is_published(claim):
             return replace(change, action=PlannedAction.CREATE)
 
-        change = replace(change, rule_effect=RuleEffect.RESUMES).warned(RESUMES)
+        resumed = replace(change, rule_effect=RuleEffect.RESUMES).warned(RESUMES)
         published = self._read_published_spec(claim)
         if published is None:
-            return change.with_notes(MAY_CHANGE)
-        return replace(change, action=differences.action(published, change.after), before=published)
+            return resumed.with_notes(MAY_CHANGE)
+        return replace(resumed, action=differences.action(published, change.after), before=published)
 
     def add_lines(self, planned: Planned, asking: Collection[PlannedChange]) -> Planned:
         """Return a judged plan with the lines for the RecordSets outside the files. `asking` are those that it has."""

@@ -120,7 +120,7 @@ class _Room:
         yield from self._mark_disposable_deletions(counted)
 
         # The RecordSets that wait for room today come before those of the plan.
-        waiting = {claim.key: claim for claim in refused if not self._is_going(claim)}
+        waiting = {claim.key: claim for claim in refused if not (self._is_going(claim) or self._is_forbidden(claim))}
         asking = waiting | self._index_new_record_sets()
         late = self._give_room(asking, counted, used, pairs)
         for key, refusal in late.items():
@@ -261,6 +261,13 @@ class _Room:
             names = claim.item.quotas or ()
             return list_limits([quota for quota in self._quotas if quota.name in names], namespace)
         return add_stored_totals(limits, list_totals(self._quotas), claim.item)
+
+    def _is_forbidden(self, claim: RecordSet) -> bool:
+        """Return True if the plan takes away the rule for a RecordSet that waits for room. It then gets none."""
+        if self._zone is None or self._edit is None or not is_field_edited(self._edit, "allowedRecordSets"):
+            return False
+        labels = self._context.labels(claim.metadata.namespace)
+        return rules.is_allowed(self._zone.spec.allowed_record_sets or (), labels, claim) is False
 
     def _is_going(self, old: RecordSet) -> bool:
         if old.metadata.deleting or (old.item is not None and ledgers.is_deleted(old.item)):
