@@ -126,7 +126,8 @@ class Explanation:
         """
         actions = self._list_own_actions()
         if self.leaving_out and actions and actions[0].who == ZONE_OWNER:
-            actions.insert(0, Action(AUTHOR, self.leaving_out))
+            text = f"{self.leaving_out} Otherwise the {ZONE_OWNER} must act. {actions[0].text}"
+            actions[0] = Action(AUTHOR, text)
         if self.handover is not None and self.handover not in actions:
             actions.append(self.handover)
         return actions
