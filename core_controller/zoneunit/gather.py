@@ -23,7 +23,7 @@ from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.names_in_use import NamesInUse
 from core_controller.zoneunit.indexes.neighbours import VisibleZone
 from core_controller.zoneunit.indexes.quota_counts import QuotaCounts
-from core_controller.zoneunit.indexes.wildcard_hosts import WildcardLookup, has_wildcard
+from core_controller.zoneunit.indexes.wildcard_hosts import WildcardLookup, has_wildcard, may_rely_on_wildcard
 from core_controller.zoneunit.pacing.limits import AT_ONCE
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values, is_ds, placed_values
 from core_controller.zoneunit.plan.acceptance.shared_children import is_shared
@@ -110,8 +110,7 @@ class CoreGatherer:
             groups.sort(key=_list_creation_times)
         if zone is not None and zone.leader_key is not None:
             groups = add_originals(groups, LedgerEntries(self._caches, zone.leader_key))
-        uses_wildcards = has_wildcard(self._caches, key)
-        if unit is not None and uses_wildcards:
+        if unit is not None and has_wildcard(self._caches, key):
             wildcards = WildcardLookup(self._caches, entries, unit)
             groups = [_add_wildcard(group, wildcards) for group in groups]
         serving_partners = find_serving_partners(self._caches, zone, unit)
@@ -132,7 +131,7 @@ class CoreGatherer:
             quotas=self._gather_quotas(key, groups),
             unaddressed_servers=find_unaddressed_servers(self._caches, serving_partners, key.name),
             names_in_use=self._find_names_in_use(key, zone, unit, groups),
-            has_wildcard=uses_wildcards,
+            may_rely_on_wildcard=may_rely_on_wildcard(self._caches, key),
             limits=self._limits,
             other_zones=self._other_zones(groups),
             unwritable=self._unwritable(groups),

@@ -316,8 +316,8 @@ class UnitSnapshot:
     """Under Together: the name servers of both Zones that need an address in the leader, and have none."""
     names_in_use: tuple[NameInUse, ...] = ()
     """The first few of the whole Zone, whatever names this pass decides about."""
-    has_wildcard: bool = False
-    """True if any ledger object has a wildcard for hosts."""
+    may_rely_on_wildcard: bool = False
+    """True if the Zone has a wildcard and refuses a source object's host, whatever names this pass decides about."""
 
     @property
     def own_partner(self) -> ServingPartner | None:

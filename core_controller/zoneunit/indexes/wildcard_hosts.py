@@ -6,7 +6,15 @@ The ledger shows the managed names. Of the unmanaged ones core knows only a filt
 from collections.abc import Iterable
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
-from core_controller.zoneunit.indexes.caches import ABOVE_ITEMS, HOSTS_BELOW, WITH_WILDCARDS, CoreCaches, unit_and_name
+from core_controller.zoneunit.indexes.caches import (
+    ABOVE_ITEMS,
+    HOSTS_BELOW,
+    REFUSED_HOSTS,
+    WITH_WILDCARDS,
+    CoreCaches,
+    is_refused_host,
+    unit_and_name,
+)
 from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.neighbours import Mark
 from core_controller.zoneunit.snapshot import AnsweringWildcard
@@ -28,6 +36,11 @@ from libdnsapi.runtime.store import Change
 def has_wildcard(caches: CoreCaches, unit: ObjectKey) -> bool:
     """Return True if a ledger has a wildcard that leads to a host."""
     return _count_ledger_objects(caches, WITH_WILDCARDS, str(unit)) > 0
+
+
+def may_rely_on_wildcard(caches: CoreCaches, unit: ObjectKey) -> bool:
+    """Return True if a Zone has a wildcard, and refuses a host. Only then does core need the unmanaged names."""
+    return has_wildcard(caches, unit) and caches.record_sets.count(REFUSED_HOSTS, str(unit)) > 0
 
 
 def _count_ledger_objects(caches: CoreCaches, index: str, value: str) -> int:
@@ -100,10 +113,14 @@ class WildcardWatch:
         self._caches.slices.add_listener(self._note_slice)
 
     def _note_record_set(self, change: Change[RecordSet]) -> None:
-        claim = change.new
-        if claim is None or not claim.spec.name.startswith("*"):
+        claim = change.new or change.old
+        if claim is None or not has_wildcard(self._caches, claim.zone_key):
             return
-        if _list_follower_warnings(change.old) != _list_follower_warnings(claim):
+        # Core's own status write causes no pass, but the Zone may have to ask for the unmanaged names now.
+        if is_refused_host(change.old) != is_refused_host(change.new):
+            self._mark(claim.zone_key, ())
+        is_wildcard = claim.spec.name.startswith("*")
+        if is_wildcard and _list_follower_warnings(change.old) != _list_follower_warnings(change.new):
             self._mark_hosts(claim.zone_key, [_find_parent(claim.spec.name)])
 
     def _note_unit(self, change: Change[ZoneUnit]) -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.zoneunit import MAX_FILTER_LENGTH
-from libdnsapi.dns._unmanaged_filter import build_filter, may_meet_record
+from libdnsapi.dns._unmanaged_filter import build_filter, may_have_names_below, may_have_records, may_meet_record
 
 FOUND = [("www", "A", ""), ("shop", "CNAME", ""), ("@", "TXT", ""), ("api", "A", "blue")]
 
@@ -26,6 +26,16 @@ FOUND = [("www", "A", ""), ("shop", "CNAME", ""), ("@", "TXT", ""), ("api", "A",
 )
 def test_a_record_set_meets_what_it_could_take_over(wanted: tuple[str, ...], meets: bool) -> None:
     assert may_meet_record(build_filter("uid", FOUND), "uid", *wanted) is meets
+
+
+@pytest.mark.parametrize(
+    ("name", "has_records", "has_names_below"),
+    [("www", True, False), ("_verify.a.b", True, False), ("a.b", False, True), ("b", False, True), ("a", False, False)],
+)
+def test_the_filter_shows_which_names_exist(name: str, *, has_records: bool, has_names_below: bool) -> None:
+    stored = build_filter("uid", [*FOUND, ("_verify.a.b", "TXT", "")])
+    assert may_have_records(stored, "uid", name) is has_records
+    assert may_have_names_below(stored, "uid", name) is has_names_below
 
 
 @pytest.mark.parametrize("stored", ["", "x", build_filter("another ledger", FOUND)])

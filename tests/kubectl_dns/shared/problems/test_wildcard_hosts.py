@@ -132,6 +132,30 @@ def test_the_host_is_in_order_again_when_the_record_in_the_way_has_gone(install:
     assert ask(cluster, TEAM) == {True}
 
 
+def test_a_deleted_wildcard_counts_for_as_long_as_its_record_stays(install: Install) -> None:
+    cluster = start(install, protection={"deletionDelay": "1h"})
+    cluster.put(front(), promo())
+
+    delete_wildcard(cluster)
+    assert (cluster.answer(WILDCARD), list_warnings(cluster), ask(cluster, TEAM)) == ([ADDRESS], [], {True})
+
+    cluster.run(seconds=3600)
+    assert (cluster.answer(WILDCARD), ask(cluster, TEAM)) == ([], {False})
+    assert set(list_warnings(cluster)) == {"NotAllowedByZone"}
+
+
+@pytest.mark.parametrize("delegate", [add_managed, add_unmanaged])
+def test_a_wildcard_below_a_delegation_does_not_count(delegate: Callable[..., Change], install: Install) -> None:
+    cluster = start(install)
+    cluster.put(record_set(ZONE.namespace, "*.fair", "A", ADDRESS), promo())
+    assert ask(cluster, TEAM) == {True}
+
+    delegate("fair", "NS", "ns.example.net")(cluster)
+
+    assert list_warnings(cluster)
+    assert ask(cluster, TEAM) == ask(cluster, "") == {False}
+
+
 def test_a_host_that_comes_just_before_its_wildcard_gets_no_warning(install: Install) -> None:
     cluster = start(install, stranger("mail", "A", OTHER_ADDRESS))
     cluster.run(*(cluster.api.create(INGRESSES, new["metadata"]["namespace"], new) for new in (promo(), front())))
