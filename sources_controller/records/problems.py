@@ -15,7 +15,7 @@ from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns._wildcards import ancestors
 from libdnsapi.runtime.store import Store
 from sources_controller.records import outcomes
-from sources_controller.records.finalizers import BY_OWNER_NAME
+from sources_controller.records.indexes import ALLOWED_WILDCARDS
 from sources_controller.records.reconciler import BY_HOST
 
 
@@ -46,8 +46,7 @@ class RecordSetProblems:
             return finding
         wildcards = [*(f"*.{above}" for above in ancestors(record_set.spec.name)), "*"]
         for wildcard in wildcards:
-            is_own_name = wildcard == record_set.spec.name
-            if not is_own_name and self._record_sets.count(BY_OWNER_NAME, f"{record_set.zone_key}/{wildcard}"):
+            if self._record_sets.count(ALLOWED_WILDCARDS, f"{record_set.zone_key}/{wildcard}"):
                 return replace(finding, report_after_delay=True)
         return finding
 
