@@ -22,6 +22,8 @@ class Answers:
             return f'"{asker.target}"' in values
         if not asker.target:
             return bool(values)  # without an address of its own, any will do
+        if asker.weight == 0:
+            return bool(values) and asker.target not in values  # the other members get all clients
         if asker.has_host_target:
             addresses = self.look_up(asker.target, "A")
             return bool(addresses) and set(addresses) <= set(values)

@@ -5,11 +5,11 @@ from collections.abc import Collection
 from e2e.judge.answers import Answers
 from e2e.judge.statements import Said
 from e2e.judge.verdicts import Score
-from e2e.judge.world import TEAM, Asker, Kind
+from e2e.judge.world import ROUTES, TEAM, Asker, Kind
 from e2e.kube import Document
 
 SPEAKER = "tenant without the plugin, describe"
-_DESCRIBED = {Kind.INGRESS, Kind.SERVICE, Kind.ROUTE}
+_DESCRIBED = {Kind.INGRESS, Kind.SERVICE, *ROUTES}
 
 
 def check_events(

@@ -61,10 +61,10 @@ def run_stack(directory: Path, features: Features) -> Iterator[Stack]:
 
 
 def _install_other_kinds(kube: Kube, features: Features) -> None:
-    """Install Gateways and HTTPRoutes. Without the chart's DNSEndpoints, an ExternalDNS has left its own."""
+    """Install Gateways and two kinds of routes. Without the chart's DNSEndpoints, an ExternalDNS has left its own."""
     definitions = [] if features.reads_endpoints else externaldns.definitions()
     for file in gateway.definition_files():
-        if file.stem.endswith(("_gateways", "_httproutes")):
+        if file.stem.endswith(("_gateways", "_httproutes", "_tcproutes")):
             definitions += load_documents(file.read_text())
     installation.definitions(kube, definitions)
 

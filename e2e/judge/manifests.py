@@ -1,7 +1,7 @@
 """The objects of a world as people write them, and the statuses that load balancers and Gateways give them."""
 
 from e2e.claims import DNS
-from e2e.judge.world import DOMAIN, MISSING_HOST, NETWORK, Asker, Kind
+from e2e.judge.world import DOMAIN, MISSING_HOST, NETWORK, ROUTES, Asker, Kind
 from e2e.kube import Document, Kube
 from e2e.suite.sources import EXTERNAL_DNS, GATEWAY, Implementer, document
 
@@ -11,6 +11,7 @@ API_VERSIONS = {
     Kind.INGRESS: "networking.k8s.io/v1",
     Kind.SERVICE: "v1",
     Kind.ROUTE: GATEWAY,
+    Kind.TCP_ROUTE: GATEWAY,
     Kind.ENDPOINT: EXTERNAL_DNS,
     Kind.RECORD_SET: DNS,
 }
@@ -21,13 +22,15 @@ def write_manifest(asker: Asker, provider: Document) -> Document:
     annotations = {}
     if asker.kind in {Kind.INGRESS, Kind.SERVICE} and asker.has_target_annotation:
         annotations["target"] = asker.target
-    if asker.kind is Kind.SERVICE:
+    if asker.kind in {Kind.SERVICE, Kind.TCP_ROUTE}:
         annotations["hostname"] = ",".join(asker.hosts)
     if asker.left_out_hosts:
         picker = "ingress-hostname-source" if asker.kind is Kind.INGRESS else "gateway-hostname-source"
         annotations |= {picker: "annotation-only", "hostname": ",".join(asker.wanted_hosts)}
     if asker.wants_alias:
         annotations["alias"] = "true"
+    if asker.weight is not None:
+        annotations |= {"set-identifier": asker.name, "aws-weight": str(asker.weight)}
     if asker.is_opted_out:
         annotations["controller"] = "another"
     spec = _write_spec(asker, provider)
@@ -46,6 +49,9 @@ def _write_spec(asker: Asker, provider: Document) -> Document:
         case Kind.ROUTE:
             parent = {"namespace": NETWORK, "name": _name_gateway(asker.target)}
             return {"parentRefs": [parent], "hostnames": list(asker.hosts)}
+        case Kind.TCP_ROUTE:
+            parent = {"namespace": NETWORK, "name": _name_gateway(asker.target)}
+            return {"parentRefs": [parent], "rules": [{"backendRefs": [{"name": "database", "port": 5432}]}]}
         case Kind.ENDPOINT:
             entry = {"dnsName": asker.hosts[0], "recordType": asker.type, "targets": [asker.target.removesuffix(".")]}
             return {"endpoints": [entry]}
@@ -67,14 +73,17 @@ def _write_content(asker: Asker) -> Document:
 def apply_asker(kube: Kube, asker: Asker, provider: Document) -> None:
     """Apply an object, and write the status that its controller would."""
     stored = kube.apply(write_manifest(asker, provider))
-    if asker.kind is Kind.ROUTE or (asker.has_target_in_status and asker.target):
+    if asker.kind in ROUTES or (asker.has_target_in_status and asker.target):
         Implementer(kube, (asker.target,)).implement(stored)
 
 
 def apply_gateway(kube: Kube, target: str) -> None:
     """Apply the shared Gateway whose routes get this target."""
-    listener = {"name": "http", "port": 80, "protocol": "HTTP", "allowedRoutes": {"namespaces": {"from": "All"}}}
-    spec = {"gatewayClassName": "shared", "listeners": [listener]}
+    listeners = [
+        {"name": protocol.lower(), "port": port, "protocol": protocol, "allowedRoutes": {"namespaces": {"from": "All"}}}
+        for protocol, port in (("HTTP", 80), ("TCP", 5432))
+    ]
+    spec = {"gatewayClassName": "shared", "listeners": listeners}
     annotations = {"target": target} if target == MISSING_HOST else {}
     stored = kube.apply(document(GATEWAY, "Gateway", NETWORK, _name_gateway(target), spec, **annotations))
     Implementer(kube, (target,)).implement(stored)

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from e2e.judge.world import ADDRESSES, DOMAIN, NEIGHBOUR, TEAM, Asker, Kind, Round, World, make_record
+from e2e.judge.world import ADDRESSES, DOMAIN, NEIGHBOUR, ROUTES, TEAM, Asker, Kind, Round, World, make_record
 
 MOST_SERVICES = 200
 """The local control plane has 254 cluster addresses."""
@@ -20,6 +20,7 @@ class Features:
     apex_target: str
     """A host name to which the provider can lead the apex."""
     has_aliases: bool
+    has_groups: bool
     reads_endpoints: bool
     """True if the chart's values let the sources read DNSEndpoints."""
     is_grown: bool = False
@@ -104,7 +105,7 @@ class Scene:
         for asker in self.askers:
             depends_on_other_records = not asker.target or asker.target.endswith(DOMAIN)
             is_unread = asker.kind is Kind.ENDPOINT and not self.features.reads_endpoints
-            if asker.namespace == NEIGHBOUR or asker.kind is Kind.ROUTE or depends_on_other_records or is_unread:
+            if asker.namespace == NEIGHBOUR or asker.kind in ROUTES or depends_on_other_records or is_unread:
                 return True
         return self.has_existing_records
 

@@ -7,13 +7,22 @@ from functools import partial
 from itertools import count, cycle
 
 from e2e.judge.scenes import Features, Scene
-from e2e.judge.world import CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, NEIGHBOURS_LABEL, Kind, Round, World
+from e2e.judge.world import ADDRESSES, CHILD, DOMAIN, MISSING_HOST, NEIGHBOUR, NEIGHBOURS_LABEL, Kind, Round, World
 
 
 def change_address(scene: Scene, kind: Kind) -> None:
     """An object is published, and moves to another load balancer."""
     old, new = scene.pick_targets()
     scene.edit(scene.add(scene.host(), old, kind, must_be_met=True), target=new)
+
+
+def shift_weights(scene: Scene) -> None:
+    """Two weighted Ingresses share a host, and all clients move to the second. Only Route 53 publishes them."""
+    old, new = scene.chance.sample(ADDRESSES, 2)
+    blue = scene.add(scene.host(), old, Kind.INGRESS, weight=100, must_be_met=scene.features.has_groups)
+    green = scene.add(scene.host(), new, Kind.INGRESS, weight=0, must_be_met=scene.features.has_groups)
+    scene.edit(green, weight=100)
+    scene.edit(blue, weight=0)
 
 
 def write_endpoint(scene: Scene) -> None:
@@ -242,6 +251,8 @@ STORIES: tuple[Callable[[Scene], None], ...] = (
     add_text_beside_cname,
     stay_below_foreign_wildcard,
     serve_behind_cdn,
+    shift_weights,
+    partial(change_address, kind=Kind.TCP_ROUTE),
 )
 WHEN_GROWN: tuple[tuple[Callable[[Scene], None], str], ...] = (
     (replace_previews, DOMAIN),

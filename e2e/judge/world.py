@@ -25,8 +25,12 @@ class Kind(StrEnum):
     INGRESS = "Ingress"
     SERVICE = "Service"
     ROUTE = "HTTPRoute"
+    TCP_ROUTE = "TCPRoute"
     ENDPOINT = "DNSEndpoint"
     RECORD_SET = "RecordSet"
+
+
+ROUTES = frozenset({Kind.ROUTE, Kind.TCP_ROUTE})
 
 
 class Round(IntEnum):
@@ -54,6 +58,8 @@ class Asker:
     """The hosts of an Ingress or a route that its annotations do not publish."""
     has_target_annotation: bool = False
     """Otherwise the status of an Ingress or a Service has the target."""
+    weight: int | None = None
+    """With a weight, it is a member of a group, and its name is its set identifier."""
     wants_alias: bool = False
     is_opted_out: bool = False
     must_be_met: bool = False
