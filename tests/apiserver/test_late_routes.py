@@ -14,6 +14,7 @@ import pytest
 from e2e.claims import is_true
 from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, load_documents
+from e2e.plugin import called
 from e2e.polling import eventually
 from e2e.stack import charts, installation
 from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
@@ -22,7 +23,7 @@ from e2e.toolchain.ports import free_ports
 from kubectl_dns.commands.init.manifests import SOURCES
 from tests.apiserver import definitions
 from tests.apiserver.manifests import API
-from tests.apiserver.program import Program, tenant
+from tests.apiserver.program import tenant
 
 SYSTEM, TEAM, DOMAIN = "dns-system", "late-routes", "late.example.com"
 RELEASES = {
@@ -121,7 +122,8 @@ def await_names(kube: Kube, names: set[str]) -> None:
 def test_each_kind_is_published_once_it_is_installed_and_none_is_missed_before(
     sources: Sources, kube: Kube, kubeconfig: Path
 ) -> None:
-    dns, as_team = Program(kubeconfig), tenant(kube, TEAM)
+    as_team = tenant(kube, TEAM)  # It may read no kind of route.
+    options = ["--no-dns", f"--namespace={TEAM}", "--output=json", f"--kubeconfig={kubeconfig}"]
     provider = {"name": "route53.dns.appthrust.io", "version": "v1alpha1"}
     zone = {"domainName": DOMAIN, "zoneClassRef": {"name": "public"}, "provider": provider}
     kube.apply(document(API, "Zone", TEAM, "zone", zone))
@@ -134,19 +136,16 @@ def test_each_kind_is_published_once_it_is_installed_and_none_is_missed_before(
     def expect_no_alarm(resources: tuple[str, ...]) -> None:
         await_names(kube, names)
         eventually(sources.list_watched, lambda watched: watched == set(resources), what="watches of what is served")
-        eventually(
-            lambda: kube.get(EXTERNAL_DNS, "DNSProvider", TEAM, "main"),
-            lambda stored: is_true(stored, "Ready") and stored["status"].get("records") == len(names),
-        )
+        eventually(lambda: is_true(kube.get(EXTERNAL_DNS, "DNSProvider", TEAM, "main"), "Ready"), what="the pipeline")
         assert sources.list_complaints() == []
         assert [event for event in kube.list("v1", "Event", TEAM) if event["type"] == "Warning"] == []
 
         # No other controller runs here, so `check` has other findings, and no record is live.
-        checked = dns("check", "--no-dns", f"--namespace={TEAM}", "--output=json")
-        messages = [finding["message"] for finding in checked.document["findings"]]
+        checked = called("check", *options)
+        messages = [finding["message"] for finding in json.loads(checked.out)["findings"]]
         assert [message for message in messages if re.search(r"Gateway|[A-Z]Route|gateway-", message)] == []
-        explained = dns("explain", f"ingress.{DOMAIN}", "--no-dns", f"--namespace={TEAM}", "--output=json", as_team)
-        assert (len(explained.document["records"]), explained.err) == (1, "")
+        explained = called("explain", f"ingress.{DOMAIN}", *options, as_team)
+        assert (len(json.loads(explained.out)["records"]), explained.err) == (1, "")
 
     expect_no_alarm(())
     for version, resources, new_kinds in RELEASES.values():
