@@ -14,8 +14,8 @@ from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi._sources.objects.watches import Watch
 from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
-from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.errors import ConflictError, NotFoundError
+from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 
 
@@ -35,7 +35,7 @@ class ObservedGenerations:
 
     def __init__(
         self,
-        client: KubernetesClient,
+        client: Kubernetes,
         watch: Watch[Any],
         evaluations: Evaluations,
         table: Callable[[], PipelineTable],

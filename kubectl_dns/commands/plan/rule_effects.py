@@ -18,10 +18,10 @@ from kubectl_dns.objects.contents import content_of, replace_content
 from kubectl_dns.objects.ledgers import Row
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans import differences
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, RuleEffect
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, RuleEffect, place_of
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
-from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
+from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.published import contributors_of
 from libdnsapi.api.dns._marks import has_mark
@@ -38,7 +38,7 @@ _NAMED = 5
 
 
 class RuleEffects:
-    """The stored RecordSets that a plan's changed rules and labels concern. Without such a change, it reads none."""
+    """The stored RecordSets that a plan's changed rules, labels and imports concern. Without those, it reads none."""
 
     def __init__(self, cluster: Cluster, new: Manifests, old: Manifests, pipelines: Sequence[PipelineChange]) -> None:
         """Compare the rules and labels, and sort the RecordSets."""
@@ -62,6 +62,22 @@ class RuleEffects:
         self._find_rows = cache(self._index_rows)
         if self._edited or self.relabelled:
             self._sort_record_sets()
+        self._add_waiting_for_adoptions(new)
+
+    def _add_waiting_for_adoptions(self, new: Manifests) -> None:
+        """Add the records that may wait only because a record which the files adopt is unmanaged."""
+        zones = set()
+        for key, manifest in new.objects.items():
+            spec = spec_of(manifest)
+            if key.kind != "RecordSet" or not spec.get("adoption"):
+                continue
+            place = place_of(key, spec)
+            # The owner's other imports stay protected.
+            if place.name.startswith("*") or key.namespace != place.zone.namespace:
+                zones.add(place.zone)
+        for claim in self.context.all_record_sets({zone.namespace for zone in zones}):
+            if claim.zone_key in zones and problems.read_wait_for_other_names(claim):
+                self._waiting[claim.key] = claim
 
     def _sort_record_sets(self) -> None:
         stored = list(self.context.all_record_sets({key.namespace for key in self._edited} | {*self.relabelled}))

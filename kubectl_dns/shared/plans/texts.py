@@ -46,11 +46,11 @@ def marked(domains: Domains) -> Domains:
 def summary(changes: Sequence[PlannedChange]) -> str:
     """Return the sums for the objects in the files, and then for those that a changed pipeline or rule concerns."""
     indirect = [change for change in changes if change.is_indirect]
-    own = _sum_up([change for change in changes if not change.is_indirect])
+    own = _sum_up([change for change in changes if not change.is_indirect], are_all=not indirect)
     return f"{own} Outside these files: {_sum_up(indirect, are_indirect=True)}" if indirect else own
 
 
-def _sum_up(changes: Sequence[PlannedChange], *, are_indirect: bool = False) -> str:
+def _sum_up(changes: Sequence[PlannedChange], *, are_indirect: bool = False, are_all: bool = False) -> str:
     """Return one sentence, or two if the changes only adopt equal records."""
     actions = _count_actions(changes)
     parts = [f"{actions[action]} to {action}" for action in _COUNTED if actions[action]]
@@ -58,7 +58,7 @@ def _sum_up(changes: Sequence[PlannedChange], *, are_indirect: bool = False) -> 
     head = ""
     if overwritten := adoptions.count(Adoption.OVERWRITES):
         parts[parts.index(f"{actions[ADOPT]} to adopt")] += f" ({overwritten} overwritten)"
-    elif len(parts) == 1 and set(adoptions) == {Adoption.EQUAL}:
+    elif are_all and len(parts) == 1 and set(adoptions) == {Adoption.EQUAL}:
         head = f"{parts.pop()}; no answer changes. "
 
     for verdict, word in ((PlanVerdict.REFUSED, "refused"), (PlanVerdict.UNKNOWN, "could not be checked")):

@@ -322,3 +322,17 @@ def test_activate_lists_a_new_record_and_publishes_it_with_its_own_code(publish:
     activated = called("activate", "--confirm", of_switch, "--confirm", of_row)
 
     assert (activated.status, set(running.answers("mx.apps"))) == (0, {"A", "AAAA"}), activated
+
+
+def test_the_plan_of_an_import_lists_the_waiting_records_that_it_lets_pass(publish: Publish) -> None:
+    running = publish(WILDCARD, MAIL, **allow(".*"))
+    running.apply(ask(TEAM, "mx.apps"), ask(TEAM, "api.shop.apps"))
+    imported = list(yaml.safe_load_all(called("import", "--zone", str(ZONE)).out))
+
+    planned = running.plan(*imported)
+    running.apply(*imported)
+
+    assert re.findall(r"^  \+ (\S+)", planned.out, re.MULTILINE) == ["api.shop.apps.example.com"]
+    assert "2 to adopt, 0 unchanged. Outside these files: 1 to create" in planned.err
+    states = {record["name"]: record["state"] for record in read_json("records", "-n", TEAM)["items"]}
+    assert states == {"api.shop.apps.example.com": "Live", "mx.apps.example.com": "Conflict"}
