@@ -31,7 +31,6 @@ def _remove_new_fields_of_ledger(unit: dict[str, Any], stored_generation: int) -
     """A ledger gets new fields in its spec, and with them a new generation."""
     status = unit["status"]
     remove_new_target_fields(unit["spec"])
-    status["zone"].pop("unmanagedFilter", None)
     has_controller = status["zone"].pop("answers", None) is not None
     if unit["spec"]["zone"].pop("follows", None) and has_controller:
         del status["zone"]["unmanaged"]

@@ -206,6 +206,5 @@ SCENES = {
 
 
 def remove_new_target_fields(unit_spec: dict[str, Any]) -> bool:
-    """Remove the fields that core adds to each stored ZoneUnit that needs them. Return True if there were any."""
-    removed = [unit_spec["zone"].pop(name, None) for name in ("namePatterns", "wantsUnmanagedFilter")]
-    return any(removed)
+    """Remove what core adds to the stored ZoneUnit of a Zone with rules. Return True if it was there."""
+    return bool(unit_spec["zone"].pop("namePatterns", None))

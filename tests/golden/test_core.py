@@ -40,13 +40,14 @@ class WithDeadlines(World):
 
 
 async def taken_over(recorded: Scene) -> World:
-    """Return the world after core has looked at everything; the provider does nothing."""
+    """Return the world after core has looked at everything; the provider sends nothing."""
     world = WithDeadlines(LedgerLimits(inline=5, per_slice=5))
     world.clock.jump(recorded.recorded_at - world.clock.now())
     world.provided = False
     world.put(*recorded.objects)
     await world.settle()
     _check_ledgers_only_got_new_fields(world, recorded)
+    await world.settle()
     return world
 
 
@@ -59,6 +60,12 @@ def _check_ledgers_only_got_new_fields(world: World, recorded: Scene) -> None:
         assert remove_new_target_fields(spec)
         assert spec == stored.pop(write.key)
         world.api.requests.remove(write)
+
+        # The provider's controller sees the new generation.
+        unit = world.api.read(ZONE_UNITS, write.key)
+        if unit["status"].get("observedGeneration") == unit["metadata"]["generation"] - 1:
+            unit["status"]["observedGeneration"] += 1
+            world.api.seed(ZONE_UNITS, unit)
 
 
 def _title(document: JsonObject) -> str:
