@@ -50,7 +50,7 @@ def manifests(page: Path) -> list[Document]:
     """Return the Kubernetes objects of a page's YAML blocks; values files and fragments are left out."""
     texts = [fence["text"] for fence in _FENCE.finditer(page.read_text()) if fence["language"] == "yaml"]
     documents = [one for text in texts for one in load_documents(text)]
-    return [one for one in documents if {"apiVersion", "kind"} <= one.keys()]
+    return [one for one in documents if isinstance(one, dict) and {"apiVersion", "kind"} <= one.keys()]
 
 
 def words(command: str) -> list[str]:
