@@ -163,6 +163,7 @@ FROM_THE_FIELD = {
     # the pipeline, the object, the TTL and the value of its record or else the cause, and the verdict for a tenant
     "weights": ({}, endpoint(BLUE), (300, ["192.0.2.1"]), "accepted"),
     "refused weights": ({"config": {"aws-routing-policies": "false"}}, endpoint(BLUE), "is refused", "accepted"),
+    "no policy": ({}, endpoint(A | {"setIdentifier": "blue"}), "needs a routing policy", "refused"),
     "a misspelt pipeline": ({}, endpoint(A, cluster_provider="pubilc"), "ClusterDNSProvider pubilc", "unknown"),
     "another hosted zone": ({}, endpoint(A, aws_hosted_zone_id="Z0000000000001"), "Z0000000000001", "unknown"),
     "an alias": ({}, endpoint(A | {"targets": [ELB]}, alias="true"), (None, [f"ALIAS {ELB}"]), "accepted"),
