@@ -84,7 +84,7 @@ def command(  # noqa: PLR0913 — one argument an option
         if is_partial:
             stored = reading.get_object(cluster, Zone, key)
             part = parts.read_part(cluster, stored, read_only(only, stored), token, releases=release_rest)
-            found = review_part(stored, part)
+            found = review_part(cluster, stored, part)
             released = claims.describe_records(part.released.values(), claims.index_domains([stored]))
         else:
             found = confirmation(cluster, key, name or "")

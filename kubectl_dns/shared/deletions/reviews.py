@@ -8,7 +8,7 @@ from kubectl_dns.objects import claims, ledgers, reading, waiting, zone_facts
 from kubectl_dns.objects.choices import count_namespaces, list_namespaces
 from kubectl_dns.objects.claimed_record import KEPT, ClaimedRecord
 from kubectl_dns.objects.models import Zone
-from kubectl_dns.shared.deletions import deletions, keeping, unsaved
+from kubectl_dns.shared.deletions import deletions, heirs, keeping, unsaved
 from kubectl_dns.shared.deletions.deletions import Deletions
 from kubectl_dns.shared.deletions.parts import Part
 from kubectl_dns.terminal.commands import spell_dns
@@ -43,7 +43,7 @@ def confirmation(cluster: Cluster, key: ObjectKey, name: str) -> Confirmation:
     going = deletions.read_deletions(cluster, zone, name)
     if going.count:
         warning = unsaved.warning(going.record_sets, zone, "confirming")
-        notes = [*_list_notes(going, zone), *warning]
+        notes = [*heirs.describe_takeovers(cluster, zone, going.record_sets), *_list_notes(going, zone), *warning]
         if not name:
             notes += _advise_on_followers(cluster, key)
         if not name and not warning:  # records that somebody has tried to save are no previews
@@ -57,10 +57,10 @@ def confirmation(cluster: Cluster, key: ObjectKey, name: str) -> Confirmation:
     return Confirmation(going, claims.describe_records(going.record_sets, claims.index_domains([zone])), notes)
 
 
-def review_part(zone: Zone, part: Part) -> Confirmation:
+def review_part(cluster: Cluster, zone: Zone, part: Part) -> Confirmation:
     """Describe what confirming a part of a Zone's deletions does."""
     going = Deletions(len(part.confirmed), part.token, None, [*part.confirmed.values()])
-    notes = list(_list_notes(going, zone))
+    notes = [*heirs.describe_takeovers(cluster, zone, going.record_sets), *_list_notes(going, zone)]
     notes += unsaved.warning([*going.record_sets, *part.released.values()], zone, "confirming")
     if kept := list_namespaces(claim for claim in going.record_sets if claim.unclaimed == KEPT):
         notes.append(f"Confirming also deletes the records that were kept after their namespace ended: {kept}.")
