@@ -21,6 +21,11 @@ class ManagedFields(WireModel):
         """True if the manager has set a part of the spec."""
         return "f:spec" in self.fields_v1
 
+    @property
+    def has_status(self) -> bool:
+        """True if the manager has set a part of the status."""
+        return "f:status" in self.fields_v1
+
 
 def list_managed_fields(document: Document) -> list[ManagedFields]:
     """Return the entries of an object from the API server."""

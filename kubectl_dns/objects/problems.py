@@ -25,6 +25,8 @@ LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OT
 """The problems that are none if a Zone further down has the same record."""
 STRAY_COPY = "CopiedFromOtherNamespace"
 """The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
+UNANSWERED = "ControllerSilent"
+"""The problem of a change that no controller has answered for minutes. Only the plugin reports it."""
 PRIVATE_NAME = "the name belongs to a private Zone, so this Zone gets no new record for it"
 _MARKER_QUERY = "it only looks for a marker of ExternalDNS, and needs no record"
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}

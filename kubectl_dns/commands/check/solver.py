@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import reading
+from kubectl_dns.objects.leases import Lease
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
-from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.leaders import SOURCES, leader
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError

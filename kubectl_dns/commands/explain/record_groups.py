@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.commands.explain.sources import served
 from kubectl_dns.commands.explain.subjects import Subject
-from kubectl_dns.objects import grants, zone_facts
+from kubectl_dns.objects import grants, problems, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
@@ -66,7 +66,8 @@ def _with_verdict(explanation: Explanation, verdict: RecordVerdict) -> Explanati
     if verdict.step is None:
         return explanation
     explanation = replace(explanation, record=replace(explanation.record, problem=verdict.problem))
-    return explanation if explanation.stopped else _add_steps(explanation, verdict.step)
+    is_shown = explanation.stopped is not None and verdict.problem != problems.UNANSWERED
+    return explanation if is_shown else _add_steps(explanation, verdict.step)
 
 
 def _add_steps(explanation: Explanation, *steps: Step) -> Explanation:
@@ -125,6 +126,7 @@ def _explain_owner(
         own_action=refusal.action,
         leaving_out=advise_leaving_out(claim),
         handover=handovers.advise_holder(record, view) if group.waiting_for(record) else None,
+        was_published=record.is_published and claim.metadata.generation > 1,
         is_asked_for=any(_asks_for(request, record) for request in subject.requests),
     )
     if zone is None:

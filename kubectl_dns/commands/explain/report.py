@@ -95,6 +95,9 @@ def _describe_state(explanation: Explanation) -> str:
         return f"{'answers' if explanation.answered else 'may still answer'}, but changes are blocked"
     if explanation.excuse is not None and not explanation.is_known_to_fail:
         return "may answer from an unmanaged record" if explanation.stopped else HEADLINES[explanation.excuse]
+    if explanation.stopped and explanation.keeps_earlier_answer:
+        keeps = "keeps" if record.summary.state is State.HELD else "may keep"
+        return f"{keeps} its old answer in DNS, because the edit is not live ({record.summary.state})"
     if explanation.stopped:
         return "is not live" if record.summary.state is State.LIVE else f"is not live ({record.summary.state})"
     if record.problem or explanation.source_actions:

@@ -14,7 +14,8 @@ from libdnsapi.api.meta import ObjectKey
 
 MOST_RECORDS = 20_000
 _Objects = list[Document]
-_SPEC: Document = {"f:spec": {}}
+_PARTS: dict[str, Document] = {"f:spec": {"f:spec": {}}, "f:status": {"f:status": {}}}
+"""What remains of an entry of `managedFields` that has this part."""
 
 
 class ListKey(NamedTuple):
@@ -95,9 +96,13 @@ class CachingCluster(LiveCluster):
 
 
 def _trim(metadata: Document) -> None:
-    """Cut `managedFields`, which is half of most objects. Commands only ask who has set the spec, and when."""
-    of_spec = (entry for entry in metadata.get("managedFields", ()) if "f:spec" in entry.get("fieldsV1", ()))
-    metadata["managedFields"] = [entry | {"fieldsV1": _SPEC} for entry in of_spec]
+    """Cut `managedFields`, which is half of most objects. Commands only ask who has set spec or status, and when."""
+    trimmed = []
+    for entry in metadata.get("managedFields", ()):
+        for part, remainder in _PARTS.items():
+            if part in entry.get("fieldsV1", ()):
+                trimmed.append(entry | {"fieldsV1": remainder})
+    metadata["managedFields"] = trimmed
 
 
 def _read_zone_key(record_set: Document) -> ObjectKey:

@@ -87,6 +87,15 @@ class Explanation:
     """True if a source object of its namespace asks for its name."""
     zone_unread: bool = False
     """True if the user cannot read the Zone, and so is neither its owner nor the operator."""
+    was_published: bool = False
+    """True if the provider may have a record from before the RecordSet's last edit."""
+
+    @property
+    def keeps_earlier_answer(self) -> bool:
+        """True if only an edit is stopped. The record from before it stays."""
+        stopped_at = {step.id for step in self.steps if step.stops}
+        is_unsent = self.record.summary.state in {State.PENDING, State.HELD, State.REFUSED}
+        return self.was_published and is_unsent and stopped_at <= {"policy", "provider", "controller"}
 
     @property
     def stopped(self) -> Step | None:
@@ -135,6 +144,9 @@ class Explanation:
     def _list_own_actions(self) -> list[Action]:
         if self.record.problem == problems.STRAY_COPY:
             return [self._remove_copy()]
+        if self.record.problem == problems.UNANSWERED:
+            with omit_identity(when=self.zone_unread):
+                return [Action(OPERATOR, f"Find out whether the controllers run: {spell_dns('check')}")]
         with omit_identity(when=self.zone_unread):
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record

@@ -32,6 +32,8 @@ def judge_record(pair: Pair, view: View, servers: Sequence[str] | None) -> Recor
         return RecordVerdict(excuse=excuse)
     if pair.record.problem:
         return RecordVerdict(pair.record.problem)
+    if step := view.activity.find_unanswered(pair, view.zones.get(pair.record.zone)):
+        return RecordVerdict(step.reason, step=step)
     if step := targets.find_dangling_target(pair, view, servers):
         return RecordVerdict(step.reason, step=step)
     return RecordVerdict()

@@ -13,6 +13,7 @@ from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.diagnosis.context import ExplainContext
 from kubectl_dns.shared.diagnosis.record_index import Pair, RecordIndex, RecordSetList
+from kubectl_dns.shared.diagnosis.unanswered import ControllerActivity
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.meta import ObjectKey
@@ -35,6 +36,7 @@ class View:
     """Why waiting records can be missing, or ""."""
     cluster: Cluster
     page_reader: inventory.PageReader
+    activity: ControllerActivity
     chosen: ObjectKey | None = None
     """The Zone of `--zone`."""
     _inventories: dict[tuple[ObjectKey, bool], Inventory] = field(default_factory=dict)
@@ -124,6 +126,7 @@ def read_view(cluster: Cluster, namespace: str, zone: str | None) -> View:
         doubt=visible.doubt,
         cluster=cluster,
         page_reader=inventory.make_page_reader(cluster),
+        activity=ControllerActivity(cluster, listed),
         chosen=chosen,
     )
 

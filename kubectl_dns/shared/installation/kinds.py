@@ -1,7 +1,5 @@
 """The kinds that tell about an installation, with the fields that are read."""
 
-from datetime import datetime
-
 from pydantic import Field
 
 from kubectl_dns.client.cluster import Cluster
@@ -32,20 +30,6 @@ class Identity(Stored):
 
     spec: _IdentitySpec = Field(default_factory=_IdentitySpec)
     status: _IdentityStatus = Field(default_factory=_IdentityStatus)
-
-
-class _LeaseSpec(WireModel):
-    holder_identity: str = ""
-    renew_time: datetime | None = None
-    lease_duration_seconds: int = 15
-
-
-class Lease(Stored):
-    """A Lease."""
-
-    resource = ResourceType("coordination.k8s.io", "v1", "Lease", "leases")
-
-    spec: _LeaseSpec = Field(default_factory=_LeaseSpec)
 
 
 class _Container(WireModel):

@@ -7,17 +7,16 @@ from typing import NamedTuple
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import reading
+from kubectl_dns.objects.leases import CORE, Lease
 from kubectl_dns.objects.models import ZoneClass
 from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
-from kubectl_dns.shared.installation.kinds import Lease
 from kubectl_dns.shared.installation.pipelines import list_readable_pipelines
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
 from libdnsapi.api._providers import BUILT_IN
 
-CORE = "dnsapi-core"
 SOURCES = "dnsapi-sources"
 _TURN_ON = "set the chart value sources.enabled=true"
 

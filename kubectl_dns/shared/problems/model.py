@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.problems import STRAY_COPY
+from kubectl_dns.objects.problems import STRAY_COPY, UNANSWERED
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.objects.zone_facts import find_only_namespace
 from kubectl_dns.terminal import output
@@ -44,7 +44,7 @@ class Problem:
     @property
     def is_about_sources(self) -> bool:
         """True if no RecordSet's status has the next step, so that lists show it."""
-        return bool(self.sources) or self.record is None or self.reason == STRAY_COPY
+        return bool(self.sources) or self.record is None or self.reason in {STRAY_COPY, UNANSWERED}
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""

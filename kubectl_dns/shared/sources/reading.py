@@ -13,6 +13,7 @@ from kubectl_dns.objects import claims, discovery, grants
 from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.reading import read_stored
 from kubectl_dns.objects.source_kinds import KINDS, Kind, Source, SourceName
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
@@ -81,6 +82,9 @@ class SourceReader:
         try:
             return Source(kind, self._read_in_time(lambda: self._cluster.get(kind.resource, name, namespace, version)))
         except RequestError as error:
+            if error.status == FORBIDDEN:
+                hint = f"Explain its host name instead: {spell_dns('explain', 'HOST')}"
+                raise CommandError(f"you may not read {kind.name} {namespace}/{name}", hint) from error
             if error.status != NOT_FOUND:
                 raise
             hint = "For another namespace, add --namespace."

@@ -7,11 +7,12 @@ from dataclasses import dataclass, field
 from kubectl_dns.client.cluster import DNS, Cluster
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION
 from kubectl_dns.objects import discovery, reading
+from kubectl_dns.objects.leases import CORE, Lease
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.installation.kinds import Lease, Pod, Provider
-from kubectl_dns.shared.installation.leaders import CORE, SOURCES, leader
+from kubectl_dns.shared.installation.kinds import Pod, Provider
+from kubectl_dns.shared.installation.leaders import SOURCES, leader
 from kubectl_dns.shared.installation.pods import COMPONENT, SELECTOR, VERSION
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError

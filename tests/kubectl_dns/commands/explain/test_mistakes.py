@@ -24,7 +24,7 @@ MISTAKES = {
     "a host outside the pattern": (
         "cart.shop.test",
         ["Ingress web/shop asks for it", "ClusterDNSProvider main", "RecordSet name is not allowed", GRANT],
-        'owner of the Zone. Ask the owner of Zone dns-platform/shop.test to allow A at "cart" for namespace web',
+        'owner of the Zone. The owner of Zone dns-platform/shop.test has to allow A at "cart" for namespace web',
     ),
     "a host in no Zone": (
         "www.shop.example",

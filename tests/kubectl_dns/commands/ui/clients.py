@@ -4,6 +4,7 @@ import json
 import shlex
 from collections.abc import Callable
 from contextlib import closing
+from email.utils import format_datetime
 from html.parser import HTMLParser
 from http.client import HTTPConnection, HTTPResponse
 from http.server import BaseHTTPRequestHandler
@@ -40,6 +41,7 @@ class _Call(BaseHTTPRequestHandler):
         except RequestError as error:
             status, answer = error.status, ClusterAnswer({"message": error.message, "reason": error.reason})
         self.send_response_only(status)
+        self.send_header("Date", format_datetime(self.server.cluster.now(), usegmt=True))
         for warning in answer.warnings:
             self.send_header("Warning", f"299 - {json.dumps(warning)}")
         self.end_headers()
@@ -63,7 +65,7 @@ class Seen(HTMLParser):
         if tag == "wbr":  # it only lets a line wrap within a word
             return
         self._tree.start(tag, {name: value or "" for name, value in attrs})
-        if tag in {"meta", "link", "img", "input"}:
+        if tag in {"meta", "link", "img", "input", "br"}:
             self._tree.end(tag)
 
     def handle_endtag(self, tag: str) -> None:
@@ -127,6 +129,10 @@ class Client:
 
     def post(self, page: str, /, **fields: str) -> Seen:
         return self.send("POST", self.root + page, urlencode(fields))
+
+    def submit(self, page: str, /, **fields: str) -> Seen:
+        """Send a form, and return the page to which it leads."""
+        return self.get(self.post(page, **fields).headers["Location"])
 
     def send(self, method: str, path: str, body: str | None = None, headers: Document | None = None) -> Seen:
         given = {name: value for name, value in (self.headers | (headers or {})).items() if value is not None}
