@@ -65,10 +65,10 @@ def sign_in(browser: Browser, scene: Scene, screenshots: Path) -> Iterator[Calla
     """Yield a function that starts a user's console with some options, and opens its address."""
     with ExitStack() as endings:
 
-        def opened(user: str, *options: str) -> Person:
+        def opened(user: str, *options: str, has_script: bool = True) -> Person:
             kubeconfig, dns = scene.kubeconfig(user), f"--name-server={scene.stack.emulator.dns}"
             running = endings.enter_context(console.running(kubeconfig, dns, *options))
-            tab = endings.enter_context(session(browser))
+            tab = endings.enter_context(session(browser, has_script=has_script))
             tab.page.set_default_timeout(_PATIENCE_MILLISECONDS)
             tab.page.goto(running.address, wait_until="commit")
             tab.page.get_by_role("heading", name="Start").wait_for()

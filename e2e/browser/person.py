@@ -7,7 +7,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from playwright.sync_api import FloatRect, Locator, Page
+from playwright.sync_api import FloatRect, Locator, Page, expect
 
 from e2e.browser.console import PROGRAM
 from e2e.browser.session import Session
@@ -16,6 +16,13 @@ from e2e.polling import eventually
 
 _MOST_TABS = 150
 _MARGIN_PIXELS = 14
+_CLICK_MILLISECONDS = 30
+_FIND_OUT_OF_SIGHT = """elements => elements.filter(element => {
+    const box = element.getBoundingClientRect();
+    const frame = (element.closest(".scroll") ?? document.documentElement).getBoundingClientRect();
+    const overlaps = element.matches("td, th") && element.scrollWidth > element.clientWidth + 1;
+    return overlaps || box.width === 0 || box.left < frame.left - 1 || box.right > frame.right + 1;
+}).map(element => element.innerText)"""
 
 
 @dataclass(frozen=True)
@@ -50,6 +57,18 @@ class Person:
         for name in names:
             with self.page.expect_navigation():
                 self.control(name, row).click()
+
+    def send_twice(self, name: str) -> None:
+        """Double-click the button of a form. The second click comes while the first request is under way."""
+        button = self.control(name)
+        button.scroll_into_view_if_needed()
+        box = button.bounding_box()
+        assert box is not None
+        self.page.mouse.dblclick(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2, delay=_CLICK_MILLISECONDS)
+        # The browser aborts the first request, which would fail a wait for a navigation.
+        expect(button).to_have_count(0)
+        self.page.get_by_role("contentinfo").wait_for()
+        self.page.wait_for_load_state()
 
     def search(self, text: str) -> None:
         """Use the search box."""
@@ -106,6 +125,11 @@ class Person:
             "table => [...table.rows].map(row => [...row.cells].map(cell => cell.innerText))"
         )
         return [tuple(" ".join(row[head.index(one)].split()) for one in columns) for row in rows]
+
+    def list_out_of_sight(self) -> list[str]:
+        """Return the names, namespaces, states and actions that are hidden, overlap, or need scrolling sideways."""
+        wanted = self.page.get_by_role("main").locator(".whole, .badge, .button, form button, tbody .short")
+        return list(wanted.evaluate_all(_FIND_OUT_OF_SIGHT))
 
     def photograph(self, name: str, end: Locator) -> None:
         """Take a screenshot that ends just below an element. It replaces the one that `inspect` took."""

@@ -69,10 +69,18 @@ def launched() -> Iterator[Browser]:
 
 @contextmanager
 def session(
-    browser: Browser, *, width: int = 1280, height: int = 800, scheme: Literal["light", "dark"] = "light"
+    browser: Browser,
+    *,
+    width: int = 1280,
+    height: int = 800,
+    scheme: Literal["light", "dark"] = "light",
+    has_script: bool = True,
 ) -> Iterator[Session]:
     """Yield a new session. At its end, raises AssertionError if it has errors or blocked requests."""
-    with closing(browser.new_context(viewport={"width": width, "height": height}, color_scheme=scheme)) as context:
+    context = browser.new_context(
+        viewport={"width": width, "height": height}, color_scheme=scheme, java_script_enabled=has_script
+    )
+    with closing(context):
         opened = Session(context)
         yield opened
     assert not opened.blocked, f"requests beyond loopback: {opened.blocked}"

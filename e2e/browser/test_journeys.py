@@ -1,5 +1,5 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
-"""Six journeys through the console, with the rights of real service accounts."""
+"""Journeys through the console, with the rights of real service accounts."""
 
 import re
 from collections.abc import Callable
@@ -165,8 +165,7 @@ def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: Si
 
     delete(kube, SHOP, "old")
     owner.click("Delete 1 record set")
-    assert "the deletions have changed since they were shown" in owner.text
-    assert "status of 400" in owner.session.errors.pop()
+    assert "The deletions have changed since they were shown" in owner.text
     owner.click("Deletions")
     agreement.deletions(owner, owner.json(f"confirm {ZONE} --dry-run")["recordSets"])
     owner.inspect("owner-deletions")
@@ -196,6 +195,60 @@ def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: Si
     assert published(scene, name) == [address]
 
     repair(owner, scene, name)
+
+
+@pytest.mark.parametrize(
+    ("width", "has_script"), [(390, True), (800, False), pytest.param(1280, True, marks=pytest.mark.repetition)]
+)
+def test_each_action_is_in_sight_and_true_after_a_double_click_and_back(
+    sign_in: SignIn, scene: Scene, kube: Kube, width: int, has_script: bool
+) -> None:
+    label = f"{'twice-' * 9}{width}"
+    name = f"{label}.shop.{DOMAIN}"
+    spec = {"name": f"{label}.shop", "type": "A", "a": {"addresses": ["198.51.100.80"]}}
+    apply_and_wait(kube, [record_set(f"shop/{label}", spec)])
+    heir = record_set(f"{PLATFORM}/{label}", spec | {"a": {"addresses": ["192.0.2.80"]}})
+    kube.apply(heir)
+    delete(kube, SHOP, label)
+    owner = sign_in(OWNER, "--allow-changes", "--no-dns", has_script=has_script)
+    owner.page.set_viewport_size({"width": width, "height": 800})
+
+    def act(link: str, button: str, row: str = "") -> None:
+        assert owner.list_out_of_sight() == []
+        owner.click(link, row=row)
+        assert owner.list_out_of_sight() == []
+        owner.send_twice(button)
+
+    owner.click("Deletions")
+    owner.click("Delete now…", row=name)
+    assert f"{name} then goes to namespace {PLATFORM}" in owner.text
+    owner.page.go_back()
+    act("Delete now…", "Delete 1 record set", row=name)
+    assert f"you confirmed the deletion of 1 record set at {name}" in owner.text
+    eventually(lambda: published(scene, name) == ["192.0.2.80"], what="the address of the waiting RecordSet")
+    owner.page.go_back()
+    assert owner.control("Delete 1 record set").count() == 0
+
+    owner.click("Back to the Zone")
+    act("Pause…", "Pause the Zone")
+    assert "Paused:" in owner.text
+    act("Resume…", "Resume the Zone")
+    for true_text in ("The Zone is not paused", "Not paused", "Pause the Zone"):
+        owner.page.go_back()
+        assert true_text in owner.text
+        assert "Paused:" not in owner.text
+
+    owner.click("Back to the Zone")
+    act("Reconcile…", "Compare now")
+    owner.refresh_until(lambda: "Done; see the history" in owner.text)
+
+    owner.click("Preview")
+    owner.preview(f"new.{DOMAIN}", "A", "192.0.2.81")
+    owner.click("Names")
+    owner.page.go_back()
+    owner.click("Refresh")
+    assert owner.table("Changes", "Action") == [("create",)]
+    assert owner.page.get_by_label("Values").input_value() == "192.0.2.81"
 
 
 def repair(owner: Person, scene: Scene, name: str) -> None:

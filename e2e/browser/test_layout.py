@@ -1,5 +1,5 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
-"""At 1,280 pixels, the columns of the lists line up and no ordinary row wraps. The cluster is in memory."""
+"""States and actions are always in sight. At 1,280 pixels no ordinary row wraps. The cluster is in memory."""
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
@@ -13,10 +13,21 @@ from e2e.browser.session import session
 from e2e.kube import Document
 from tests.kubectl_dns.commands.ui.clients import Start
 from tests.kubectl_dns.commands.ui.conftest import start  # noqa: F401 — a fixture
-from tests.kubectl_dns.commands.ui.real_names import ACM, DKIM, DOMAIN, SHARED, ZONE, list_long_names, list_records
+from tests.kubectl_dns.commands.ui.real_names import (
+    ACM,
+    DEEPEST,
+    DKIM,
+    DOMAIN,
+    SHARED,
+    ZONE,
+    list_long_names,
+    list_records,
+)
 from tests.kubectl_dns.histories import RecordedCluster
 
 Open = Callable[[list[Document]], Person]
+WIDTHS = (390, 640, 800, 1201, 1280)
+"""At 1,201 pixels, the tables have the least room for columns."""
 LINE_PIXELS = 40
 """A row with one line of text is lower than this, and a row with two lines is higher."""
 FEWEST_CHARACTERS = 40
@@ -130,10 +141,28 @@ def test_long_names_leave_room_for_the_values_on_every_page(open_console: Open) 
     owner.page.get_by_label("Zone", exact=True).select_option(f"dns-platform/{DOMAIN}")
     owner.preview(f"mail-2027._domainkey.{DOMAIN}", "TXT", DKIM.replace("MIIB", "MIIC"))
     faults += list_faults(owner, "preview")
-
-    # In a narrow window a table may scroll, but the page may not.
-    owner.page.set_viewport_size({"width": 600, "height": 800})
-    for page in ("Start", "Names", "Deletions"):
-        owner.click(page)
-        owner.inspect(f"long-narrow-{page.lower()}")
     assert not faults, "\n".join(faults)
+
+
+def test_states_and_actions_stay_in_sight_beside_long_names(open_console: Open) -> None:
+    owner = open_console([*list_long_names(), DEEPEST])
+    hidden = {}
+
+    for name, clicks in {
+        "start": ["Start"],
+        "names": ["Names"],
+        "name": [f"{ACM}.{DOMAIN}"],
+        "zone": [f"Zone dns-platform/{DOMAIN}"],
+        "history": ["History"],
+        "export": ["Back to the Zone", "Export"],
+        "deletions": ["Deletions"],
+        "confirm": ["Delete now…"],
+    }.items():
+        owner.click(*clicks)
+        for width in WIDTHS:
+            owner.page.set_viewport_size({"width": width, "height": 800})
+            owner.page.screenshot(path=owner.screenshots / f"sight-{width}-{name}.png", full_page=True, caret="initial")
+            if found := owner.list_out_of_sight():
+                hidden[name, width] = found
+
+    assert hidden == {}

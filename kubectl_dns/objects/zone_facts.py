@@ -12,7 +12,7 @@ from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION
+from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
@@ -136,7 +136,18 @@ def is_undelegated(zone: Zone, others: Iterable[Zone]) -> bool:
 
 def is_paused(zone: Zone) -> bool:
     """Return True if a Zone is paused, or is about to be."""
-    return zone.status.paused is not None or is_true(zone.metadata.annotations.get(PAUSED_ANNOTATION))
+    return zone.status.paused is not None or asks_for_pause(zone)
+
+
+def asks_for_pause(zone: Zone) -> bool:
+    """Return True if a Zone's owner has paused it. Its status follows a moment later."""
+    return is_true(zone.metadata.annotations.get(PAUSED_ANNOTATION))
+
+
+def awaits_drift_check(zone: Zone) -> bool:
+    """Return True if a drift check was requested, and the provider's controller has not finished it."""
+    request = zone.metadata.annotations.get(RECONCILE_REQUEST_ANNOTATION)
+    return bool(request) and request != zone.status.handled_reconcile_request
 
 
 def sum_up_hold(zone: Zone) -> str:

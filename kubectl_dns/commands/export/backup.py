@@ -34,12 +34,28 @@ class Remark(NamedTuple):
     why: str
 
 
+class RecordNote(NamedTuple):
+    """A note about one record set. The terminal shows it as a line, and the console as a row."""
+
+    what: str
+    record: ClaimedRecord
+    why: str
+
+    def __str__(self) -> str:
+        """Return the line."""
+        origin = self.record.origin.removeprefix("RecordSet ")
+        return f"  {self.what}  {self.record.name}  {self.record.title}  ({origin})  {self.why}"
+
+
+Note = str | RecordNote
+
+
 @dataclass(frozen=True, slots=True)
 class Backup:
     """The text of a file, and its summary."""
 
     text: str
-    notes: Sequence[str]
+    notes: Sequence[Note]
     namespaces: frozenset[str]
     """The namespaces whose records it has."""
 
@@ -68,7 +84,7 @@ def _read_as_owner(cluster: Cluster, contents: ZoneContents, shape: str, *, unma
     of_this_zone = [claim for claim in ledger_only if claim.zone_key == zone.key]
     for record in claims.describe_records(of_this_zone, {}):
         why = f"only the ledger has it ({record.why_unclaimed}): {record.shown}"
-        notes.append(_spell_remark(LEFT_OUT, record, why))
+        notes.append(RecordNote(LEFT_OUT, record, why))
 
     if others is not None:
         if others.doubt:
@@ -171,24 +187,20 @@ def _list_notes(
     remarks: Sequence[Remark],
     shape: str,
     team: str,
-) -> list[str]:
+) -> list[Note]:
     """Return the summary of a backup."""
     noun = "RecordSet" if shape == "manifests" else "record set"
     has_zone = shape == "manifests" and not team
 
-    notes = [f"{output.count(len(exported), noun)} of {zone.spec.domain_name}."]
+    notes: list[Note] = [f"{output.count(len(exported), noun)} of {zone.spec.domain_name}."]
     if team:
         notes.append(f"  {files.PARTIAL.format(team=team)}")
-    notes += [_spell_remark(remark.what, remark.entry.record, remark.why) for remark in remarks]
+    notes += [RecordNote(remark.what, remark.entry.record, remark.why) for remark in remarks]
     notes += _list_not_live(exported, team)
     if has_zone:
         notes += _list_lacking_permission(zone, exported, record_sets)
     notes += [f"  {advice}" for advice in _list_advice(zone, has_zone=has_zone)]
     return notes
-
-
-def _spell_remark(what: str, record: ClaimedRecord, why: str) -> str:
-    return f"  {what}  {record.name}  {record.title}  ({record.origin.removeprefix('RecordSet ')})  {why}"
 
 
 def _list_advice(zone: Zone, *, has_zone: bool) -> Iterator[str]:
@@ -210,20 +222,20 @@ def _list_advice(zone: Zone, *, has_zone: bool) -> Iterator[str]:
 
 def _list_lacking_permission(
     zone: Zone, records: Sequence[ClaimedRecord], record_sets: Sequence[RecordSet]
-) -> Iterator[str]:
+) -> Iterator[Note]:
     """List the RecordSets whose manifests adopt a record, which the Zone refuses to other namespaces."""
     of_tenants = [claim for claim in record_sets if sharing.needs_permission(zone, claim.metadata.namespace)]
     adopting = {claim.key for claim in of_tenants if "adoption" in manifests.of_record_set(claim)["spec"]}
     refused = [record for record in records if record.owner in adopting]
     for record in refused[:SHOWN]:
-        yield _spell_remark("needs permission", record, "it is outside the Zone's namespace")
+        yield RecordNote("needs permission", record, "it is outside the Zone's namespace")
     if len(refused) > SHOWN:
         yield f"  needs permission  and {len(refused) - SHOWN} more"
     if refused:
         yield f"  After you apply the backup, confirm these with: {spell_dns('restore', namespace=zone.key.namespace)}"
 
 
-def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]:
+def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[Note]:
     """List the records that are not Live. They are in the backup, because they may have been published earlier."""
     not_live = [record for record in records if record.summary.state is not State.LIVE]
     for state, number in Counter(record.summary.state for record in not_live).items():
@@ -231,7 +243,7 @@ def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[str]
     named = [record for record in not_live if record.summary.state is not State.PASSIVE]
     for record in named[:SHOWN]:
         why = ": ".join(filter(None, [record.summary.state, record.summary.reason]))
-        yield _spell_remark("not live", record, why)
+        yield RecordNote("not live", record, why)
     if len(named) > SHOWN:
         command = spell_dns("records", all_namespaces=not team, problems=True)
         yield f"  not live  and {len(named) - SHOWN} more: {command}"

@@ -60,4 +60,4 @@ def show(found: backup.Backup) -> None:
     """Print a backup as UTF-8, and its summary on standard error."""
     click.echo(found.text.encode(), nl=False)
     for note in found.notes:
-        output.say(note)
+        output.say(str(note))

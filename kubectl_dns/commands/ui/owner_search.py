@@ -36,15 +36,19 @@ class Owned:
         return (record.owner, record.zone) in self.records
 
 
-def find_owned(visit: Visit, search: str, records: list[ClaimedRecord]) -> Owned:
-    """Return the records that belong to a search such as `shop`, `shop/www`, `rset/www` or `ingress/web -n shop`."""
+def split_namespace(search: str) -> tuple[str, str]:
+    """Return `www` and `shop` for `www -n shop`. Without that option, the namespace is ""."""
     option = _NAMESPACE_OPTION.search(search)
-    namespace = option[1] if option else ""
-    text = "/".join(_NAMESPACE_OPTION.sub("", search).lower().split())
+    return _NAMESPACE_OPTION.sub("", search).strip(), option[1] if option else ""
+
+
+def find_owned(visit: Visit, search: str, namespace: str, records: list[ClaimedRecord]) -> Owned:
+    """Return the records that belong to a search such as `shop`, `shop/www`, `rset/www` or `ingress/web`."""
+    text = "/".join(search.lower().split())
     kind, slash, rest = text.partition("/")
 
     if not slash:
-        return _in_namespace(text or namespace, records, has_kind=False)
+        return _in_namespace(text, records, has_kind=False)
     # As in the commands, a RecordSet in a namespace such as `ingress` has priority over the kind.
     if any(record.owner == ObjectKey(kind, rest) for record in records):
         return _of_record_set(ObjectKey(kind, rest), records, has_kind=False)

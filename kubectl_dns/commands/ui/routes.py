@@ -8,6 +8,7 @@ from http import HTTPStatus
 from importlib.resources import files
 
 from kubectl_dns.commands.ui.clusters import CachingCluster, LiveCluster
+from kubectl_dns.commands.ui.memory import Memory
 from kubectl_dns.commands.ui.pages import actions, lists, name, preview, zone
 from kubectl_dns.commands.ui.rendering import render
 from kubectl_dns.commands.ui.snapshot import Cached, Snapshots
@@ -24,8 +25,7 @@ PAGES: Mapping[tuple[str, str], Callable[[Visit], Page | Response]] = {
     ("GET", "zone"): zone.overview,
     ("GET", "history"): zone.history,
     ("GET", "export"): zone.export,
-    ("GET", "preview"): preview.form,
-    ("POST", "preview"): preview.result,
+    ("GET", "preview"): preview.show,
     **{("GET", action): actions.review for action in actions.ACTIONS},
     **{("POST", action): actions.perform for action in actions.ACTIONS},
 }
@@ -33,19 +33,21 @@ _FILES = {"style.css": "text/css", "script.js": "text/javascript", "icon.svg": "
 _UNREADABLE = "The cluster cannot be read"
 
 
-def answer(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, str]) -> Response:
+def answer(snapshots: Snapshots, memory: Memory, method: str, path: str, fields: Mapping[str, str]) -> Response:
     """Answer a request that the guard has admitted."""
     if path in _FILES:
         return Response(files(__package__).joinpath("static", path).read_text("utf-8"), _FILES[path])
     if path == "status":
         return _status(snapshots)
+    if (method, path) == ("POST", "preview"):
+        return redirect(link(path, draft=memory.keep_draft(fields)))
     if (method, path) not in PAGES:
         return Response("The console has no such page.\n", TEXT, HTTPStatus.NOT_FOUND)
     if "refresh" in fields:
         snapshots.forget()
         return redirect(link(path, **{**fields, "refresh": ""}))
     try:
-        return _visited(snapshots, method, path, fields)
+        return _visited(snapshots, memory, method, path, fields)
     except Exception as error:  # a fault in one page must not look like a stopped console
         for line in traceback.format_exc().splitlines():
             output.say(line)
@@ -53,7 +55,7 @@ def answer(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, st
         return Response(message, TEXT, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
-def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, str]) -> Response:
+def _visited(snapshots: Snapshots, memory: Memory, method: str, path: str, fields: Mapping[str, str]) -> Response:
     session = snapshots.session
     status = HTTPStatus.OK
     cached = None
@@ -64,23 +66,30 @@ def _visited(snapshots: Snapshots, method: str, path: str, fields: Mapping[str, 
             closing(CachingCluster(session, cached.snapshot.lists, known)) as caching,
             closing(LiveCluster(session, known)) as live,
         ):
-            page = PAGES[method, path](Visit(session, path, fields, cached.snapshot, caching, live))
+            page = PAGES[method, path](Visit(session, path, fields, cached.snapshot, caching, live, memory))
     except CommandError as error:
-        page = Page("error", "That did not work" if cached else _UNREADABLE, (), {"error": error})
+        page = Page("error", "That did not work" if cached else _UNREADABLE, (), {"error": _with_next_step(error)})
         status = HTTPStatus.BAD_REQUEST if cached else HTTPStatus.SERVICE_UNAVAILABLE
     if method == "POST" and path in actions.ACTIONS:
         snapshots.forget()
     if isinstance(page, Response):
         return page
-    starts_again = method == "POST" or path in actions.ACTIONS
+    starts_again = path in actions.ACTIONS
     kept = {name: value for name, value in fields.items() if not starts_again or name in {"zone", "name"}}
     frame = {
         "session": session,
         "snapshot": cached and cached.snapshot,
         "age": cached and _age(snapshots, cached),
-        "refresh": link(path, **{**kept, "refresh": "1", "done": ""}),
+        "refresh": link(path, **{**kept, "refresh": "1"}),
     }
     return Response(render(page.template, page=page, fields=fields, **frame, **page.values), status=status)
+
+
+def _with_next_step(error: CommandError) -> CommandError:
+    """Add a next step to a refusal by the API server, whose own message has none."""
+    if isinstance(error, RequestError) and error.status == FORBIDDEN:
+        return CommandError(error.message, "If you need this, ask the cluster's administrator for the permission.")
+    return error
 
 
 def _current(snapshots: Snapshots, *, early: bool = False) -> Cached:

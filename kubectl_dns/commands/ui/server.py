@@ -9,6 +9,7 @@ from urllib.parse import parse_qsl
 
 from kubectl_dns.commands.ui import routes
 from kubectl_dns.commands.ui.guard import BODY_LIMIT, HEADERS, HOST, Guard, RefusedError
+from kubectl_dns.commands.ui.memory import Memory
 from kubectl_dns.commands.ui.rendering import render
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshots
@@ -33,6 +34,7 @@ class Console(ThreadingTCPServer):
             raise CommandError(f"cannot listen on {HOST}:{port}: {error.strerror}", "Choose another --port.") from error
         self.guard = Guard(self.server_address[1])
         self.snapshots = Snapshots(session)
+        self.memory = Memory()
 
 
 class _Exchange(BaseHTTPRequestHandler):
@@ -69,7 +71,7 @@ class _Exchange(BaseHTTPRequestHandler):
             length = guard.body_length(self.headers)
             if len(query := self.rfile.read(length).decode("latin-1")) < length:
                 raise RefusedError("The form is incomplete.", HTTPStatus.BAD_REQUEST)
-        return routes.answer(self.server.snapshots, self.command, page, _fields(query))
+        return routes.answer(self.server.snapshots, self.server.memory, self.command, page, _fields(query))
 
     def _send(self, response: Response) -> None:
         body = response.body.encode()

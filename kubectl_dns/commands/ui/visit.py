@@ -7,6 +7,7 @@ from typing import Generic, TypeVar
 from urllib.parse import urlencode
 
 from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.commands.ui.memory import Memory
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshot
 from kubectl_dns.terminal.commands import spell_dns
@@ -60,6 +61,7 @@ class Visit:
     snapshot: Snapshot
     cached: Cluster
     live: Cluster
+    memory: Memory
 
     def text(self, name: str) -> str:
         """Return a field without surrounding spaces, or ""."""

@@ -14,7 +14,7 @@ from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.deletions import keeping
 from kubectl_dns.terminal.commands import complete_advice, spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait
+from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait, ended_until
 from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
@@ -34,6 +34,8 @@ class Deletions:
     record_sets: Sequence[RecordSet] = ()
     annotations: dict[str, str] = field(default_factory=dict)
     notes: Sequence[str] = ()
+    is_confirmed: bool = False
+    """True if the Zone's annotations confirm all of them already."""
 
 
 def read_deletions(cluster: Cluster, zone: Zone, name: str) -> Deletions:
@@ -66,6 +68,7 @@ def read_deletions(cluster: Cluster, zone: Zone, name: str) -> Deletions:
         record_sets=list(distinct.values()),
         annotations=delayed.annotations | {CONFIRM_DELETIONS_ANNOTATION: held.token},
         notes=delayed.notes,
+        is_confirmed=not zone_facts.held_deletions(zone) and (delayed.is_confirmed or not delayed.count),
     )
 
 
@@ -92,7 +95,9 @@ def _find_delayed(zone: Zone, ledger: Ledger | None, name: str) -> Deletions:
 
     token = sha256(f"{name} {newest.timestamp()}".encode()).hexdigest()[:12]
     annotations = {END_DELAY_ANNOTATION: end_wait(annotation, newest, [name] if name else [])}
-    return Deletions(count, token, None, chosen, annotations, [] if ledger else [UNSEEN])
+    ended = ended_until(annotation, name)
+    is_confirmed = ended is not None and newest <= ended
+    return Deletions(count, token, None, chosen, annotations, [] if ledger else [UNSEEN], is_confirmed)
 
 
 def _list_requested(ledger: Ledger) -> Iterator[RecordSet]:

@@ -29,6 +29,7 @@ HERE = Path(__file__).parent
 _CODE = re.compile(r"(?:--confirm|, token) ([\w-]+)")
 _VARYING = (
     (r'(reconcile-request": ")[^"]*\+00:00', r"\1NOW"),  # from the machine's clock
+    (r"draft=\w+", "draft=KEY"),
     (r'data-version="[\w-]+"', 'data-version="HASH"'),
     (r"http://127\.0\.0\.1:\d+/\?key=\S+", "ADDRESS"),
     (rf"(dnsapi-(?:crds-)?|/v?|this program is ){re.escape(__version__)}\b", r"\1VERSION"),
@@ -124,7 +125,9 @@ def transcribe_pages(server: Server, case: str, folder: Path) -> str:
             fields = dict(parse_qsl(query)) if query else form
             if "yaml" in fields:
                 fields["yaml"] = Path(fields["yaml"]).read_text()
-            seen = browser.get(page, **fields) if method == "GET" else browser.post(page, **fields)
+            # A preview's result has an address with a random key.
+            send = browser.submit if page == "preview" else browser.post
+            seen = browser.get(page, **fields) if method == "GET" else send(page, **fields)
             assert seen.status != 500, f"{step} failed"
             form = seen.form
 
@@ -134,21 +137,13 @@ def transcribe_pages(server: Server, case: str, folder: Path) -> str:
     return _join(lines)
 
 
-class _Page(clients.Seen):
-    """A page that may have line breaks."""
-
-    def feed(self, data: str) -> None:
-        super().feed(data.replace("<br>", " "))
-
-
 @contextmanager
 def _open_browser(server: Server) -> Iterator[clients.Client]:
     with Console(Session(Path(), "recorded", server.user, server.home, allow_changes=True), 0) as console:
         console.snapshots.clock = lambda: 0
         threading.Thread(target=console.serve_forever, args=[0.001]).start()
         try:
-            with mock.patch.object(clients, "Seen", _Page):
-                yield clients.Client(console, None)
+            yield clients.Client(console, None)
         finally:
             console.shutdown()
 

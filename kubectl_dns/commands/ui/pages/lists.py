@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from kubectl_dns.commands.records.filters import RecordFilter
-from kubectl_dns.commands.ui.owner_search import Owned, find_owned
+from kubectl_dns.commands.ui.owner_search import Owned, find_owned, split_namespace
 from kubectl_dns.commands.ui.visit import Page, Visit
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.objects import waiting
@@ -18,6 +18,7 @@ from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.history.writes import shown_time
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.states import State
+from libdnsapi.dns import _quoting
 
 PROBLEMS = "Needs attention"
 """A choice beside the states."""
@@ -47,12 +48,13 @@ def start(visit: Visit) -> Page:
 def names(visit: Visit) -> Page:
     """List the records that match a search and the filters."""
     chosen = _read_filter(visit)
-    text = _URL.sub(r"\1", visit.text("q"))
-    scope = _select_scope(visit)
-    owned = find_owned(visit, text, scope)
+    typed, named_namespace = split_namespace(visit.text("q"))
+    text = _URL.sub(r"\1", typed)
+    namespace = named_namespace or visit.text("namespace")
+    scope = _select_scope(visit, namespace)
+    owned = find_owned(visit, text, named_namespace, scope)
     search = _Search(text, chosen, owned)
     zone = visit.chosen_zone
-    namespace = visit.text("namespace")
 
     found = []
     in_values = []
@@ -79,7 +81,7 @@ def names(visit: Visit) -> Page:
         "unmanaged": visit.rows(unmanaged, "unmanaged"),
         "doubts": [inventory.doubt for inventory in inventories if inventory.doubt][:_DOUBTS],
         "choices": _list_choices([*(visit.snapshot.records or ()), *visit.snapshot.copies]),
-        "search": text,
+        "search": visit.text("q"),
         "zone": zone,
         "explainable": [text] if len(search.readings) > 1 else owned.sources,
     }
@@ -104,9 +106,12 @@ class _Search:
 
     def finds_in_value(self, record: ClaimedRecord) -> bool:
         """Return True if the text is a part of a value."""
-        if not self._part or not any(self._part in value.casefold() for value in record.values):
+        if not self._part or not self._passes_filters(record):
             return False
-        return self._passes_filters(record)
+        texts = list(record.values)
+        if record.type == "TXT":  # a list shows its quotes and backslashes with escapes
+            texts += map(_quoting.from_display, record.values)
+        return any(self._part in text.casefold() for text in texts)
 
     def finds_in_namespace(self, record: ClaimedRecord) -> bool:
         """Return True if the text is a part of the RecordSet's namespace."""
@@ -129,10 +134,9 @@ def _read_filter(visit: Visit) -> RecordFilter:
     return RecordFilter(type=visit.text("type"), state=state)
 
 
-def _select_scope(visit: Visit) -> list[ClaimedRecord]:
+def _select_scope(visit: Visit, namespace: str) -> list[ClaimedRecord]:
     """Return the records of the chosen Zone and namespace."""
     zone = visit.chosen_zone
-    namespace = visit.text("namespace")
     records = visit.snapshot.records_in(zone) if zone else visit.snapshot.records
     return [record for record in records or () if namespace in ("", record.owner.namespace)]
 

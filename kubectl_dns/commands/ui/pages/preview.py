@@ -3,12 +3,14 @@
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan import planning
 from kubectl_dns.commands.set import edit, selection
 from kubectl_dns.commands.ui.visit import Page, Visit
+from kubectl_dns.objects import claims, origins
 from kubectl_dns.objects.claims import spec_document
 from kubectl_dns.readers.files import decoded
 from kubectl_dns.shared.edits import neighbours, placement, results, side_effects, submission, values, writers
@@ -31,34 +33,45 @@ class RecordDraft(NamedTuple):
     claim: Document
     warnings: list[str]
     command: str
+    is_for_git: bool = True
+    """False if dnsapi writes the RecordSet, so that a manifest would only fight it."""
 
 
-def form(visit: Visit, *commands: str, **outcome: object) -> Page:
+def show(visit: Visit) -> Page:
+    """Show the forms, and for the field `draft` what that form would do now."""
+    if not visit.text("draft"):
+        return _show_forms(visit)
+    entered = visit.memory.find_draft(visit.text("draft"))
+    if entered is None:
+        return _show_forms(visit, error=CommandError("this preview is no longer kept", "Fill in the form again."))
+    return _show_result(replace(visit, fields=entered))
+
+
+def _show_forms(visit: Visit, *commands: str, **outcome: object) -> Page:
     """Show both forms, with what the user has entered."""
     commands += (visit.command("plan", filename="FILE", namespace=visit.text("namespace") or visit.session.home),)
     zones = sorted(str(place.zone) for place in visit.snapshot.view.known)
-    return Page("preview", "Preview", commands, {"types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL, **outcome})
+    form = {"entered": visit.fields, "types": [*TYPES], "zones": zones, "ttl": DEFAULT_TTL}
+    return Page("preview", "Preview", commands, form | outcome)
 
 
-def result(visit: Visit) -> Page:
-    """Show the verdict above the forms, and for a record its manifest."""
-    outcome: dict[str, object] = {"warnings": ()}
-    commands = list[str]()
+def _show_result(visit: Visit) -> Page:
+    """Show the verdict above the forms, and for a record that may be applied its manifest."""
     try:
-        if "type" in visit.fields:
-            claim, outcome["warnings"], command = _draft_record(visit)
-            commands.append(command)
-            new = manifests.from_documents([claim])
-            outcome["manifest"] = yaml_output.joined([claim])
-        else:
-            new = _pasted(visit)
+        draft = _draft_record(visit) if "type" in visit.fields else None
+        new = manifests.from_documents([draft.claim]) if draft else _pasted(visit)
         plan = planning.online(visit.live, new, Manifests())
     except CommandError as error:
-        return form(visit, error=error)
+        return _show_forms(visit, error=error)
     changes = [(change, texts.described(change, plan.domains)) for change in texts.select_reportable(plan.changes)]
     touched = {change.place.zone for change in plan.changes if change.place}
     paused = [zone for zone in visit.snapshot.zones or () if zone.paused and zone.key in touched]
-    return form(visit, *commands, plan=plan, changes=changes, paused=paused, **outcome)
+    outcome: dict[str, object] = {"plan": plan, "changes": changes, "paused": paused}
+    if draft is None:
+        return _show_forms(visit, warnings=(), **outcome)
+    if draft.is_for_git and not any(change.is_refused for change in plan.changes):
+        outcome["manifest"] = yaml_output.joined([draft.claim])
+    return _show_forms(visit, draft.command, warnings=draft.warnings, **outcome)
 
 
 def _draft_record(visit: Visit) -> RecordDraft:
@@ -95,7 +108,9 @@ def _draft_edit(visit: Visit, zone: str) -> RecordDraft:
     if warning := writers.warning(stored):
         warnings.append(f"Warning: {warning}")
     head = {"apiVersion": stored.api_version, "kind": stored.kind, "metadata": written_metadata(stored)}
-    return RecordDraft(head | {"spec": new_spec}, warnings, _spell_dry_run(visit, "set", zone))
+    is_generated = origins.is_made_by_source(stored) or claims.has_tokens(stored) or record.is_copy
+    command = _spell_dry_run(visit, "set", zone)
+    return RecordDraft(head | {"spec": new_spec}, warnings, command, is_for_git=not is_generated)
 
 
 def _spell_dry_run(visit: Visit, command: str, zone: str) -> str:

@@ -1,10 +1,14 @@
 """The pages of one Zone: its names and rules, its history, and its export."""
 
+from typing import NamedTuple
+
 from kubectl_dns.commands.export import backup
 from kubectl_dns.commands.ui import tree
 from kubectl_dns.commands.ui.pages import actions
 from kubectl_dns.commands.ui.pages.name import changes
 from kubectl_dns.commands.ui.visit import TEXT, Page, Response, Visit
+from kubectl_dns.objects import reading, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.history.writes import Subject
 from kubectl_dns.terminal.errors import CommandError
 
@@ -12,12 +16,24 @@ FORMATS = {"manifests": "yaml", "bind": "zone", "octodns": "octodns.yaml", "json
 """The formats of `export`, with the endings of their files."""
 
 
+class Requests(NamedTuple):
+    """What the Zone's owner has asked for, and how far the controllers are with it."""
+
+    is_paused: bool
+    reports_pause: bool
+    awaits_drift_check: bool
+    has_drift_check: bool
+
+
 def overview(visit: Visit) -> Page:
     """Show a Zone to its owner, or its grant to a team."""
     key = visit.zone
     snapshot = visit.snapshot
     named = visit.chosen_zone
-    zone = snapshot.find_zone(key)
+    listed = snapshot.find_zone(key)
+    requests = _read_requests(visit) if listed else None
+    is_just_deleted = listed is not None and requests is None
+    zone = None if is_just_deleted else listed
     grant = snapshot.find_grant(key)
     domains = {place.zone: place.domain for place in snapshot.view.known}
     domain = domains.get(key, zone.domain if zone else "")
@@ -28,12 +44,13 @@ def overview(visit: Visit) -> Page:
         "zone": zone,
         "grant": grant,
         "is_readable": key in snapshot.view.zones,
-        "is_missing": snapshot.view.context.has_all_zones and key not in snapshot.view.zones,
+        "is_missing": is_just_deleted or (snapshot.view.context.has_all_zones and key not in snapshot.view.zones),
         "count": len(records),
         "tree": tree.list_rows(tree.build_tree(domain, records)) if domain else [],
         "namespaces": {name: number for number, name in enumerate(namespaces)},
         "obstacle": zone and actions.obstacle(visit),
-        "done": actions.DONE.get(visit.text("done")),
+        "requests": requests,
+        "confirmed": visit.memory.find_last_confirmation(key),
         "restore": visit.command("restore", namespace=key.namespace),
     }
     commands = [
@@ -41,6 +58,19 @@ def overview(visit: Visit) -> Page:
         visit.command("records", zone=named, namespace=snapshot.namespace),
     ]
     return Page("zone", domain or named, commands, values)
+
+
+def _read_requests(visit: Visit) -> Requests | None:
+    """Read the Zone again, because the snapshot can be minutes old. Return None if it is gone since."""
+    zone = reading.find_readable(visit.live, Zone, visit.zone)
+    if zone is None:
+        return None
+    return Requests(
+        is_paused=zone_facts.asks_for_pause(zone),
+        reports_pause=zone.status.paused is not None,
+        awaits_drift_check=zone_facts.awaits_drift_check(zone),
+        has_drift_check=bool(zone.status.handled_reconcile_request),
+    )
 
 
 def history(visit: Visit) -> Page:
@@ -61,5 +91,13 @@ def export(visit: Visit) -> Page | Response:
     if visit.text("download"):
         file = f'attachment; filename="{key.name}.{FORMATS[shape]}"'
         return Response(found.text, TEXT, headers={"Content-Disposition": file})
-    values = {"key": zone, "shape": shape, "formats": FORMATS, "notes": found.notes}
+    summary, *notes = found.notes
+    values = {
+        "key": zone,
+        "shape": shape,
+        "formats": FORMATS,
+        "summary": summary,
+        "remarks": [note for note in notes if isinstance(note, backup.RecordNote)],
+        "sentences": [note.strip() for note in notes if isinstance(note, str)],
+    }
     return Page("export", f"Export Zone {zone}", [visit.command("export", zone, output=shape)], values)

@@ -15,6 +15,9 @@ for (const box of document.querySelectorAll(".copy")) {
   box.append(button);
 }
 
+// Back and Forward can bring a page out of the browser's memory, with a state and buttons that are no longer true.
+addEventListener("pageshow", (event) => event.persisted && location.reload());
+
 // The content is never replaced, so nothing moves the focus or changes a list that is about to be confirmed.
 async function watch(age, news) {
   let readAt = Date.now() - age.textContent * 1000;

@@ -33,6 +33,16 @@ def record(namespace: str, name: str, record_type: str, body: Document, **change
     return changed(made, **changes)
 
 
+DEEPEST = record(
+    LONG_TEAM,
+    f"{'pull-request-4711-' * 3}checkout.api.blue.eu-central-1.preview.staging.identity",
+    "CNAME",
+    {"target": BALANCER},
+    status__conditions=refusal("ExternalResourceNotMarked"),
+)
+"""A record that is as wide as possible in each column."""
+
+
 def list_records(count: int) -> list[Document]:
     """Return the records of a usual zone, with one conflict, and fill it with the hosts of the teams."""
     lost = refusal("RecordSetConflict")

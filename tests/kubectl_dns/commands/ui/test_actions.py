@@ -1,12 +1,14 @@
 """The console changes only annotations, only when asked, and only as it has shown."""
 
+from concurrent.futures import ThreadPoolExecutor
+
 import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.ui.pages.actions import ACTIONS
 from libdnsapi.api.names import PAUSED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from tests.apiserver.manifests import changed
-from tests.kubectl_dns.commands.ui.clients import Start
+from tests.kubectl_dns.commands.ui.clients import Seen, Start
 from tests.kubectl_dns.connection.rights import ADMIN, READ, Right
 from tests.kubectl_dns.histories import at
 from tests.kubectl_dns.memory_cluster import MemoryCluster
@@ -57,7 +59,8 @@ def test_a_comparison_of_a_paused_zone_promises_no_correction(start: Start, monk
 def test_an_action_needs_the_option_and_the_right(
     start: Start, monkeypatch: pytest.MonkeyPatch, action: str, allowed: bool, reason: str
 ) -> None:
-    client = start(cluster := MemoryCluster(monkeypatch, DELAYING, ledger()), allow_changes=allowed)
+    zone = PAUSED if action == "resume" else DELAYING
+    client = start(cluster := MemoryCluster(monkeypatch, zone, ledger()), allow_changes=allowed)
     client.api.cluster.rights = [Right(verbs=READ)] if allowed else ADMIN
     seen = client.get(action, zone=ZONE)
 
@@ -73,8 +76,8 @@ def test_a_deletion_that_was_not_shown_is_never_confirmed(start: Start, monkeypa
     later = ledger({}, {"recordSetName": "api", "name": "api", "waitingSince": at(12)})
     cluster.objects["zoneunits", "dns", "public"] = later
 
-    assert "have changed" in client.post("confirm", **form).text
-    assert "have changed" in client.post("confirm", zone=ZONE).text
+    assert "have changed" in client.submit("confirm", **form).text
+    assert "Delete 2 record sets" in client.submit("confirm", zone=ZONE).text
     assert cluster.writes == []
 
 
@@ -90,7 +93,7 @@ def test_the_next_page_of_a_confirmation_belongs_to_the_same_list(
     second = client.get(first.link("Next"))
 
     assert (second.form, "have changed" in second.text) == ({}, True)
-    assert "aaa.example.com" in client.get(client.get(second.link("Refresh")).headers["Location"]).text
+    assert "aaa.example.com" in client.get(second.link("Review the present list")).text
 
 
 def test_resuming_does_not_list_held_deletions(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -99,3 +102,73 @@ def test_resuming_does_not_list_held_deletions(start: Start, monkeypatch: pytest
     seen = start(MemoryCluster(monkeypatch, zone, ledger(held=True))).get("resume", zone=ZONE)
 
     assert (seen.table("Records"), "held ones still need a confirmation" in seen.text) == ([], True)
+
+
+def list_buttons(seen: Seen) -> list[str]:
+    return [button.text for button in seen.root.findall(".//main//button")]
+
+
+@pytest.mark.parametrize("has_controllers", [True, False])
+@pytest.mark.parametrize(
+    ("action", "zone", "name", "result"),
+    [
+        ("pause", DELAYING, "", "Changes Paused"),
+        ("resume", PAUSED, "", "Changes Not paused"),
+        ("reconcile", DELAYING, "", "Drift check"),
+        ("confirm", DELAYING, "", "you confirmed the deletion of 1 record set."),
+        ("confirm", DELAYING, "www.example.com", "you confirmed the deletion of 1 record set at www.example.com."),
+        ("confirm", HOLDING, "", "you confirmed the deletion of 1 record set."),
+    ],
+)
+def test_a_form_that_is_sent_again_acts_once_and_leads_to_the_same_result(  # noqa: PLR0913 — fixtures and cases
+    *,
+    start: Start,
+    monkeypatch: pytest.MonkeyPatch,
+    action: str,
+    zone: Document,
+    name: str,
+    result: str,
+    has_controllers: bool,
+) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch, zone, ledger()), allow_changes=True)
+
+    def finish() -> None:
+        stored = cluster.objects[KEY]
+        request = stored["metadata"].get("annotations", {}).get(RECONCILE_REQUEST_ANNOTATION)
+        stored["status"] = {"conditions": stored["status"]["conditions"], "handledReconcileRequest": request}
+        del cluster.objects["zoneunits", "dns", "public"]
+
+    if has_controllers:
+        cluster.settle = finish
+    form = client.get(action, zone=ZONE, name=name).form
+
+    with ThreadPoolExecutor() as clicks:
+        pages = list(clicks.map(lambda _: client.submit(action, **form), range(2)))
+    back = client.get(action, **form)
+
+    assert cluster.writes == ["PATCH dns/public"]
+    assert [result in page.text for page in pages] == [True, True]
+    assert (back.status, "have changed" in back.text) == (200, False)
+    assert list_buttons(back) == (["Compare now"] if action == "reconcile" else [])
+
+
+def test_the_present_state_decides_what_the_page_of_a_zone_says(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch, DELAYING), allow_changes=True)
+    address = client.post("pause", **client.get("pause", zone=ZONE).form).headers["Location"]
+    assert "Resume…" in client.get(address).text
+
+    cluster.objects[KEY] = changed(DELAYING, status__paused={"since": at(1)})
+    resumed = client.get(address).text
+    assert ("Paused" in resumed, "Resumed:" in resumed, "Pause…" in resumed) == (False, True, True)
+
+    del cluster.objects[KEY]
+    assert "There is no Zone dns/public." in client.get(address).text
+
+
+@pytest.mark.parametrize("action", ACTIONS)
+def test_a_missing_zone_is_offered_no_action(start: Start, monkeypatch: pytest.MonkeyPatch, action: str) -> None:
+    client = start(cluster := MemoryCluster(monkeypatch), allow_changes=True)
+
+    for seen in (client.get(action, zone=ZONE), client.submit(action, zone=ZONE)):
+        assert ("There is no Zone dns/public." in seen.text, list_buttons(seen)) == (True, [])
+    assert cluster.writes == []

@@ -2,20 +2,12 @@
 
 import pytest
 
-from kubectl_dns.client.cluster import Document
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.commands.ui.clients import Client, Start
-from tests.kubectl_dns.commands.ui.records import record
+from tests.kubectl_dns.commands.ui.records import made_for, record
 from tests.kubectl_dns.histories import RecordedCluster
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, claim, member, zone
 from tests.kubectl_dns.teams import TeamCluster
-
-
-def made_for(name: str, source: str) -> Document:
-    namespace = source.split("/")[1]
-    return record(name, metadata__namespace=namespace, metadata__annotations={CONTRIBUTORS_ANNOTATION: source})
-
 
 OBJECTS = (
     PUBLIC,
@@ -49,6 +41,9 @@ SEARCHES = {
     "Ingress team-b/web": {"blog"},
     "ingress/web -n team-a": {"shop"},
     "ingress web --namespace=team-a": {"shop"},
+    "db -n team-a": {"db"},
+    "db -n team-b": set(),
+    "blog.example.com --namespace team-b": {"blog"},
     "svc/web": {"db"},
     "httproute/web": {"api"},
     "recordset.dns.appthrust.io/db": {"db"},

@@ -8,16 +8,20 @@ import yaml
 
 from e2e.plugin import without_backticks
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.commands.ui.memory import MOST_DRAFTS
 from kubectl_dns.commands.ui.routes import PAGES
 from kubectl_dns.shared.diagnosis import dns_queries
 from libdnsapi.api._inventory import INVENTORY_LABEL
+from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.printable import printable
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called
 from tests.kubectl_dns.commands.ui.clients import Client, Start
-from tests.kubectl_dns.commands.ui.records import ZONE, record, refusal
+from tests.kubectl_dns.commands.ui.records import ZONE, made_for, record, refusal
+from tests.kubectl_dns.connection.requests import refuse
 from tests.kubectl_dns.connection.rights import Fault
+from tests.kubectl_dns.connection.writes import Write
 from tests.kubectl_dns.histories import RecordedCluster, a, at, page, write
 from tests.kubectl_dns.memory_cluster import claim
 from tests.kubectl_dns.protected import DELAYING, DUE, ledger
@@ -135,6 +139,60 @@ def test_a_search_finds_parts_of_values(start: Start, monkeypatch: pytest.Monkey
     assert search("spf", namespace="team-b") == search("") == []
 
 
+@pytest.mark.parametrize("text", ['"quotes"', 'has "quotes" and a \\', '\\"quotes\\"'])
+def test_a_search_finds_quotes_as_they_are_written_and_shown(
+    start: Start, monkeypatch: pytest.MonkeyPatch, text: str
+) -> None:
+    quoting = record("note", spec__type="TXT", spec__txt={"values": ['it has "quotes" and a \\']})
+
+    seen = start(RecordedCluster(monkeypatch, DELAYING, MAIL, quoting)).get("names", q=text)
+
+    assert [row[0] for row in seen.table("Matching values")] == ["note.example.com"]
+
+
+def test_an_object_that_may_not_be_read_leads_to_its_host(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+    client = start(cluster := RecordedCluster(monkeypatch, *OBJECTS))
+    cluster.faults = [Fault("/ingresses", 403, "raw")]
+
+    text = client.get("name", name="ingress/team-a/web").text
+
+    assert "you may not read Ingress team-a/web Explain its host name instead: kubectl dns explain HOST" in text
+    assert called("explain", "api.example.com", "--no-dns", "-n", "team-a").status == 0
+
+
+def test_a_preview_is_a_page_that_can_be_loaded_again(owner: Client) -> None:
+    address = owner.post("preview", name="new.example.com", type="A", values="192.0.2.7").headers["Location"]
+    refreshed = owner.get(owner.get(owner.get(address).link("Refresh")).headers["Location"])
+
+    assert refreshed.manifest == owner.get(address).manifest
+    assert refreshed.root.find(".//textarea[@name='values']").text.strip() == "192.0.2.7"
+    for _ in range(MOST_DRAFTS):
+        owner.post("preview", yaml="a")
+    assert "no longer kept" in owner.get(address).text
+
+
+@pytest.mark.parametrize(("name", "verdict"), [("made", "accepted"), ("denied", "refused")])
+def test_no_manifest_is_offered_that_git_should_not_have(
+    start: Start, monkeypatch: pytest.MonkeyPatch, name: str, verdict: str
+) -> None:
+    def admit(write: Write) -> tuple[str, ...]:
+        if write.new["spec"]["name"] == "denied":
+            raise refuse(403, 'admission webhook "recordsets.dns.appthrust.io" denied the request: No.')
+        return ()
+
+    made = changed(made_for("made", "Ingress/team-a/web"), metadata__labels={MANAGED_BY_LABEL: MANAGED_BY})
+    rule = {
+        "namespaces": {"selector": {"matchLabels": {"kubernetes.io/metadata.name": "team-a"}}},
+        "records": [{"name": {"pattern": ".*"}, "types": ["A"]}],
+    }
+    client = start(RecordedCluster(monkeypatch, changed(DELAYING, spec__allowedRecordSets=[rule]), made, admit=admit))
+
+    seen = client.submit("preview", name=f"{name}.example.com", type="A", values="192.0.2.7")
+
+    assert seen.table("Changes")[0][0].startswith(verdict)
+    assert "Manifest for Git" not in seen.text
+
+
 def test_the_tree_has_a_row_for_each_record_and_for_each_rival(owner: Client) -> None:
     assert owner.get("zone", zone=ZONE).table("Tree of names") == [
         ["example.com", ""],
@@ -156,7 +214,7 @@ def test_an_administrator_without_zones_is_not_sent_to_an_owner(start: Start, mo
 
 
 def test_each_line_of_a_preview_is_one_text(owner: Client) -> None:
-    seen = owner.post("preview", name="new.example.com", type="TXT", values='v=spf1 -all\r\n"a" "b"\r\n-k=a; "b"')
+    seen = owner.submit("preview", name="new.example.com", type="TXT", values='v=spf1 -all\r\n"a" "b"\r\n-k=a; "b"')
 
     assert set(yaml.safe_load(seen.manifest)["spec"]["txt"]["values"]) == {"v=spf1 -all", "ab", '-k=a; "b"'}
     assert yaml.safe_load(seen.manifest) == yaml.safe_load(seen.run().out)
@@ -167,7 +225,9 @@ def test_a_preview_of_an_existing_record_is_an_edit(
     start: Start, monkeypatch: pytest.MonkeyPatch, name: str, typed: str, ttl: int
 ) -> None:
     cluster = RecordedCluster(monkeypatch, DELAYING, record("api", spec__ttl=77, metadata__labels={"app": "shop"}))
-    seen = start(cluster, flags=["--context=prod"]).post("preview", name=name, type="A", values="192.0.2.9", ttl=typed)
+    seen = start(cluster, flags=["--context=prod"]).submit(
+        "preview", name=name, type="A", values="192.0.2.9", ttl=typed
+    )
     manifest = yaml.safe_load(seen.manifest)
 
     assert seen.table("Changes")[0][:2] == ["accepted", "change"]
@@ -242,7 +302,7 @@ def test_a_waiting_deletion_has_its_deadline_and_a_manifest_that_brings_it_back(
 def test_an_export_says_what_it_lacks_before_it_gives_the_commands_file(owner: Client, shape: str) -> None:
     seen = owner.get("export", zone=ZONE, format=shape)
 
-    assert "left out www.example.com" in seen.text
+    assert ["left out", "www.example.com", "A", "team-a"] in [row[:4] for row in seen.table("Notes")]
     assert owner.get(seen.link("Download")).body == seen.run().out
 
 
@@ -258,12 +318,12 @@ def test_a_live_record_with_a_problem_is_neither_green_nor_called_live(client: C
 def test_a_preview_has_the_manifest_of_create_and_the_verdict_of_plan(
     client: Client, type_: str, values: str, tmp_path: Path
 ) -> None:
-    seen = client.post("preview", name="new.example.com", type=type_, values=values, ttl="1h")
+    seen = client.submit("preview", name="new.example.com", type=type_, values=values, ttl="1h")
     (file := tmp_path / "new.yaml").write_text(seen.manifest)
 
     assert yaml.safe_load(seen.manifest) == yaml.safe_load(seen.run().out)
     (change,) = json.loads(called("plan", "-f", file, "-n", "team-a", "-o", "json").out)["changes"]
-    pasted = client.post("preview", yaml="\ufeff" + seen.manifest.replace("\n", "\r\n"))
+    pasted = client.submit("preview", yaml="\ufeff" + seen.manifest.replace("\n", "\r\n"))
     assert seen.table("Changes")[0][:2] == pasted.table("Changes")[0][:2] == [change["verdict"], "create"]
 
 
@@ -280,7 +340,7 @@ def test_a_preview_has_the_manifest_of_create_and_the_verdict_of_plan(
     ],
 )
 def test_a_mistake_in_a_preview_is_named_and_the_input_stays(owner: Client, fields: Document, message: str) -> None:
-    seen = owner.post("preview", **fields)
+    seen = owner.submit("preview", **fields)
 
     assert message in seen.text
     assert [one.text[1:] for one in seen.root.iter("textarea")] == [fields.get("values", ""), fields.get("yaml", "")]
@@ -366,12 +426,12 @@ def test_markup_and_control_characters_in_objects_stay_text(
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "field", ["q", "name", "zone", "namespace", "type", "state", "page", "done", "format", "values", "ttl", "yaml"]
+    "field", ["q", "name", "zone", "namespace", "type", "state", "page", "draft", "format", "values", "ttl", "yaml"]
 )
 def test_markup_in_a_request_stays_text(owner: Client, field: str) -> None:
     fields = {"zone": ZONE, "name": "www.example.com", "type": "TXT", "values": "x", field: HOSTILE}
 
-    for seen in (*(owner.get(view, **fields) for view in VIEWS), owner.post("preview", **fields)):
+    for seen in (*(owner.get(view, **fields) for view in VIEWS), owner.submit("preview", **fields)):
         assert seen.status < 500
         assert seen.root.find(".//x-bad") is None
 
