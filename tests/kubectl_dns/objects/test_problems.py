@@ -26,7 +26,7 @@ from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import Right
 from tests.kubectl_dns.memory_cluster import PUBLIC, SHARED_CLASS, MemoryCluster, claim
 from tests.kubectl_dns.name_server import serving
-from tests.kubectl_dns.objects.claims import ACCEPTED, DELETED, HOLDING, PAUSED, failing
+from tests.kubectl_dns.objects.claims import ACCEPTED, DELETED, HOLDING, JUST_AFTER, PAUSED, failing
 
 ROOT = Path(__file__).parents[3]
 CONFIRMED = changed(HOLDING, metadata__annotations={CONFIRM_DELETIONS_ANNOTATION: "abc"})
@@ -62,7 +62,7 @@ TYPO = claim("www", "pubic", status={"conditions": [condition("Accepted", "Unkno
 def test_records_and_check_agree_on_what_needs_a_person(
     objects: tuple[Document, ...], state: str, problem: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    cluster = MemoryCluster(monkeypatch, *objects)
+    cluster = MemoryCluster(monkeypatch, *objects, now=lambda: JUST_AFTER)
     (item,) = json.loads(called("records", "-A", "--state", state.lower(), "-o", "json").out)["items"]
     rows = called("records", "-A", "--problems").out.splitlines()[1:]
 
@@ -106,7 +106,7 @@ def test_check_warns_of_holds_and_fails_without_access(
 def test_explain_tells_a_wrong_answer_from_blocked_changes(
     objects: tuple[Document, ...], served: str, headline: str, advice: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    MemoryCluster(monkeypatch, *objects)
+    MemoryCluster(monkeypatch, *objects, now=lambda: JUST_AFTER)
     with serving({("www.example.com", "A"): [served]} if served else {}) as server:
         done = called("explain", "www.example.com", "-n", "a", f"--name-server={server}" if served else "--no-dns")
 

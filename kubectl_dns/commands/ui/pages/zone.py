@@ -33,6 +33,7 @@ def overview(visit: Visit) -> Page:
     listed = snapshot.find_zone(key)
     requests = _read_requests(visit) if listed else None
     is_just_deleted = listed is not None and requests is None
+    is_unlisted = snapshot.view.context.has_all_zones and key not in snapshot.view.zones
     zone = None if is_just_deleted else listed
     grant = snapshot.find_grant(key)
     domains = {place.zone: place.domain for place in snapshot.view.known}
@@ -44,7 +45,7 @@ def overview(visit: Visit) -> Page:
         "zone": zone,
         "grant": grant,
         "is_readable": key in snapshot.view.zones,
-        "is_missing": is_just_deleted or (snapshot.view.context.has_all_zones and key not in snapshot.view.zones),
+        "is_missing": is_just_deleted or is_unlisted,
         "count": len(records),
         "tree": tree.list_rows(tree.build_tree(domain, records)) if domain else [],
         "namespaces": {name: number for number, name in enumerate(namespaces)},

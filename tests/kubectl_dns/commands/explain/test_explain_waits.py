@@ -10,7 +10,7 @@ from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.records import waiting
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
-from tests.kubectl_dns.objects.claims import DELETED, HOLDING, PAUSED, failing
+from tests.kubectl_dns.objects.claims import DELETED, HOLDING, JUST_AFTER, PAUSED, failing
 
 GOING = changed(DELETED, metadata__generation=1)
 OWNER, RESUME = "owner of the Zone", "kubectl dns resume dns/public"
@@ -41,7 +41,7 @@ def test_the_advice_follows_the_cause(objects: list, who: str, advice: str, monk
 
 @pytest.mark.parametrize("cause", ["Controller", "Deletion", "Queue"])
 def test_a_deletion_in_progress_needs_no_advice(cause: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    MemoryCluster(monkeypatch, PUBLIC, waiting(GOING, cause))
+    MemoryCluster(monkeypatch, PUBLIC, waiting(GOING, cause), now=lambda: JUST_AFTER)
 
     assert json.loads(called("explain", "www.example.com", "-n=a", "--no-dns", "-o=json").out)["actions"] == []
 

@@ -230,7 +230,7 @@ def test_a_certificate_is_pointed_to_until_it_is_issued(team: Team) -> None:
 
     assert "kubectl dns explain certificate/www --namespace web" in waiting.err
     assert (issued.status, explain("www.web.shop.test").err) == (0, "")
-    assert "If the issuer uses dnsapi's solver: ask the owner" in issued.out
+    assert "If the issuer uses dnsapi's solver: the owner" in issued.out
 
 
 def test_the_zone_is_not_blamed_for_a_challenge_of_another_solver(team: Team) -> None:
