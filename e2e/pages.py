@@ -49,7 +49,7 @@ def pasted(page: Path) -> list[str]:
 def manifests(page: Path) -> list[Document]:
     """Return the Kubernetes objects of a page's YAML blocks; values files and fragments are left out."""
     texts = [fence["text"] for fence in _FENCE.finditer(page.read_text()) if fence["language"] == "yaml"]
-    documents = [one for text in texts for one in load_documents(text)]
+    documents: list[object] = [one for text in texts for one in load_documents(text)]
     return [one for one in documents if isinstance(one, dict) and {"apiVersion", "kind"} <= one.keys()]
 
 

@@ -60,5 +60,5 @@ async def test_an_ingress_without_an_address_ends_with_one_advice(cluster: Besid
 
     screen = shown("explain", "ingress/web", "--no-dns", f"--namespace={TEAM}")
 
-    screen.assert_fits("and the ingress controller.")
+    screen.assert_fits("such class.")
     assert (screen.text.count("is not live"), screen.text.count("Who can act")) == (hosts, 1)

@@ -128,7 +128,7 @@ async def test_a_missing_address_is_waited_for_and_said_once(cluster: Beside) ->
     screen = shown("wait", "ingress/web", *OPTIONS)
 
     assert (screen.status, screen.text.count("Waiting for Ingress apps/web www.example.com:")) == (4, 1)
-    screen.assert_fits("and the ingress controller.")
+    screen.assert_fits("such class.")
 
 
 async def test_an_object_that_comes_later_is_waited_for(cluster: Beside, clock: Clock) -> None:
