@@ -12,7 +12,7 @@ from tests.charts.values import VALUES
 CHART = Path(__file__).parents[2] / "charts" / "dnsapi"
 FOREIGN = {"PodMonitor", "PrometheusRule", "Certificate"}
 """Kinds of other projects, whose CRDs this API server does not have."""
-VALUE_NAMES = repeated(VALUES, first=["defaults", "everything set", "sources", "certificates"])
+VALUE_NAMES = repeated(VALUES, first=["defaults", "everything set", "without the sources", "certificates"])
 
 
 def render(values: dict[str, Any], folder: Path) -> list[Document]:
