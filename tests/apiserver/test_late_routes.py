@@ -77,9 +77,19 @@ def sources(kube: Kube, control_plane: ControlPlane, tmp_path: Path) -> Iterator
     with started.log.open("wb") as log, subprocess.Popen(command, stderr=log) as process:  # noqa: S603 — ours
         try:
             yield started
+            remove_objects(kube)
         finally:
             process.kill()
     remove_gateway_api(kube)
+
+
+def remove_objects(kube: Kube) -> None:
+    """Other modules list the problems of all namespaces. The sources must still run, to release their pipeline."""
+    kube.delete(EXTERNAL_DNS, "DNSProvider", TEAM, "main")
+    eventually(lambda: not kube.list(EXTERNAL_DNS, "DNSProvider", TEAM), what="the end of the pipeline")
+    for version, kind in (("networking.k8s.io/v1", "Ingress"), (API, "RecordSet"), (API, "Zone")):
+        for stored in kube.list(version, kind, TEAM):
+            kube.delete(version, kind, TEAM, stored["metadata"]["name"])
 
 
 def remove_gateway_api(kube: Kube) -> None:

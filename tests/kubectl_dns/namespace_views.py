@@ -9,6 +9,7 @@ from pathlib import Path
 from unittest import mock
 
 from kubectl_dns.commands.ui import routes
+from kubectl_dns.commands.ui.memory import Memory
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshots
 from kubectl_dns.start import main as plugin
@@ -25,7 +26,7 @@ def run_command(*arguments: str) -> None:
 def open_console() -> None:
     """Read the console's snapshot, and render its first page."""
     snapshots = Snapshots(Session(Path("none"), "bench", "admin", HOME))
-    assert routes.answer(snapshots, "GET", "", {}).status == 200
+    assert routes.answer(snapshots, Memory(), "GET", "", {}).status == 200
 
 
 CASES: Mapping[str, Callable[[], None]] = {

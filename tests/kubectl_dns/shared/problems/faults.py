@@ -90,7 +90,7 @@ COMMON = {
     "an Ingress has no address": Fault(
         "IngressWithoutAddress",
         [changed(ingress(HOST, ""), "spec.ingressClassName", "ngnix")],
-        "check `spec.ingressClassName`",
+        "the ingress controller and `spec.ingressClassName`",
         [changed(APP, "spec.ingressClassName", "nginx")],
     ),
     "an Ingress has a loopback address": Fault(
