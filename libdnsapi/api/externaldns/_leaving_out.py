@@ -37,11 +37,12 @@ def advise_leaving_out(record_set: RecordSet) -> str:
 
 
 def _describe_edit(kind: str) -> str:
-    other_hosts = f"and list only the other hosts in {_PREFIX}hostname"
+    # In the other order, the object would ask for no host between the two edits, and its records would be deleted.
+    first = f"list only the other hosts in {_PREFIX}hostname"
     if kind == "Ingress":
-        return f"set the annotation {_PREFIX}ingress-hostname-source=annotation-only, {other_hosts}"
+        return f"{first}, and then set the annotation {_PREFIX}ingress-hostname-source=annotation-only"
     if kind in _GATEWAY_ROUTES:
-        return f"set the annotation {_PREFIX}gateway-hostname-source=annotation-only, {other_hosts}"
+        return f"{first}, and then set the annotation {_PREFIX}gateway-hostname-source=annotation-only"
     if kind == "Service":
         return f"remove it from the annotation {_PREFIX}hostname"
     if kind == "DNSEndpoint":

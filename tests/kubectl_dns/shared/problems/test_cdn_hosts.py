@@ -64,7 +64,7 @@ KINDS: dict[str, tuple[str, Write]] = {
 
 
 def take_step(step: str, write: Write) -> list[Document]:
-    """Return the manifests after the step."""
+    """Return the manifests to apply, in the order of the step."""
     annotations = dict(re.findall(r"annotation (\S+)=([\w-]+)", step))
     if step.startswith("remove"):
         return [write([ORIGIN])]
@@ -72,10 +72,13 @@ def take_step(step: str, write: Write) -> list[Document]:
         separate = named(write([WWW]), "cdn")
         separate["metadata"]["annotations"] |= annotations
         return [separate, write([ORIGIN])]
-    (listing,) = re.findall(r"list only the other hosts in (\S+)", step)
-    edited = write([WWW, ORIGIN])
-    edited["metadata"]["annotations"] |= annotations | {listing: ORIGIN}
-    return [edited]
+    versions = []
+    edits = {}
+    for key, value in re.findall(r"(\S+/[\w-]+)=?([\w-]*)", step):
+        edits[key] = value or ORIGIN
+        versions.append(write([WWW, ORIGIN]))
+        versions[-1]["metadata"]["annotations"] |= edits
+    return versions
 
 
 @pytest.mark.parametrize(("flag", "write"), KINDS.values(), ids=KINDS)
@@ -98,9 +101,12 @@ def test_the_first_step_keeps_the_cdn_and_ends_the_alarm(
     for cluster.tenant in ("", TEAM):
         assert step in called("wait", typed, f"--namespace={TEAM}", "--timeout=0s").err
         assert step in explain(typed).out.split("Who can act")[1]
+        assert step in list_problems()["problems"][0]["nextStep"]
 
-    cluster.put(*take_step(step, write))
-    cluster.run(seconds=400)
+    for version in take_step(step, write):
+        cluster.put(version)
+        cluster.run(seconds=400)
+        assert cluster.answer(ORIGIN) == origin
 
     assert origin
     assert (cluster.answer(WWW), cluster.answer(ORIGIN)) == ([CDN], origin)
