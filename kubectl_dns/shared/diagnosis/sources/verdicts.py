@@ -135,8 +135,8 @@ class RequestCheck:
     def _judge_stale(self, request: Request, outcome: Outcome) -> Verdict:
         reported = events.find_cause(request, self._reader, is_judged=True)
         if reported is None and self._view.context.forecaster.is_assumed and not outcome.entries:
-            message = f"{request.name} has other values than {request.source.key}; its pipeline may replace targets"
-            return _unknown(request, message)
+            causes = "its pipeline may replace targets, or the sources may not run"
+            return _unknown(request, f"{request.name} has other values than {request.source.key}; {causes}")
         if reported is None:
             step = Step("pipeline", ExplanationResult.FAIL, "the sources have not updated its RecordSet", NOT_WRITTEN)
             with omit_identity(when=not self._view.whole):
