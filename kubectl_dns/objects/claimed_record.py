@@ -51,6 +51,8 @@ class ClaimedRecord:
     """The key of a copy's original. The record of a deleted copy has none."""
     is_published: bool = False
     """True if the provider has a record for it, maybe with earlier values."""
+    has_shared_answer: bool = False
+    """True if it has no record, and the owner of its name or a wildcard publishes its values."""
     is_flattened: bool = False
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
     is_unfit: bool = False

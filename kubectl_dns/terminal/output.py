@@ -157,6 +157,12 @@ def _echo(text: str, *, err: bool = False) -> None:
     click.echo(text, err=err)
 
 
+def join_first(texts: Sequence[str], most: int) -> str:
+    """Return the first texts and the number of the others, as in "a, b and 3 more"."""
+    shown = ", ".join(texts[:most])
+    return f"{shown} and {len(texts) - most} more" if len(texts) > most else shown
+
+
 def count(number: int, one: str, many: str = "") -> str:
     """Return a number with its noun: `1 record`, `2 records`."""
     return f"{number} {one if number == 1 else many or f'{one}s'}"

@@ -67,6 +67,7 @@ def online(cluster: Cluster, new: Manifests, old: Manifests, prune: str = "", *,
     answers = FutureAnswers(planned, provider_records)
     planned = new_targets.warn_of_missing_targets(wildcards.warn_of_lost_hosts(planned), answers)
     planned = wildcards.tell_of_taken_hosts(planned, answers)
+    planned = wildcards.tell_of_dependent_hosts(planned, answers, context)
     entries.judge_overlooked(answers)
     planned = effects.add_lines(entries.merge_lines(planned), asking)
     refused_pipelines = [pipeline.refuse() for pipeline in changed_pipelines if pipeline.problems]

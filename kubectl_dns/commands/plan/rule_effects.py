@@ -22,6 +22,7 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, RuleE
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
+from kubectl_dns.terminal.output import join_first
 from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi._sources.records.published import contributors_of
 from libdnsapi.api.dns._marks import has_mark
@@ -223,9 +224,8 @@ def _show_outside(change: PlannedChange) -> PlannedChange:
 
 
 def _describe_gap(what: str, names: Collection[str]) -> str:
-    shown = ", ".join(sorted(names)[:_NAMED])
-    more = f" and {len(names) - _NAMED} more" if len(names) > _NAMED else ""
+    shown = join_first(sorted(names), _NAMED)
     return (
-        f"You may not read {what}, so the effect on some of their records is not predicted: {shown}{more}. "
+        f"You may not read {what}, so the effect on some of their records is not predicted: {shown}. "
         "A cluster administrator can run this plan."
     )

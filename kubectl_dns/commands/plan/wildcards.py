@@ -3,19 +3,24 @@
 from collections import defaultdict
 
 from kubectl_dns.commands.plan.answers import FutureAnswers
+from kubectl_dns.objects import claims, problems
 from kubectl_dns.objects.claimed_record import UNMANAGED
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.source_kinds import ADDRESS_TYPES
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction
 from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange
+from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import provider_field
 from kubectl_dns.shared.plans.texts import Domains
+from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._domains import APEX
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
 from libdnsapi.dns.names import fqdn
+
+_NAMED = 5
 
 
 def warn_of_lost_hosts(planned: Planned) -> Planned:
@@ -86,6 +91,45 @@ def _compare_with_wildcard(change: PlannedChange, domains: Domains, answers: Fut
     if future.origin is Origin.NONE and wildcard.unclaimed == UNMANAGED:
         return change.warned(f"{fact} This record ends that, so the name needs its own address.")
     return change
+
+
+def tell_of_dependent_hosts(planned: Planned, answers: FutureAnswers, context: PlanContext) -> Planned:
+    """Add a note about the hosts outside the plan that have no record, and lose the answer of a wildcard."""
+    zones = {change.place.zone for change in planned.changes if change.place and _may_end_wildcard(change)}
+    if not zones:
+        return planned
+    in_plan = {change.key.object_key for change in planned.changes if change.place}
+    namespaces = {key.namespace for key in in_plan}
+
+    hosts = set()
+    for claim in context.all_record_sets(namespaces):
+        is_outside = claim.zone_key in zones and claim.key not in in_plan
+        if is_outside and problems.has_shared_answer(claim):
+            name = claims.full_name(claim, planned.domains)
+            if _loses_wildcard_answer(name, claim.zone_key, min(namespaces), answers):
+                hosts.add(f"{name} ({claim.key.namespace})")
+    if not hosts:
+        return planned
+
+    shown = join_first(sorted(hosts), _NAMED)
+    note = f"A wildcard will no longer answer as these hosts ask, and they have no record: {shown}."
+    return planned._replace(notes=[*planned.notes, f"{note} First give them records of their own."])
+
+
+def _may_end_wildcard(change: PlannedChange) -> bool:
+    """Return True for a new record, and for an edit or a deletion of a wildcard."""
+    if change.place is None or change.is_refused or change.is_passive or change.action is PlannedAction.NONE:
+        return False
+    return change.action is PlannedAction.CREATE or change.place.name.startswith("*")
+
+
+def _loses_wildcard_answer(name: str, zone: ObjectKey, viewer: str, answers: FutureAnswers) -> bool:
+    for place in answers.find_places(name, viewer):
+        if place.zone == zone:
+            today = answers.predict_today(place, viewer, name)
+            future = answers.predict(place, viewer, name)
+            return today.origin is Origin.WILDCARD and _collect_values(future) != _collect_values(today)
+    return False
 
 
 def _collect_values(prediction: Prediction) -> set[str]:

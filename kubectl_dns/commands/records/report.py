@@ -155,6 +155,9 @@ def _say_advice(answer: Answer) -> None:
         output.say(f"Waiting for: {causes}. To see who can act: {explain}")
     if number := sum(bool(record.unclaimed) for record in records):
         output.say(f"{output.count(number, 'has', 'have')} no RecordSet. To see why: {explain}")
+    if number := sum(record.has_shared_answer and not record.problem for record in records):
+        shared = output.count(number, "is not live but needs", "are not live but need")
+        output.say(f"{shared} nothing, because another record gives the same answer.")
     if answer.troubles is not None:
         _say_next_steps(answer.troubles)
 

@@ -195,6 +195,42 @@ def test_the_owners_plan_foresees_which_answers_are_the_same(
     assert {not list_warnings(cluster)} == ask(cluster, TEAM) == ask(cluster, "") == {is_same}
 
 
+PLANS = {
+    "the wildcard is edited": (front(OTHER_ADDRESS), True),
+    "a record beside the host": (record_set(ZONE.namespace, "tickets.fair", "A", ADDRESS), True),
+    "a record below the host": (record_set(ZONE.namespace, "_verify.promo.fair", "TXT", "text"), True),
+    "the wildcard gets another TTL": (front(ttl="60"), False),
+    "a record elsewhere": (record_set(ZONE.namespace, "tickets", "A", OTHER_ADDRESS), False),
+    "a nearer wildcard with the same answer": (record_set(ZONE.namespace, "*.fair", "A", ADDRESS), False),
+}
+
+
+@pytest.mark.parametrize(("manifest", "is_lost"), PLANS.values(), ids=PLANS)
+def test_a_plan_names_the_hosts_outside_its_files_that_lose_their_answer(
+    manifest: Document, install: Install, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, is_lost: bool
+) -> None:
+    monkeypatch.setattr(dry_run, "has_webhook", lambda *_: False)
+    cluster = start(install)
+    cluster.put(front(), promo())
+    file = tmp_path / "change.yaml"
+    file.write_text(yaml.safe_dump(manifest))
+
+    plan = called("plan", "-f", file)
+    cluster.put(manifest)
+
+    assert (f"{HOST} ({TEAM})" in plan.out + plan.err) is is_lost, plan
+    assert ask(cluster, TEAM) == {not is_lost}
+
+
+def test_the_list_of_records_says_that_a_refused_host_has_its_answer(install: Install) -> None:
+    cluster = start(install)
+    cluster.put(front(), promo())
+    assert "another record gives the same answer" in called("records", f"--namespace={TEAM}").err
+
+    cluster.put(front(OTHER_ADDRESS))
+    assert "same answer" not in called("records", f"--namespace={TEAM}").err
+
+
 def test_at_cloudflare_a_record_below_the_host_does_not_end_the_wildcard(install: Install) -> None:
     cluster = start(install, at=AtCloudflare)
     cluster.put(front(), promo())
