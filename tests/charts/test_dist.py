@@ -86,13 +86,18 @@ def test_every_pod_and_hook_pulls_an_image_that_make_images_pushes(release: Path
     assert set() < pulled((release / "dnsapi.yaml").read_text()) < pushed
 
 
+def set_core_image(**image: str) -> dict[str, object]:
+    """Return the values of both components that run the image of core."""
+    return {"core": {"image": image}, "sources": {"image": image}}
+
+
 @pytest.mark.parametrize(
     "values",
     [
         {"global": {"image": {"registry": "localhost/own"}}},
-        {"core": {"image": {"registry": "localhost/own"}}},
-        {"core": {"image": {"repository": "localhost/own/dnsapi-core"}}},
-        {"global": {"image": {"registry": "localhost"}}, "core": {"image": {"repository": "own/dnsapi-core"}}},
+        set_core_image(registry="localhost/own"),
+        set_core_image(repository="localhost/own/dnsapi-core"),
+        {"global": {"image": {"registry": "localhost"}}} | set_core_image(repository="own/dnsapi-core"),
     ],
 )
 def test_a_registry_in_the_users_values_wins(values: dict[str, object], release: Path, render: Render) -> None:
@@ -141,7 +146,7 @@ def test_every_pod_and_hook_of_a_published_chart_pulls_by_digest(candidate: Path
         ({"global": {"image": {"tag": "own"}}}, f"{REGISTRY}/dnsapi-core:own"),
         ({"global": {"image": {"registry": "localhost/own"}}}, f"localhost/own/dnsapi-core:{CANDIDATE}"),
         ({"global": {"image": {"registry": REGISTRY}}}, f"{REGISTRY}/dnsapi-core:{CANDIDATE}@{DIGEST}"),
-        ({"core": {"image": {"digest": f"sha256:{'2' * 64}"}}}, f"{REGISTRY}/dnsapi-core@sha256:{'2' * 64}"),
+        (set_core_image(digest=f"sha256:{'2' * 64}"), f"{REGISTRY}/dnsapi-core@sha256:{'2' * 64}"),
     ],
 )
 def test_a_published_digest_is_only_for_the_published_image(
