@@ -51,6 +51,7 @@ def test_the_owner_deletes_the_kept_records_of_previews(tmp_path: Path, monkeypa
         s.time.wait(60)
         add_namespace("pr-17", labels={})  # until it is labelled, no quota selects it
         add_namespace("pr-18")
+        s.time.wait(1)  # until the webhook knows it
         unlabelled = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "pr-17"}}
         labelled = unlabelled | {"metadata": {"name": "pr-18", "labels": LABELS}}
         (tmp_path / "new.yaml").write_text(yaml.safe_dump_all([unlabelled, labelled, *make_records("pr-18", "www")]))

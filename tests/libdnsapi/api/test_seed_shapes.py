@@ -73,6 +73,7 @@ ROWS: list[tuple[type[KubernetesObject], str, str, str]] = [
 
 ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
     (Zone, "spec"): {"protection", "dnssec", "follows", "quotas", "activePassive"},
+    (Zone, "spec.allowedRecordSets[].records[].name"): {"except"},
     (ZoneUnit, "spec.zone"): {
         "protection",
         "dnssec",
@@ -81,6 +82,7 @@ ADDED: dict[tuple[type[KubernetesObject], str], set[str]] = {
         "servingZones",
         "additionalNameServers",
         "teamPatterns",
+        "namePatterns",
         "wantsUnmanagedFilter",
         "activePassive",
     },
