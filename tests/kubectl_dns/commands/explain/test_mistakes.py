@@ -103,7 +103,7 @@ MISTAKES = {
     "a stranger's record at the provider": (
         "legacy.web.shop.test",
         ["Ingress web/legacy asks for it", "which no RecordSet of this Zone owns", "ask its owner for the annotation"],
-        "/hostname. Otherwise the owner of the Zone must act. Follow the message.",
+        "=annotation-only. Otherwise the owner of the Zone must act. Follow the message.",
     ),
     "a Certificate whose token is not allowed": (
         "certificate/www",
