@@ -5,6 +5,7 @@ still reports no record, the owner's item enters. Only then does the team's item
 """
 
 from dataclasses import replace
+from datetime import timedelta
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.record_sets import record_verdict
@@ -21,6 +22,9 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
+
+_LOOK_AGAIN = timedelta(minutes=1)
+"""After another edit of the ledger, the provider's answer changes no entry at this name, so nothing else wakes it."""
 
 
 def offer_names_of_waiting_teams(name: NameState) -> None:
@@ -72,7 +76,8 @@ def evict_waiting_teams(name: NameState) -> None:
                 message = (
                     f"RecordSet {key} waits for this name, and is being stopped. This one is published after that."
                 )
-                name.decisions[new_key] = replace(decision, verdict=undecided(Reason.RECONCILING, message), owner=None)
+                verdict = undecided(Reason.RECONCILING, message)
+                name.decisions[new_key] = replace(decision, verdict=verdict, owner=None, due_in=_LOOK_AGAIN)
 
 
 def _list_waiting(name: NameState) -> list[tuple[PlacedItem, RecordSetItem]]:

@@ -324,6 +324,24 @@ def test_the_owner_gets_a_name_that_it_confirms_for_a_team_in_the_same_moment(ty
         s.end()
 
 
+def test_the_owner_gets_the_name_although_another_record_comes_while_the_team_is_stopped() -> None:
+    with Simulation("no-promises", protected=True) as s:
+        s.stranger.point("_sip._tcp", "SRV", "app")
+        s.owner.ask_for_comparison()
+        s.time.wait(30)
+        s.tenants.point("team-b", "app", "apps")
+        s.tenants.create("team-a", "any", "A")
+        s.time.wait(90)
+        s.tenants.create("dns", "any", "A")
+        s.time.wait(90)
+
+        s.tenants.create("dns", "app", "TXT")
+        s.tenants.create("team-a", "eu", "TXT")
+        s.time.wait(30)
+
+        assert answers(s, "app", "TXT")
+
+
 def test_a_waiting_team_keeps_its_place_against_other_teams_and_other_types() -> None:
     with zone_with(*MAIL) as s:
         first = want(s, "mx.apps")
