@@ -157,7 +157,7 @@ def _echo(text: str, *, err: bool = False) -> None:
     click.echo(text, err=err)
 
 
-def join_first(texts: Sequence[str], most: int) -> str:
+def join_first(texts: Sequence[str], most: int = 5) -> str:
     """Return the first texts and the number of the others, as in "a, b and 3 more"."""
     shown = ", ".join(texts[:most])
     return f"{shown} and {len(texts) - most} more" if len(texts) > most else shown

@@ -8,9 +8,10 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.dns_queries import public_ds
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.installation import delegations
-from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
+from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.dns._dnssec import fits
 

@@ -13,12 +13,13 @@ from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.diagnosis.view import View, read_view
 from kubectl_dns.shared.installation import kinds, leaders, providers
-from kubectl_dns.shared.installation.finding import SHOWN, Finding, join_first
+from kubectl_dns.shared.installation.finding import SHOWN, Finding
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
+from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import OPERATOR

@@ -8,9 +8,10 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
+from kubectl_dns.terminal.output import join_first
 from libdnsapi._acme.challenge import SOLVER
 from libdnsapi._acme.issuers import CLUSTER_ISSUERS, ISSUERS, Issuer, IssuerSolver
 from libdnsapi._acme.placement import Unsolvable, record_for, zone_problem

@@ -14,8 +14,9 @@ from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.client.gaps import UnansweredError
 from kubectl_dns.commands.check import solver
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
+from kubectl_dns.terminal.output import join_first
 from libdnsapi.api.names import API_VERSION
 
 OPTIONAL_SECONDS = 6

@@ -35,7 +35,6 @@ NEEDS_RECORD_SETS = (
     "Its effect on records outside these files is not predicted, because you may not list all RecordSets. "
     "A cluster administrator can run this plan."
 )
-_NAMED = 5
 
 
 class RuleEffects:
@@ -224,7 +223,7 @@ def _show_outside(change: PlannedChange) -> PlannedChange:
 
 
 def _describe_gap(what: str, names: Collection[str]) -> str:
-    shown = join_first(sorted(names), _NAMED)
+    shown = join_first(sorted(names))
     return (
         f"You may not read {what}, so the effect on some of their records is not predicted: {shown}. "
         "A cluster administrator can run this plan."

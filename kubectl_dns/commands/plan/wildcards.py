@@ -20,8 +20,6 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
 from libdnsapi.dns.names import fqdn
 
-_NAMED = 5
-
 
 def warn_of_lost_hosts(planned: Planned) -> Planned:
     """Add a warning to each RecordSet that keeps a wildcard of the same plan from answering for its host."""
@@ -111,7 +109,7 @@ def tell_of_dependent_hosts(planned: Planned, answers: FutureAnswers, context: P
     if not hosts:
         return planned
 
-    shown = join_first(sorted(hosts), _NAMED)
+    shown = join_first(sorted(hosts))
     note = f"A wildcard will no longer answer as these hosts ask, and they have no record: {shown}."
     return planned._replace(notes=[*planned.notes, f"{note} First give them records of their own."])
 

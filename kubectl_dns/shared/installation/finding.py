@@ -1,6 +1,5 @@
 """One line in the answer of `kubectl dns check`."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
@@ -18,8 +17,3 @@ class Finding:
     page: str = ""
     hint: str = ""
     """A command that shows more."""
-
-
-def join_first(texts: Sequence[str]) -> str:
-    """Join the first texts, and count the others."""
-    return ", ".join(texts[:SHOWN]) + (f" and {len(texts) - SHOWN} more" if len(texts) > SHOWN else "")

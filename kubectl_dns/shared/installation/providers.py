@@ -9,11 +9,12 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.installation.finding import Finding, join_first
+from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import Identity, Provider, discover_resources, discover_versions
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
+from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.states import State, Summary, summarise
