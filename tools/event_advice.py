@@ -142,7 +142,7 @@ WARNINGS: dict[str, Advice] = {
         "Create these records at the new name servers. For a CNAME, see `HiddenByCNAME`.",
     ),
     WarningReason.ALIAS_LEFT_BEHIND: Advice(
-        "An A alias was taken over, and no RecordSet manages the AAAA alias beside it.",
+        "An A alias was adopted or taken back after a rebuild, and no RecordSet manages the AAAA alias beside it.",
         'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
     ),
     WarningReason.DANGLING_TARGET: Advice(

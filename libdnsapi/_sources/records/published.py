@@ -84,7 +84,7 @@ def is_ready(record_set: RecordSet) -> bool:
 
 
 def leaves_alias_behind(record_set: RecordSet) -> bool:
-    """Whether the provider has an AAAA alias beside an adopted A alias, and no RecordSet asks for it."""
+    """Whether the provider has an AAAA alias beside an A alias that was taken over, and no RecordSet asks for it."""
     return any(warning.reason == WarningReason.ALIAS_LEFT_BEHIND for warning in record_set.status.warnings or ())
 
 

@@ -1,6 +1,6 @@
 """What a story about the sources is written with."""
 
-from tests.simulation.actors.contents import key, marker
+from tests.simulation.actors.contents import key, marker, marker_name
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.recoveries import Recoveries
 from tests.simulation.actors.stranger import Stranger
@@ -41,6 +41,16 @@ class Neighbour(Stranger):
         self.write("put", name, "A")
         judge.marked |= judge.strangers - strangers
         judge.strangers -= judge.marked
+
+    def write_aliases_as_external_dns(self, name: str, owner: str, balancer: str) -> None:
+        """Write an A alias, the AAAA alias that ExternalDNS adds unasked, and their markers."""
+        judge = self._world.judge
+        for type_ in ("A", "AAAA"):
+            self.write("put", marker_name(name, type_), "TXT", value=marker(owner))
+            strangers = set(judge.strangers)
+            self.write_alias(name, type_, balancer)
+            judge.marked |= judge.strangers - strangers
+            judge.strangers -= judge.marked
 
     def write_equal(self, name: str, balancer: str) -> None:
         """Write by hand, at a free name, the address that an object with this balancer asks for."""

@@ -32,10 +32,19 @@ def list_harmed(state: RecordState, context: ZoneContext, taken: Keys = ()) -> l
 def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[RecordSet]:
     """Return the unmanaged addresses that answer beside an item's own record."""
     # The members of a group share their name on purpose, often with another cluster's.
-    if state.observed is None or state.item.set_identifier or not _is_concerned(state, context) or not owns(state):
+    if state.observed is None or state.item.set_identifier or not owns(state):
         return []
+    published = _describe(state.observed, context, is_managed=True)
+    is_concerned = _is_concerned(state, context)
+    is_ipv4_alias = published.type == "A" and bool(published.alias_target)
+    if not is_concerned and not is_ipv4_alias:
+        return []
+
     answers = _describe_name(state, context, ())
-    rivals = set(find_rival_addresses(_describe(state.observed, context, is_managed=True), answers.values()))
+    rivals = set(find_rival_addresses(published, answers.values()))
+    if not is_concerned:
+        # The Zone's owner may mix addresses. But ExternalDNS adds an AAAA alias unasked, and it keeps its old target.
+        rivals = {rival for rival in rivals if rival.alias_target}
     return [record_set for record_set, answer in answers.items() if answer in rivals]
 
 
