@@ -9,6 +9,7 @@ from kubectl_dns.commands.init.layout import MAX_WIDTH, lay_out_advice
 from kubectl_dns.commands.init.manifests import manifests
 from kubectl_dns.commands.init.reading import InitOptions, read
 from kubectl_dns.inputs.options import NAMESPACE, F
+from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output, yaml_output
@@ -90,12 +91,7 @@ def _provider_options(function: F) -> F:
     metavar="NAME",
     help="Print a follower: a Zone that copies all records of the Zone NAME in the same namespace.",
 )
-@click.option(
-    "--rebuildable",
-    is_flag=True,
-    help="Let a rebuilt cluster take its names back without a command. Any new cluster with this Zone, its credentials "
-    "and the same cluster name then takes them.",
-)
+@click.option("--rebuildable", is_flag=True, help=rebuilds.HELP)
 @click.option("--name", help="The name of the Zone. Default: its domain; with --follows, DOMAIN-PROVIDER.")
 @click.option(
     "-n", "--namespace", type=NAMESPACE, default="dns-platform", show_default=True, help="The Zone's namespace."

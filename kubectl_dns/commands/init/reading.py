@@ -11,10 +11,10 @@ from kubectl_dns.commands.init import teams
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.object_names import NAME_LENGTH, fitted_name
 from kubectl_dns.readers.target import ImportOwner, given_provider
+from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.shared.accounts.model import ZoneRequest
 from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
 from kubectl_dns.terminal import manual
-from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
@@ -202,13 +202,10 @@ def _follower_problems(request: ZoneRequest) -> Iterator[str]:
 def _rebuild_problems(request: ZoneRequest) -> Iterator[str]:
     if not request.is_rebuildable:
         return
-    way_out = f"After a rebuild, run `{spell_dns('restore')}` instead"
     if not request.provider.can_be_passive:
-        yield (
-            f"--rebuildable is not for the provider {request.provider.name}, which does not support "
-            f"spec.activePassive. {way_out}"
-        )
+        yield f"--rebuildable {rebuilds.describe_unsupported(request.provider)}"
     elif request.follows is not None:
+        way_out = rebuilds.advise_restore()
         yield f"--rebuildable is not for a follower: neither it nor its leader can have spec.activePassive. {way_out}"
 
 

@@ -7,6 +7,7 @@ import click
 from kubectl_dns.commands.migrate.external_dns.request import BLANK, CHARTS, Request
 from kubectl_dns.commands.migrate.external_dns.run import run
 from kubectl_dns.inputs.options import FILE, NAMESPACE, ZONE, ConnectionOptions, check_namespace, connected
+from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal.errors import CommandError
 
@@ -70,6 +71,7 @@ def _pairs(ctx: click.Context, param: click.Parameter, given: tuple[str, ...]) -
     "records that include it. Can be given several times.",
 )
 @click.option("--protect", is_flag=True, hidden=True, expose_value=False)  # Scripts have it. It is always on.
+@click.option("--rebuildable", is_flag=True, help=rebuilds.HELP)
 @click.option("--create-zones", is_flag=True, help="Create Zones even if Zones for the same domains exist.")
 @click.option(
     "--pipeline-namespace",

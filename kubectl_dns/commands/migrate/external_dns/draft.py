@@ -41,6 +41,8 @@ class Draft:
     rights: list[Step] = field(default_factory=list)
     steps: list[Step] = field(default_factory=list)
     """What must be done before the pipeline is applied."""
+    needs_cluster_name: bool = False
+    """True if its Zones are rebuildable, and the cluster is not known to have a name."""
 
     @property
     def key(self) -> ObjectKey:

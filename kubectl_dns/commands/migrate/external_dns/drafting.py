@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 
-from kubectl_dns.commands.migrate.external_dns import controller_settings, sharing, zones
+from kubectl_dns.commands.migrate.external_dns import controller_settings, rebuilds, sharing, zones
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.installation import Installation
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
@@ -31,7 +31,10 @@ def drafted(found: Sequence[Installation], request: Request, installed: Target) 
                 draft.note(SettingOutcome.REMARK, f"--set {flag}", words)
         drafts.append(draft)
     controller_settings.refuse_differences(drafts)
-    return _choose_zones(drafts, request, installed)
+    ordered = _choose_zones(drafts, request, installed)
+    for draft in printed(ordered):
+        rebuilds.translate(draft, installed)
+    return ordered
 
 
 def _choose_zones(drafts: Sequence[Draft], request: Request, installed: Target) -> list[Draft]:

@@ -53,7 +53,11 @@ def _list_kept_words(request: Request, added: Sequence[tuple[str, str]]) -> list
     for option, value in _given(request):
         if _setting(option, value) not in replaced:
             words += [option, value]
-    switches = {"--create-zones": request.create_zones, "--offline": request.offline}
+    switches = {
+        "--rebuildable": request.rebuildable,
+        "--create-zones": request.create_zones,
+        "--offline": request.offline,
+    }
     return words + [switch for switch, is_on in switches.items() if is_on]
 
 

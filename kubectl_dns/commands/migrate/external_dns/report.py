@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
+from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.terminal import manual, yaml_output
 from kubectl_dns.terminal.commands import spell_dns, spell_helm, spell_kubectl
 from kubectl_dns.terminal.steps import Step, indented, numbered, wrapped
@@ -75,17 +76,24 @@ def _section(draft: Draft) -> Iterator[str]:
         yield ""
 
 
+def _chart_step(drafts: Sequence[Draft]) -> Step:
+    file = drafts[0].request.values_file
+    chart = manual.name_chart()
+    command = ["upgrade", "--install", "dnsapi", *chart, "--namespace", drafts[0].release_namespace]
+    command += ["--reset-then-reuse-values", "--values", file or "FILE"]
+    text = f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
+    # The name is no part of the values' file, because nobody would replace a placeholder there.
+    if any(draft.needs_cluster_name for draft in drafts):
+        command += ["--set-string", "global.clusterName=NAME"]
+        text += f"{rebuilds.CHOOSE_NAME}. "
+    text += f"If you installed dnsapi from another chart than {chart[0]}, name that chart instead:"
+    return Step(text, (spell_helm(*command),))
+
+
 def _steps(drafts: Sequence[Draft]) -> Iterator[Step]:
     if any(draft.rights for draft in drafts):
         yield Step("Grant the rights above.")
-    file = drafts[0].request.values_file
-    chart = manual.name_chart()
-    upgrade = ["upgrade", "--install", "dnsapi", *chart, "--namespace", drafts[0].release_namespace]
-    yield Step(
-        f"Set the values{'' if file else ' (--values-file FILE writes them)'}. Helm replaces lists as a whole. "
-        f"If you installed dnsapi from another chart than {chart[0]}, name that chart instead:",
-        (spell_helm(*upgrade, "--reset-then-reuse-values", "--values", file or "FILE"),),
-    )
+    yield _chart_step(drafts)
     yield from (step for draft in drafts for step in draft.steps)
     yield Step("Apply this command's output with kubectl apply. It is a preview, and changes nothing at the provider.")
     yield Step("See what the switch would change:", tuple(spell_dns("migrate status", draft.name) for draft in drafts))

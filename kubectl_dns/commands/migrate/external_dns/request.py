@@ -24,6 +24,7 @@ class Request:
     name: str = ""
     zones: Sequence[str] = ()
     witnesses: Sequence[str] = ()
+    rebuildable: bool = False
     create_zones: bool = False
     pipeline_namespace: str = ""
     values_file: str | None = None
