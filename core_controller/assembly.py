@@ -85,7 +85,13 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
         confirm_listed(claims)
 
     finalizers = FinalizerWrites(caches.record_sets, mappers.queue_names, manager.clock)
-    namespaces = NamespaceProbe(manager.client, manager.clock, mappers.delays.webhook_changed, mappers.queue_names)
+    namespaces = NamespaceProbe(
+        manager.client,
+        manager.clock,
+        mappers.delays.webhook_changed,
+        mappers.queue_names,
+        may_create=settings.followers,
+    )
     applier = CoreApplier(manager.client, caches, manager.recorder, statuses, finalizers, confirm_write)
     barrier = Barrier[tuple[ObjectKey, str]](
         lambda: [claims], lambda at: mappers.queue_names(at[0], at[1:]), manager.clock

@@ -16,6 +16,7 @@ from typing import Any, Generic, TypeVar
 import structlog
 
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.runtime._definitions import read_definition
 from libdnsapi.runtime._lists import Scope, complete_list
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import ConflictError, KubernetesError, NotFoundError, describe
@@ -120,8 +121,10 @@ async def fetch_missing(client: Kubernetes, resource: ResourceType, cache: Fed, 
         scope = Scope(namespace=namespace, label_selector="", metadata_only=True)
         try:
             listed = await complete_list(client, resource, cache.lean, scope, PAGE)
-        except NotFoundError:  # the objects went with their CRD
-            return False
+        except NotFoundError:
+            if (await read_definition(client, resource)).is_removed:
+                return False  # the objects went with their CRD
+            raise
         if found := next((item for item in listed.items if item.key in keys), None):
             cache.update(found)
             return True
@@ -142,7 +145,6 @@ async def await_existing(cache: Follower[Any]) -> None:
     try:
         await cache._reflector._await_existing(cache.store.version, is_large=len(cache) > cache._large)
     except NotFoundError:
-        # The objects of a kind go before its CRD. While the watch still shows some, the 404 may be false.
-        is_in_doubt = cache.installed and len(cache) > 0
-        if is_in_doubt or not cache.optional:
+        # The watch of a kind ends with its CRD. While it goes on, the 404 may be false.
+        if cache.installed or not cache.optional:
             raise

@@ -7,13 +7,9 @@ gone. So a read of the CRD *after* a deletion was seen gives a sure answer. A ca
 
 from dataclasses import dataclass
 
-import structlog
-
 from libdnsapi.api.meta import ObjectKey, ObjectMeta, PartialObject, ResourceType
-from libdnsapi.runtime.errors import ConflictError, ForbiddenError, NotFoundError
+from libdnsapi.runtime.errors import ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
-
-log = structlog.get_logger(__name__)
 
 DEFINITIONS = ResourceType(
     "apiextensions.k8s.io", "v1", "CustomResourceDefinition", "customresourcedefinitions", namespaced=False
@@ -51,18 +47,12 @@ def definition_key(resource: ResourceType) -> ObjectKey:
 
 
 async def read_definition(client: Kubernetes, resource: ResourceType) -> Definition:
-    """Read a kind's CRD from the API server. Raises KubernetesError.
-
-    Roles of earlier releases lack the right to `get` it, and must keep working. With them, it counts as installed.
-    """
+    """Read a kind's CRD from the API server. Raises KubernetesError."""
     try:
         found = await client.get(DEFINITIONS, definition_key(resource), metadata_only=True)
     except NotFoundError:
         await _confirm_unserved(client, resource)
         return Definition(None)
-    except ForbiddenError:
-        log.warning("cannot tell whether a CRD is being removed: allow this controller to get it")
-        return Definition(ObjectMeta())
     return Definition(PartialObject.model_validate_json(found).metadata)
 
 

@@ -11,7 +11,7 @@ from datetime import timedelta
 from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.runtime._admission import is_own_webhook, unreachable_webhook
+from libdnsapi.runtime._admission import is_own_webhook, lacks_right, unreachable_webhook
 from libdnsapi.runtime._isolation import Trials
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
@@ -19,7 +19,6 @@ from libdnsapi.runtime.errors import (
     DnsapiError,
     ForbiddenError,
     InvalidError,
-    NotFoundError,
     TooLargeError,
 )
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -101,9 +100,11 @@ class Outages:
     async def _try(self, namespace: str, body: JsonObject) -> None:
         """Create a RecordSet in a dry run. Admission comes before the check that its name is free.
 
-        A refusal is an answer. It may last for ever, and must not keep a name that points to a given-up address.
+        A refusal by admission is an answer. It may last for ever, and must not keep a name that points to a given-up
+        address. A missing right and a 404 are no answers, because they come before admission.
         """
         try:
             await self._client.create(RECORD_SETS, namespace, body, dry_run=True)
-        except (AlreadyExistsError, ForbiddenError, InvalidError, NotFoundError, TooLargeError):
-            return
+        except (AlreadyExistsError, ForbiddenError, InvalidError, TooLargeError) as error:
+            if lacks_right(error):
+                raise

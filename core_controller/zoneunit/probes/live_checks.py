@@ -23,6 +23,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._child_zones import is_failing
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.ledger.objects import StoredObjects
+from libdnsapi.runtime._absence import unless_gone
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 
@@ -85,7 +86,7 @@ class LiveChecks:
     async def _confirm_undelegated(self, child: Zone) -> None:
         for parent, name in list(parent_zones(self._caches, child)):
             for key in await self._ledgers.delegating(parent.key, name):
-                with suppress(NotFoundError):
+                async with unless_gone(self._client, RECORD_SETS, key):
                     observe_claim(self._caches.record_sets, key, await self._client.get(RECORD_SETS, key))
         if (
             find_awaited_delegation(child, self._caches.units.fitting(child.key), parent_claims(self._caches, child))

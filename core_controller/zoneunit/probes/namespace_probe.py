@@ -5,15 +5,15 @@ from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
-from functools import partial
 
 from core_controller.zoneunit.indexes.unwritable import is_refusal
 from core_controller.zoneunit.plan.deletion.outages import PROBE_PERIOD
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.runtime._admission import find_obstacle, unreachable_webhook
+from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
+from libdnsapi.runtime._admission import find_obstacle, lacks_right, unreachable_webhook
+from libdnsapi.runtime._definitions import read_definition
 from libdnsapi.runtime._isolation import SLOW_AFTER, SLOW_IN_ALL
 from libdnsapi.runtime.clock import Clock, bounded
 from libdnsapi.runtime.errors import DnsapiError, NotFoundError
@@ -43,12 +43,18 @@ class NamespaceProbe:
         clock: Clock,
         changed: Callable[[], None],
         mark: Callable[[ObjectKey, Iterable[str]], None],
+        *,
+        may_create: bool = True,
     ) -> None:
-        """Start without outages. `changed` is called when one begins or ends, and `mark` asks for a pass."""
+        """Start without outages. `changed` is called when one begins or ends, and `mark` asks for a pass.
+
+        `may_create` says whether core has been given the right to create RecordSets.
+        """
         self._client = client
         self._clock = clock
         self._changed = changed
         self._mark = mark
+        self._may_create = may_create
         self._watches: dict[str, _Watch] = {}
         self._running: dict[str, asyncio.Task[None]] = {}
         self._room = asyncio.Semaphore(SLOW_IN_ALL)
@@ -136,18 +142,33 @@ class NamespaceProbe:
 
         A RecordSet that still terminates needs an update before it can be created again. A refusal is no outage.
         """
-        for request in (
-            partial(self._client.merge_patch, RECORD_SETS, watch.key, {}),
-            partial(self._client.create, RECORD_SETS, watch.key.namespace, _make_sample(watch)),
-        ):
+        for request in (self._try_update, self._try_creation):
             started = self._clock.now()
             try:
-                await request(dry_run=True)
+                await request(watch)
             except DnsapiError as error:
-                if not (isinstance(error, NotFoundError) or is_refusal(error) or find_obstacle(error)):
+                if lacks_right(error):  # the request has not reached admission
+                    return None
+                if not (is_refusal(error) or find_obstacle(error)):
                     has_hung = self._clock.now() - started >= PROBE_PERIOD
                     return unreachable_webhook(error) or (UNNAMED if has_hung else None)
         return ""
+
+    async def _try_update(self, watch: _Watch) -> None:
+        with suppress(NotFoundError):  # most often, the RecordSet is gone already
+            await self._client.merge_patch(RECORD_SETS, watch.key, {}, dry_run=True)
+
+    async def _try_creation(self, watch: _Watch) -> None:
+        """Create a RecordSet in a dry run. A 404 is raised unless the namespace or the kind is really gone."""
+        if not self._may_create:
+            return
+        namespace = watch.key.namespace
+        try:
+            await self._client.create(RECORD_SETS, namespace, _make_sample(watch), dry_run=True)
+        except NotFoundError:
+            has_namespace = bool(await self._client.named(NAMESPACES, namespace))
+            if has_namespace and not (await read_definition(self._client, RECORD_SETS)).is_removed:
+                raise
 
 
 def _make_sample(watch: _Watch) -> JsonObject:

@@ -13,7 +13,7 @@ from core_controller.zoneunit.plan.deletion.outages import PROBE_PERIOD
 from core_controller.zoneunit.snapshot import WebhookState
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import ObjectKey, PartialObject
-from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime._admission import lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import DnsapiError, ForbiddenError, InvalidError
 from libdnsapi.runtime.kubernetes import Kubernetes
@@ -79,7 +79,9 @@ class WebhookProbe:
         self._zone = zone
         try:
             raw = await self._client.merge_patch(ZONES, zone, {}, subresource="status", dry_run=True)
-        except (ForbiddenError, InvalidError):
+        except (ForbiddenError, InvalidError) as error:
+            if lacks_right(error):  # the request has not reached admission
+                return WebhookState(self._unreachable, is_unknown=True)
             self._note("")  # a refusal is no outage, and must not stop deletions for ever
         except DnsapiError as error:
             if not (name := unreachable_webhook(error)):

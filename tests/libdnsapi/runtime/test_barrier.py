@@ -6,10 +6,10 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from libdnsapi.api.meta import NAMESPACES
-from libdnsapi.runtime._barrier import Barrier, Deferred
+from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.runtime._barrier import Barrier, Deferred, fetch_missing
 from libdnsapi.runtime.controller import Controller
-from libdnsapi.runtime.errors import ConflictError, UnavailableError
+from libdnsapi.runtime.errors import ConflictError, NotFoundError, UnavailableError
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.reflector import PAGE
 from libdnsapi.runtime.tasks import cancel
@@ -82,9 +82,12 @@ async def test_a_failed_list_is_repeated(scene: BarrierScene) -> None:
     assert scene.woken == ["www"]
 
 
-async def test_a_kind_that_is_no_longer_served_delays_nothing(scene: BarrierScene) -> None:
+async def test_a_kind_that_is_no_longer_served_delays_nothing_once_its_watch_has_ended(scene: BarrierScene) -> None:
     scene.server.missing.add(WIDGETS)
     await scene.ask("www")
+    assert scene.woken == []
+    scene.server.cut_watches()
+    await scene.wait(6)
     assert scene.woken == ["www"]
 
 
@@ -114,3 +117,13 @@ async def test_waiting_at_the_barrier_does_not_shorten_the_pause_between_retries
         await controller.reconcile("www")
         assert controller.queue.failures("www") == failures
     controller.stop()
+
+
+async def test_objects_count_as_missing_after_a_404_only_if_their_crd_is_removed(scene: BarrierScene) -> None:
+    wanted = {ObjectKey("default", "unseen")}
+    scene.server.fail(Fault(NotFoundError(404, "NotFound", "starting"), "list", WIDGETS))
+    with pytest.raises(NotFoundError):
+        await fetch_missing(scene.server, WIDGETS, scene.informer.store, wanted)
+
+    scene.server.missing.add(WIDGETS)
+    assert not await fetch_missing(scene.server, WIDGETS, scene.informer.store, wanted)

@@ -23,9 +23,15 @@
   new: ''
   provider: sources
   story: test_a_moment_without_rights_leaves_no_gap_in_a_hand_over
-- rule: A 404 for a list does not open the barrier while the watch shows objects
+- rule: A 404 for a list does not open the barrier while the watch goes on
   function: runtime._barrier:await_existing
-  old: is_in_doubt or not
+  old: cache.installed or not
   new: not
   provider: sources
   story: test_a_false_404_for_a_list_does_not_delete_the_name_of_a_route_whose_watch_is_behind
+- rule: A missing right does not end an outage of the webhook
+  function: core.probes.webhook_probe:WebhookProbe._probe
+  old: if lacks_right(error)
+  new: if False
+  provider: rfc2136
+  story: test_a_missing_right_does_not_count_as_the_webhook_s_answer

@@ -1,13 +1,12 @@
 """Stories about zones and kinds that cannot be seen."""
 
 from contextlib import closing
-from math import inf
 
 import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.testing.faults import Fault, refused
-from tests.simulation.actors.admin import DEFINITIONS, KINDS, Admin
+from tests.simulation.actors.admin import KINDS, Admin
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 
@@ -124,19 +123,6 @@ def test_the_sources_withdraw_nothing_when_one_of_our_crds_goes(kind: str) -> No
         assert Admin(s.world).remove_crd(kind)
         s.time.wait(700)
         assert s.answer("www") == ["192.0.2.1"]
-
-
-@pytest.mark.repetition
-def test_roles_of_earlier_releases_still_delete_records_and_zones() -> None:
-    with Simulation("route53", deletes_zones=True) as s:
-        s.world.api.fail(Fault(refused(403, "Forbidden"), "get", DEFINITIONS, times=inf))
-        s.tenants.create("team-a", "www", "A")
-        s.time.wait(60)
-        assert s.world.zone.records
-        s.tenants.delete(*s.claims)
-        s.owner.delete_zone()
-        s.time.wait(200)
-        assert (s.claims, s.world.zone.id) == ([], "")
 
 
 @pytest.mark.repetition

@@ -20,6 +20,7 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
 )
 from libdnsapi.runtime.errors import ConflictError
+from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.families import (
     CHILD,
     FIRST,
@@ -162,7 +163,10 @@ async def test_a_withdrawal_ends_although_crashes_lose_every_status(rounds: int)
 
 
 @pytest.mark.parametrize("unseen", [(RECORD_SETS,), (RECORD_SETS, ZONE_UNITS)], ids=["claim", "claim and item"])
-async def test_a_delegation_that_the_caches_do_not_show_keeps_the_ledger(unseen: tuple[ResourceType, ...]) -> None:
+@pytest.mark.parametrize(("false_404s", "doubt"), [(0, "has a delegation that the cache did not show"), (1, "got 404")])
+async def test_a_delegation_that_the_caches_do_not_show_keeps_the_ledger(
+    unseen: tuple[ResourceType, ...], false_404s: int, doubt: str
+) -> None:
     world = prepared()
     world.put(parent(), child())
     await world.settle()
@@ -175,7 +179,8 @@ async def test_a_delegation_that_the_caches_do_not_show_keeps_the_ledger(unseen:
     await world.delete(ZONES, CHILD)
     await behind.sync(*(resource for resource, _ in behind.stores() if resource not in unseen))
     await behind.reconciler.reconcile(CHILD)  # writes the Zone's new generation into the ledger
-    with pytest.raises(ConflictError, match="has a delegation that the cache did not show"):
+    world.api.fail(Fault(refused(404, "NotFound"), "get", RECORD_SETS, times=false_404s))
+    with pytest.raises(ConflictError, match=doubt):
         await behind.reconciler.reconcile(CHILD)
     assert has_hosted_zone(world)
 
