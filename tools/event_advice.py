@@ -86,6 +86,11 @@ WARNINGS: dict[str, Advice] = {
         "the provider are not undone, and deletions are held.",
         "[Add the field](active-passive.md#a-zone-without-the-field). If no other cluster is left, delete that record.",
     ),
+    WarningReason.DISPLACED: Advice(
+        "This cluster was active, and another cluster with the same `global.clusterName` has taken over. No change "
+        "made here is published.",
+        "[Take the names back](../troubleshooting.md#dnsapiclusterdisplaced), or retire this cluster.",
+    ),
     WarningReason.NOT_REBUILDABLE: Advice(
         "The Zone has `activation: Automatic`, but a rebuilt cluster would not get all its names back.",
         "Do what the message says. The most common cause is a missing `global.clusterName`.",

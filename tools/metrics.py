@@ -75,7 +75,7 @@ changes to no less than 1/4. `size` is `few` (up to 50 changes wait in the hoste
 `preview` or `passive`.
 
 In `route53_zone_problems`, `team` is the namespace of the RecordSets, and empty for the zone itself. `reason` is that
-of the [condition](conditions.md), or `ZoneMissing`, `ZoneFull`, `QuotaReached` or `RestoreUnfinished`.
+of the [condition](conditions.md), or `Displaced`, `ZoneMissing`, `ZoneFull`, `QuotaReached` or `RestoreUnfinished`.
 
 `route53_zone_programmed` is also 0 while a change is on its way. For alerts, use `route53_zone_problems`.
 `outcome` is the kind of failure, such as `AccessDenied` or `LimitExceeded`. A failure that usually ends within seconds,

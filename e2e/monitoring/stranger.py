@@ -15,7 +15,7 @@ _CHOSEN = {
     "name": (f"dnsapi-{MARK}",),
     "outcome": ("AccessDenied", "Throttled", "Unavailable", "LimitExceeded"),
     "priority": ("user",),
-    "reason": ("ZoneMissing", "QuotaReached", "RestoreUnfinished", MARK),
+    "reason": ("ZoneMissing", "QuotaReached", "RestoreUnfinished", "Displaced", MARK),
     "state": ("failed", "programmed", "pending"),
     "team": ("", MARK),
 }

@@ -26,6 +26,8 @@ def sum_up_role(zone: Zone) -> str:
     if status is None:
         return ""
     active = "none known" if status.active is None else status.active
+    if status.displaced is not None:
+        active = f"another {active}"
     parts = [f"role {status.role} (active: {active})"]
     for word, number in (("equal", status.equal), ("differing", status.differing), ("missing", status.missing)):
         if number is not None:
@@ -50,7 +52,8 @@ def explain_passive(zone: Zone | None, name: str = "") -> str:
         return ""
     if is_activating_itself(zone):
         return f"This cluster is still passive for {zone_facts.title(zone)}, and is about to become active by itself."
-    who = f"; cluster {status.active} publishes it" if status.active else ""
+    cluster = "cluster" if status.displaced is None else "another cluster named"
+    who = f"; {cluster} {status.active} publishes it" if status.active else ""
     return f"This cluster is passive for {zone_facts.title(zone)}{who}."
 
 

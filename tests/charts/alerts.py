@@ -288,6 +288,14 @@ CASES: dict[str, Case] = {
         "Have the quota raised, or delete records that are not needed.",
         _problem("ProviderInvalidRequest", "shop"),
     ),
+    "DnsapiClusterDisplaced": Case(
+        _problem("Displaced"),
+        10,
+        _IN_ZONE,
+        "Another cluster with this one's name has taken over team/example: its names may lead there. "
+        "To take them back, run `kubectl dns activate` here.",
+        _problem("Displaced", values="1 stale"),
+    ),
     "DnsapiRestoreUnfinished": Case(
         _problem("RestoreUnfinished"),
         10,

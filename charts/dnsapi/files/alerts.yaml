@@ -129,11 +129,25 @@ groups:
             The provider no longer has the zone of {{ $labels.zone }}: none of its names resolve there. Run `kubectl dns
             check`, and follow the Zone's message to create it again.
           runbook_url: TROUBLESHOOTING#dnsapizonemissing
+      - alert: DnsapiClusterDisplaced
+        expr: |
+          max by (namespace, zone) (
+            ({__name__=~".+_zone_problems",reason="Displaced"}
+              or last_over_time({__name__=~".+_zone_problems",reason="Displaced"}[3m])
+                unless on (namespace, zone) {__name__=~".+_zone_programmed"})
+            and on (job, instance, namespace, pod) last_over_time(dnsapi_process_start_time_seconds[3m]))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            Another cluster with this one's name has taken over {{ $labels.zone }}: its names may lead there. To take
+            them back, run `kubectl dns activate` here.
+          runbook_url: TROUBLESHOOTING#dnsapiclusterdisplaced
       - alert: DnsapiZoneFailing
         expr: |
           max by (namespace, zone, reason) (
-            ({__name__=~".+_zone_problems",team="",reason!~"ZoneMissing|RestoreUnfinished"}
-              or last_over_time({__name__=~".+_zone_problems",team="",reason!~"ZoneMissing|RestoreUnfinished"}[3m])
+            ({__name__=~".+_zone_problems",team="",reason!~"ZoneMissing|RestoreUnfinished|Displaced"}
+              or last_over_time({__name__=~".+_zone_problems",team="",reason!~"ZoneMissing|RestoreUnfinished|Displaced"}[3m])
                 unless on (namespace, zone) {__name__=~".+_zone_programmed"})
             and on (job, instance, namespace, pod) last_over_time(dnsapi_process_start_time_seconds[3m]))
         for: 5m

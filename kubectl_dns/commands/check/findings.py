@@ -235,8 +235,9 @@ def _held(found: Sequence[Zone]) -> Finding | None:
             remarks.append(f"{name} cannot be read at its provider")
         if _zone_summary(zone).waits_for == WaitCause.ZONE_FULL:
             remarks.append(f"{name} is full, so new records wait")
-        if problem := zone_facts.warnings(zone).get(WarningReason.NOT_REBUILDABLE):
-            remarks.append(f"{name} has the warning {WarningReason.NOT_REBUILDABLE}: {problem.removesuffix('.')}")
+        for reason in (WarningReason.DISPLACED, WarningReason.NOT_REBUILDABLE):
+            if problem := zone_facts.warnings(zone).get(reason):
+                remarks.append(f"{name} has the warning {reason}: {problem.removesuffix('.')}")
     hint = spell_dns("zones", all_namespaces=True)
     return Finding("zones", ExplanationResult.WAIT, join_first(remarks), hint=hint) if remarks else None
 

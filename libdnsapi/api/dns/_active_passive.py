@@ -1,5 +1,6 @@
 """`spec.activePassive` and its status: several clusters have the same Zone, and one of them publishes."""
 
+from datetime import datetime
 from typing import Literal
 
 from pydantic import Field
@@ -31,6 +32,17 @@ class ActivePassive(WireModel):
         return self.activation == "Automatic"
 
 
+class Displacement(WireModel):
+    """Two clusters have one name, so only the hashes of their ledgers tell them apart."""
+
+    ledger: str = Field(max_length=64)
+    """The hash of this cluster's ledger."""
+    by: str = Field(max_length=64)
+    """The hash of the other cluster's ledger, as in the TXT record."""
+    since: datetime
+    """When this cluster noticed it."""
+
+
 class ActivePassiveStatus(WireModel):
     """The role of this cluster."""
 
@@ -52,6 +64,8 @@ class ActivePassiveStatus(WireModel):
     """After a rebuild: how many record sets the lost cluster published that no RecordSet has taken over."""
     rebuild_problem: str | None = Field(default=None, max_length=WARNING_MAX_LENGTH)
     """With Automatic: why a rebuilt cluster would not get all names back. It is also the warning NotRebuildable."""
+    displaced: Displacement | None = None
+    """Set if this cluster was active, and another one of the same name is now. It is also the warning Displaced."""
 
     @property
     def needs_activation(self) -> bool:

@@ -211,8 +211,8 @@ def test_wait_and_plan_do_not_take_the_passive_role_as_final(waiting: Publishing
     assert "changes nothing in DNS" not in " ".join(waiting.plan(record_set("team-a", "api", "A", NEW)).out.split())
 
 
-def test_a_cluster_that_returns_is_passive_and_has_no_problem(lost: Publishing) -> None:
-    successor = '"v=1 ledger=0123456789abcdef turn=2 name=lab"'
+def test_after_a_planned_switch_the_old_cluster_is_passive_and_has_no_problem(lost: Publishing) -> None:
+    successor = '"v=1 ledger=0123456789abcdef turn=2 name=spare"'
     lost.route53.put(lost.zone_id, stranger("_dnsapi-active-main", "TXT", successor))
     lost.run(seconds=120)
 

@@ -24,21 +24,14 @@ class RebuildSimulation(Simulation):
     def __init__(
         self, provider: str, *, zones: int, nameless: bool = False, protected: bool = False, creates_zones: bool = False
     ) -> None:
-        self._small_pages = patch.object(active_passive_pages, "RECEIPTS_A_PAGE", RECEIPTS_A_PAGE)
-        self._small_pages.start()
         self.time = stage = Stage(PROVIDERS[provider])
+        stage._closing.enter_context(patch.object(active_passive_pages, "RECEIPTS_A_PAGE", RECEIPTS_A_PAGE))
         self.zones = {ending: make_zone(stage, ending, exists=not creates_zones) for ending in ENDINGS[:zones]}
         self.clusters = Clusters(stage, self.zones, protected=protected)
         self.clusters.build("" if nameless else "lab")
 
     def __getattr__(self, actor: str) -> object:
         return getattr(self.clusters.actors, actor)
-
-    def __exit__(self, error_type: type[BaseException] | None, *error: object) -> None:
-        try:
-            super().__exit__(error_type, *error)
-        finally:
-            self._small_pages.stop()
 
     def end(self) -> None:
         """Stop the faults: all clusters that run must come to rest. Then delete all their RecordSets."""

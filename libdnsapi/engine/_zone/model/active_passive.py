@@ -71,7 +71,7 @@ class StoredRole(WireModel):
     own_turn: int = 0
     """With `Automatic`: the turn that the ledger takes, or has taken, without a person. 0: none."""
     is_replaced: bool = False
-    """With `Automatic`: True if the ledger was active before it became passive."""
+    """True if the ledger was active before it became passive."""
 
     @property
     def awaits_own_turn(self) -> bool:

@@ -31,6 +31,7 @@ class Problem(NamedTuple):
 
 
 RESTORE_UNFINISHED = Problem(WarningReason.RESTORE_UNFINISHED.value)
+DISPLACED = Problem(WarningReason.DISPLACED.value)
 
 
 def problems(
@@ -53,6 +54,9 @@ def problems(
         found[Problem(WaitCause.ZONE_FULL.value)] = 1
     if _is_restoring(snapshot):
         found[RESTORE_UNFINISHED] = 1
+    role = plan.status.zone.role
+    if role is not None and role.displaced is not None:
+        found[DISPLACED] = 1
     return found
 
 

@@ -37,5 +37,14 @@ def rebuild_once(s: RebuildSimulation, activation: str = "Automatic") -> None:
     s.time.wait(60)
 
 
+def build_namesake(s: RebuildSimulation, *, zones: tuple[str, ...] = ("com",)) -> None:
+    """The first cluster keeps running, and a second one with its name gets the same Zones. Stay in the first."""
+    apply_git(s, zones=zones)
+    settle(s)
+    s.clusters.build()
+    apply_git(s, zones=zones)
+    s.clusters.use(1)
+
+
 def answers(s: RebuildSimulation, name: str = "www", type_: str = "A", *, zone: str = "com") -> list[str]:
     return [record.value for record in at(s.zones[zone].records, key(name, type_))]

@@ -252,8 +252,8 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         role = Role.PASSIVE
         predecessor = named.ledger
         # With this cluster's name, the record is about an earlier ledger of this Zone, which no longer publishes.
-        # But if this ledger was active itself, the other one is the rebuilt cluster.
-        is_replaced = snapshot.activates_itself and (old.role is Role.ACTIVE or old.is_replaced)
+        # But if this ledger was active itself, the other one is a second cluster of that name.
+        is_replaced = old.role is Role.ACTIVE or old.is_replaced
         is_own_cluster = bool(own_name) and named.name == own_name and not is_replaced
         active = "" if is_own_cluster else named.title
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):

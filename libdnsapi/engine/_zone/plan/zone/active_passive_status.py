@@ -5,8 +5,9 @@ from collections.abc import Iterable, Mapping
 
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
+from libdnsapi.api.dns._active_passive import ActivePassiveStatus, Displacement
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
@@ -41,9 +42,17 @@ def report_role(
         "differing": causes[WaitCause.PASSIVE_DIFFERING],
         "missing": causes[WaitCause.PASSIVE_MISSING],
     }
-    return status.model_copy(
-        update={**counts, "other_group": None if role.active else _find_group(snapshot, observation)}
-    )
+    other_group = None if role.active else _find_group(snapshot, observation)
+    displaced = _find_displacement(role, snapshot.settings.cluster_name)
+    return status.model_copy(update={**counts, "other_group": other_group, "displaced": displaced})
+
+
+def _find_displacement(role: StoredRole, own_name: str) -> Displacement | None:
+    """Return who has taken this ledger's place under the same name. In a planned switch, the names differ."""
+    has_namesake = bool(own_name) and role.active == own_name
+    if not (role.is_replaced and has_namesake):
+        return None
+    return Displacement(ledger=role.ledger, by=role.predecessor, since=role.since.replace(microsecond=0))
 
 
 def _find_group(snapshot: ZoneSnapshot, observation: Observation) -> str | None:
