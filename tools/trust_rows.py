@@ -320,6 +320,13 @@ _OF_THE_PLATFORM = (
     ),
     TrustRow(("Provider",), Form.FIELD, ("spec",), Writer.OPERATOR, _BY_RBAC),
     TrustRow(
+        ("Provider",),
+        Form.ANNOTATION,
+        _prefix(DNS, "replaced"),
+        Writer.CONTROLLER,
+        f"{_BY_RBAC} A Zone with another namespace's ZoneClass gets an annotation that binds only its own namespace.",
+    ),
+    TrustRow(
         (*_LEDGERS, "ZoneHistory", "ZoneInventory", "ZoneGrant"),
         Form.FIELD,
         ("spec", "status"),

@@ -2,7 +2,7 @@
 """With `activation: Automatic`, green takes the names of the lost blue, while every name is queried each second."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from dataclasses import replace
 
 import pytest
@@ -18,6 +18,7 @@ from e2e.emulators.route53.faults import Fault, FaultKind
 from e2e.polling import eventually
 from e2e.stack import ROUTE53
 from e2e.suite import manifests
+from libdnsapi.api._active_passive import REPLACED_ANNOTATION
 
 OLD, NEW, THIRD = "192.0.2.10", "198.51.100.20", "198.51.100.30"
 FIXED, BY_HAND, RIVAL, EDITED = "203.0.113.1", "203.0.113.2", "203.0.113.3", "203.0.113.4"
@@ -34,10 +35,14 @@ CRASHES: dict[str, tuple[str, FaultKind]] = {
 }
 
 
-@pytest.fixture(scope="module")
+def run_namesakes(folders: pytest.TempPathFactory) -> AbstractContextManager[Pair]:
+    """Run two new clusters with one name. Once blue is replaced, no further Zone makes itself active there."""
+    return run_pair(folders.mktemp("namesakes"), print, build_values(PROVIDERS) | ONE_NAME)
+
+
+@pytest.fixture
 def namesakes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Pair]:
-    """Yield two clusters with one name. They are this file's own, because late receipts would spoil others' counts."""
-    with run_pair(tmp_path_factory.mktemp("namesakes"), print, build_values(PROVIDERS) | ONE_NAME) as running:
+    with run_namesakes(tmp_path_factory) as running:
         yield running
 
 
@@ -195,6 +200,8 @@ def play_rebuild_and_return(lab: Lab, provider_of_added_zone: str) -> None:
             old_is_lost.close()
             await_pending(lab, blue, edits=1, deletions=0)
         assert lab.read_turns() == {2}
+        providers = blue.kube.list(DNS, "Provider")
+        assert any(REPLACED_ANNOTATION in provider["metadata"].get("annotations", {}) for provider in providers)
 
         # The new cluster owns even the record that it has never written.
         lab.patch_zones(green, {"spec": {"protection": None}})
@@ -255,16 +262,17 @@ def test_an_old_cluster_that_gets_the_field_only_at_its_return_changes_nothing(n
 
 
 @pytest.fixture(scope="module")
-def published(namesakes: Pair) -> dict[str, Lab]:
-    """Return labs at Route 53 whose old cluster has published `www` and `late`. They share the wait for receipts."""
-    labs = {name: Lab(name, namesakes, ["route53"]) for name in (*CRASHES, "twice")}
-    for lab in labs.values():
-        lab.apply(namesakes.blue)
-        for host in ("www", "late"):
-            lab.expose(namesakes.blue, host, OLD)
-    for lab in labs.values():
-        lab.await_receipts(own=2)
-    return labs
+def published(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Lab]]:
+    """Yield labs at Route 53 whose old cluster has published `www` and `late`. They share the wait for receipts."""
+    with run_namesakes(tmp_path_factory) as clusters:
+        labs = {name: Lab(name, clusters, ["route53"]) for name in (*CRASHES, "twice")}
+        for lab in labs.values():
+            lab.apply(clusters.blue)
+            for host in ("www", "late"):
+                lab.expose(clusters.blue, host, OLD)
+        for lab in labs.values():
+            lab.await_receipts(own=2)
+        yield labs
 
 
 @pytest.mark.repetition

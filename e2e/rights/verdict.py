@@ -11,6 +11,9 @@ ELSEWHERE: dict[str, str] = {
         "asked for by the admission plugin OwnerReferencesPermissionEnforcement, which OpenShift has"
     ),
     "dnsapi-route53: delete zonehistories.dns.appthrust.io": "for pages that are 30 days old, or past 4 MiB",
+    "dnsapi-route53: patch providers.dns.appthrust.io named route53.dns.appthrust.io": (
+        "for a cluster that another one has replaced, as in e2e/active_passive"
+    ),
     "dnsapi-sources: get frontdoors.example.net": "where target-from may read a kind and not list it",
     "dnsapi-sources: patch zoneclasses.dns.appthrust.io": "for managed pipelines of an earlier version",
 }

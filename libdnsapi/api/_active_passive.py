@@ -6,6 +6,10 @@ ACTIVE_RECORD_PREFIX = "_dnsapi-active-"
 """With the group, the name of the TXT record that names the active ledger. It lies directly below the apex."""
 RECEIPT_PAGE_PREFIX = f"{ACTIVE_RECORD_PREFIX}_"
 """The beginning of the names of the TXT records with receipts. No group begins with an underscore."""
+REPLACED_ANNOTATION = "dns.appthrust.io/replaced"
+"""On a Provider: another cluster has replaced this one, so no Zone makes itself active. The value names a Zone."""
+REPLACED_IN_PREFIX = "replaced.dns.appthrust.io/"
+"""With a namespace: the same annotation, for the Zones of that namespace only."""
 CLUSTER_NAME = r"[A-Za-z0-9._-]{0,63}"
 
 

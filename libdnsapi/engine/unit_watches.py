@@ -24,10 +24,13 @@ from libdnsapi.engine._zone.gather.stores import (
     BY_GROUP,
     BY_IDENTITY,
     BY_NAMESPACE,
+    BY_OWN_TURN,
     DELETING,
+    WHOLE_CLUSTER,
     Claim,
     Stores,
     index_role,
+    list_asked_publishers,
     name_group,
 )
 from libdnsapi.engine._zone.model.ledger import unit_state
@@ -92,7 +95,10 @@ class UnitMappers:
         for domain in affected_domains(change):
             add_all(self._caches.units.store.by_index(BY_DOMAIN, domain), self._add)
         if group := _find_group_with_new_role(change):  # its new Zones follow the roles of the others
-            add_all(self._caches.units.store.by_index(BY_GROUP, group), self._add)
+            units = self._caches.units.store
+            add_all(units.by_index(BY_GROUP, group), self._add)
+            add_all(units.by_index(BY_OWN_TURN, WHOLE_CLUSTER), self._add)
+            add_all(list_asked_publishers(units), self._add)
 
     def on_slice(self, change: Change[ZoneUnitSlice]) -> None:
         """Enqueue the unit that owns the slice."""

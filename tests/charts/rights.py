@@ -65,6 +65,7 @@ EXPECTED: dict[str, set[Right]] = {
     "route53": {
         *DEFINITIONS,
         (DNS, "providers", FOLLOW),
+        (DNS, f"providers/={ROUTE53}", "patch"),
         ("", "namespaces", FOLLOW),
         (DNS, "zones", FOLLOW),
         (DNS, "recordsets", FOLLOW),

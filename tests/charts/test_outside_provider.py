@@ -48,7 +48,7 @@ def test_it_has_the_rights_of_a_built_in_provider_on_its_own_kind(render: Render
     expected = {
         (GROUP, resource.replace("route53identities", "zonefolders"), verbs)
         if group == ROUTE53
-        else (group, resource, verbs)
+        else (group, resource.replace(ROUTE53, GROUP), verbs)
         for group, resource, verbs in EXPECTED["route53"]
     }
 

@@ -56,7 +56,8 @@ def test_a_providers_controller_has_the_rights_of_route_53s_on_its_own_kind(rend
 
     own = {(row.group, row.identity_plural, READ_PATCH), (row.group, f"{row.identity_plural}/status", "update")}
     own |= {(one.group, name, " ".join(sorted(one.verbs))) for one in row.extra_rights for name in one.resources}
-    assert found[row.name] == own | {right for right in EXPECTED["route53"] if right[0] != ROUTE53}
+    own.add((DNS, f"providers/={row.group}", "patch"))
+    assert found[row.name] == own | {right for right in EXPECTED["route53"] if ROUTE53 not in right[0] + right[1]}
     assert found[f"{row.name} in dns-system"] == leases(row.name)
     assert found.get(f"{row.name} in team-a") == ({("", "secrets", FOLLOW)} if secrets else None)
 

@@ -13,6 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.recorder import HistoryRecorder
 from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._scope import Unserved, serves_all
+from libdnsapi.engine._zone.apply.active_passive_replacement import remember_replacement
 from libdnsapi.engine._zone.apply.applier import Applier
 from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.apply.inuse import UseKeeper
@@ -202,6 +203,8 @@ class ZoneUnitReconciler:
                 return replace(plan, wake_at=snapshot.now + allowed.wait), False
             plan = with_batch_counted(snapshot, submit(plan, plan.waiting, allowed, snapshot.now))
         self._metrics.note(snapshot, observation, plan)
+        role = plan.status.state.find_role(unit.metadata.uid)
+        await remember_replacement(self._kubernetes, self._stores.providers, snapshot, role)
         progress = await self._applier.apply(snapshot, plan, memory, service)
         self._request_signing(snapshot, plan, observation, service)
         return plan, progress

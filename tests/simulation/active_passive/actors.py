@@ -2,6 +2,7 @@
 
 import asyncio
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
@@ -23,6 +24,7 @@ from tests.simulation.world.plain import key_of
 from tests.simulation.world.world import Stage
 
 FORGER = "team-b"
+LONGEST_REMOVAL = 3600
 START = 0.001
 """Seconds in which a process begins its tasks. One that is killed sooner leaves coroutines that never ran."""
 
@@ -39,6 +41,21 @@ class ZoneOwner(Owner):
         self.create_zone(**field)
         world.patch(ZONES, world.key, {"spec": field})
         world.annotate(ZONES, world.key, "list-unmanaged", "true")
+
+    def remove_replaced_zone(self) -> None:
+        """Delete the Zone and its RecordSets, if another cluster publishes it. Wait until all is gone."""
+        site = self._world
+        if site.judge.active in (None, site.ledger) or not site.ledger.zone:
+            return
+        for key in site.keys(RECORD_SETS):
+            site.delete(RECORD_SETS, key)
+        self.delete_zone()
+        for _ in range(LONGEST_REMOVAL):
+            if not (site.keys(ZONES) or site.keys(ZONE_UNITS)):
+                site.expect_new_ledger()
+                return
+            site.wait(1)
+        site.judge.broken("It ends", f"{site.ledger} is not deleted")
 
     def restore(self) -> None:
         """Confirm all takeovers, as with `kubectl dns restore`."""
@@ -114,8 +131,8 @@ class Actors:
 class Clusters:
     """The operator. The other actors work in the cluster and zone that were built or chosen last."""
 
-    def __init__(self, stage: Stage, zones: dict[str, JudgedZone], *, protected: bool) -> None:
-        self._stage, self._zones, self._is_protected = stage, zones, protected
+    def __init__(self, stage: Stage, zones: dict[str, JudgedZone], *, protected: bool, apart: bool) -> None:
+        self._stage, self._zones, self._is_protected, self._is_apart = stage, zones, protected, apart
         self.all: list[Cluster] = []
         self._actors: dict[tuple[int, str], Actors] = {}
         self.number, self._ending = 0, "com"
@@ -131,7 +148,7 @@ class Clusters:
     def build(self, name: str = "lab") -> None:
         """Install dnsapi in an empty cluster. They are numbered from 1."""
         self.number, self._ending = len(self.all) + 1, "com"
-        self.all.append(Cluster(self._stage, self.number, name, self._zones))
+        self.all.append(Cluster(self._stage, self.number, name, self._zones, apart=self._is_apart))
         for ending, site in self._current.sites.items():
             self._actors[self.number, ending] = actors = Actors(site)
             if self._is_protected:

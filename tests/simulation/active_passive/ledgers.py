@@ -55,6 +55,7 @@ class Ledger:
         self.created_at = inf
         self.was_born_automatic = False
         self.is_from_backup = False
+        self.is_gone = False
         self.zone: Document = {}
         self.claims: dict[str, Document] = {}
         self.asked_deletions: set[tuple[Key, str]] = set()

@@ -69,6 +69,8 @@ def check_role_record(ledger: Ledger, write: Write) -> Iterator[Finding]:
         return
     if ledger.has_confirmed_role:
         ledger.has_succeeded = ledger.has_confirmed_role = False
+        # A person wants this cluster to publish, so its deleted Zones no longer count against it.
+        ledger.siblings[:] = [sibling for sibling in ledger.siblings if not sibling.is_gone]
         if ledger.status.get("role") == "Passive":
             ledger.owned.clear()  # what it owned in an earlier turn needs a confirmation again
     elif seen.ledger:
@@ -110,7 +112,7 @@ def list_reasons_to_stay_passive(ledger: Ledger, active_cluster: str) -> Iterato
 
 
 def _list_replaced_siblings(ledger: Ledger) -> Iterator[str]:
-    """An older Zone of the group shows that this cluster is not new, whether or not it has read its record yet."""
+    """An older Zone of the cluster shows that this cluster is not new, whether or not it has read its record yet."""
     for sibling in ledger.siblings:
         is_older = sibling.created_at < ledger.created_at
         if is_older and sibling.activation and sibling.replaced_at < ledger.created_at:

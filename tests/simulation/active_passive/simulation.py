@@ -19,15 +19,25 @@ RECEIPTS_A_PAGE = 3
 
 
 class RebuildSimulation(Simulation):
-    """Begins with one cluster without Zones. `tenants`, `owner` and the others are those that `clusters` has chosen."""
+    """Begins with one cluster without Zones. `tenants`, `owner` and the others are those that `clusters` has chosen.
+
+    With `apart`, each Zone has a namespace of its own.
+    """
 
     def __init__(
-        self, provider: str, *, zones: int, nameless: bool = False, protected: bool = False, creates_zones: bool = False
+        self,
+        provider: str,
+        *,
+        zones: int,
+        nameless: bool = False,
+        protected: bool = False,
+        creates_zones: bool = False,
+        apart: bool = False,
     ) -> None:
         self.time = stage = Stage(PROVIDERS[provider])
         stage._closing.enter_context(patch.object(active_passive_pages, "RECEIPTS_A_PAGE", RECEIPTS_A_PAGE))
         self.zones = {ending: make_zone(stage, ending, exists=not creates_zones) for ending in ENDINGS[:zones]}
-        self.clusters = Clusters(stage, self.zones, protected=protected)
+        self.clusters = Clusters(stage, self.zones, protected=protected, apart=apart)
         self.clusters.build("" if nameless else "lab")
 
     def __getattr__(self, actor: str) -> object:

@@ -94,7 +94,7 @@ class ClusterProcess(Process):
 class Cluster:
     """An API server, core, and one controller for all zones."""
 
-    def __init__(self, stage: Stage, number: int, name: str, zones: dict[str, JudgedZone]) -> None:
+    def __init__(self, stage: Stage, number: int, name: str, zones: dict[str, JudgedZone], *, apart: bool) -> None:
         self.number, self.name = number, name
         self.api, self.network = ApiServer(stage.clock), ClusterNetwork(stage.clock, stage.counts)
         self.api._uids += number * 10**6  # no two clusters have a uid in common
@@ -103,7 +103,8 @@ class Cluster:
         self.ledgers: list[Ledger] = []
         self.sites: dict[str, Site] = {}
         for ending, zone in zones.items():
-            self.sites[ending] = Site(stage, self, ending, zone)
+            zone_namespace = f"{ZONE.namespace}-{ending}" if apart else ZONE.namespace
+            self.sites[ending] = Site(stage, self, ending, zone, zone_namespace)
         for route, assemble in (("core", assemble_core), ("engine", self._assemble_engine)):
             self.processes[route] = ClusterProcess(route, self.api, self.network, Events(), assemble)
 
@@ -151,8 +152,8 @@ class _Services:
 class Site(World):
     """One zone as one cluster sees it. It has a class, but no Zone yet."""
 
-    def __init__(self, stage: Stage, cluster: Cluster, ending: str, zone: JudgedZone) -> None:
-        self.key = self.class_key = ZONE._replace(name=f"example-{ending}")
+    def __init__(self, stage: Stage, cluster: Cluster, ending: str, zone: JudgedZone, namespace: str) -> None:
+        self.key = self.class_key = ObjectKey(namespace, f"example-{ending}")
         self.ending, self.domain = ending, f"example.{ending}"
         self.provider, self.clock, self.run, self.wait = stage.provider, stage.clock, stage.run, stage.wait
         self.api, self.network, self.processes = cluster.api, cluster.network, cluster.processes
@@ -169,6 +170,14 @@ class Site(World):
         zone.logs[self.network] = ClusterLog(self.ledger)
         self.connect = self.provider.serve([Calls(zone, self.network)], self.provider.dialect)
         self._install()
+
+    def expect_new_ledger(self) -> None:
+        """The Zone is gone. If it comes again, the judge knows it as another ledger."""
+        old = self.ledger
+        old.is_gone = True
+        self.ledger = Ledger(f"the next {old.label}", old.cluster_name, self.network, old.siblings)
+        self.judge.ledgers.append(self.ledger)
+        self.zone.logs[self.network].ledger = self.ledger
 
     def service(self) -> Service:
         service = Accounts(self.connect() if self.ending == "com" else OtherDomain(self.connect, self.domain))

@@ -2,6 +2,7 @@
 
 from tests.simulation.acme.author import RENEWING, ChallengesAuthor, RenewalsAuthor, WildcardAuthor
 from tests.simulation.active_passive.author import RebuildsAuthor
+from tests.simulation.active_passive.namesake_author import NamesakesAuthor
 from tests.simulation.authors import lists, policies, protection, short, unmanaged
 from tests.simulation.authors.active_passive import SwitchesAuthor
 from tests.simulation.authors.author import Author
@@ -125,6 +126,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "sources-other-names": ("route53", OtherNamesSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),
     "rebuilds": (RebuildsAuthor.PROVIDERS, RebuildsAuthor),
+    "namesakes": (NamesakesAuthor.PROVIDERS, NamesakesAuthor),
     "challenges": (tuple(PROVIDERS), ChallengesAuthor),
     "challenges-wildcard": (tuple(PROVIDERS), WildcardAuthor),
     "challenges-alone": (RENEWING, RenewalsAuthor),

@@ -88,7 +88,7 @@
   provider: rebuilds
   story: test_a_cluster_that_has_yet_to_read_its_role_does_not_take_a_zone_that_was_added_meanwhile
 - rule: "Rebuilds: a new Zone waits for one that has got the field late"
-  function: engine.gather.active_passive:_owes_read
+  function: engine.gather.stores:may_publish
   old: bool(state.zone_id) and
   new: False and
   provider: rebuilds

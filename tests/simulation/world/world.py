@@ -152,7 +152,7 @@ class World:
             "parameters": self.parameters,
             "allowedZones": {"namespaces": {"from": "Same"}},
         }
-        self.api.seed(NAMESPACES, namespace(ZONE.namespace)[1])
+        self.api.seed(NAMESPACES, namespace(self.key.namespace)[1])
         self.api.seed(PROVIDERS, self.provider.document)
         for resource, spec in ((ACCOUNTS.resource, {"account": self.account}), (ZONE_CLASSES, zone_class)):
             metadata = self.class_key._asdict()

@@ -1,14 +1,30 @@
-"""Finds out what the other Zones of a namespace and group say about this cluster's role."""
+"""Finds out what the other Zones, also deleted ones, say about this cluster's role."""
 
-from datetime import datetime
+from collections.abc import Iterable
+from datetime import datetime, timedelta
 
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zoneunit import ZoneUnit
-from libdnsapi.engine._zone.gather.stores import BY_GROUP, BY_OWN_TURN, BY_ROLE, name_group, name_role
-from libdnsapi.engine._zone.model.active_passive import GroupZones, StoredRole, hash_ledger
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.gather.stores import (
+    BY_GROUP,
+    BY_OWN_TURN,
+    BY_REPLACEMENT,
+    BY_ROLE,
+    WHOLE_CLUSTER,
+    Stores,
+    list_asked_publishers,
+    may_publish,
+    name_group,
+    name_role,
+)
+from libdnsapi.engine._zone.model.active_passive import GroupZones, StoredRole
+from libdnsapi.engine._zone.model.active_passive_replacement import list_binding_annotations
 from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.runtime.store import Store
+
+LONGEST_WAIT_OUTSIDE_GROUP = timedelta(minutes=2)
 
 
 def find_cluster_role(units: Store[ZoneUnit], unit: ZoneUnit, state: UnitState) -> Role | None:
@@ -25,22 +41,43 @@ def find_cluster_role(units: Store[ZoneUnit], unit: ZoneUnit, state: UnitState) 
     return roles[0] if len(roles) == 1 else None
 
 
-def find_group_zones(units: Store[ZoneUnit], unit: ZoneUnit, state: UnitState) -> GroupZones:
+def is_cluster_replaced(stores: Stores, unit: ZoneUnit) -> bool:
+    """Return True if a Zone that speaks for this one was replaced, and nobody has activated this cluster since."""
+    if not name_group(unit):
+        return False
+    annotations = list_binding_annotations(unit)
+    # An activation of one Zone removes the annotation for a moment, although another may still be replaced.
+    if any(stores.units.by_index(BY_REPLACEMENT, annotation) for annotation in annotations):
+        return True
+    for provider in filter(None, map(stores.providers.fitting, stores.providers.keys())):
+        if any(annotation in provider.metadata.annotations for annotation in annotations):
+            return True
+    return False
+
+
+def find_group_zones(units: Store[ZoneUnit], unit: ZoneUnit, state: UnitState, now: datetime) -> GroupZones:
     """Return what the other Zones ask of an active ledger, or what they say to one that waits for its own turn."""
     group = name_group(unit)
     role = state.find_role(unit.metadata.uid)
     if not group or role is None:
         return GroupZones()
-    if role.awaits_own_turn:
-        return _collect_answers(_list_others(units, BY_GROUP, unit), role.since)
+    publishers = list_asked_publishers(units)
 
-    waiting = filter(None, map(_read_role, _list_others(units, BY_OWN_TURN, unit)))
+    if role.awaits_own_turn:
+        asked = set(units.by_index(BY_GROUP, group))
+        # A broken Zone outside the group must not stop a rebuild.
+        if now < role.since + LONGEST_WAIT_OUTSIDE_GROUP:
+            asked.update(publishers)
+        return _collect_answers(_list_others(units, asked, unit), role.since)
+
+    asking = units.by_index(BY_OWN_TURN, WHOLE_CLUSTER if unit.key in publishers else group)
+    waiting = filter(None, map(_read_role, _list_others(units, asking, unit)))
     return GroupZones(asked_at=max((other.since for other in waiting), default=None))
 
 
-def _list_others(units: Store[ZoneUnit], index: str, unit: ZoneUnit) -> list[ZoneUnit]:
-    keys = sorted(key for key in units.by_index(index, name_group(unit)) if key != unit.key)
-    return list(filter(None, map(units.get, keys)))
+def _list_others(units: Store[ZoneUnit], keys: Iterable[ObjectKey], unit: ZoneUnit) -> list[ZoneUnit]:
+    others = sorted(key for key in keys if key != unit.key)
+    return list(filter(None, map(units.get, others)))
 
 
 def _read_role(unit: ZoneUnit) -> StoredRole | None:
@@ -54,17 +91,13 @@ def _collect_answers(others: list[ZoneUnit], asked_at: datetime) -> GroupZones:
         role = state.find_role(other.metadata.uid)
         if role is not None and role.role is Role.PASSIVE and not role.awaits_own_turn:
             return GroupZones(has_passive=True)
-        if unread is None and _owes_read(other, state, asked_at):
+        if unread is None and may_publish(other) and not _has_answered(state, role, asked_at):
             unread = other.spec.zone.ref.key
     return GroupZones(unread=unread)
 
 
-def _owes_read(unit: ZoneUnit, state: UnitState, asked_at: datetime) -> bool:
-    """Return True if a ledger may have published its zone, and may not know yet that another one does so now."""
-    role = state.find_role(unit.metadata.uid)
-    if role is None:
-        # It has got the field late, or comes from a backup.
-        return bool(state.zone_id) and state.new_ledger != hash_ledger(unit.metadata.uid)
-    if role.role is not Role.ACTIVE:
+def _has_answered(state: UnitState, role: StoredRole | None, asked_at: datetime) -> bool:
+    """Return True if a ledger has read its record since the question, and is still active."""
+    if role is None or role.is_unclear:
         return False
-    return role.is_unclear or state.role_read_for is None or state.role_read_for < asked_at
+    return state.role_read_for is not None and state.role_read_for >= asked_at

@@ -16,7 +16,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._scope import Unserved
-from libdnsapi.engine._zone.gather.active_passive import find_cluster_role, find_group_zones
+from libdnsapi.engine._zone.gather.active_passive import find_cluster_role, find_group_zones, is_cluster_replaced
 from libdnsapi.engine._zone.gather.relatives import Relatives
 from libdnsapi.engine._zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
@@ -98,7 +98,8 @@ class Gatherer:
             else {},
             parents=self.relatives.reports_on(unit.spec.zone.domain_name),
             cluster_role=find_cluster_role(self._stores.units, unit, state),
-            group_zones=find_group_zones(self._stores.units, unit, state),
+            group_zones=find_group_zones(self._stores.units, unit, state, now),
+            is_cluster_replaced=is_cluster_replaced(self._stores, unit),
             holder=holder,
             rival=self._rival(unit, state, identity, private=isinstance(parameters, ZonePolicy) and parameters.private),
             namesakes=self._namesakes(unit, state),

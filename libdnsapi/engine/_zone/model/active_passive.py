@@ -71,7 +71,7 @@ class StoredRole(WireModel):
     own_turn: int = 0
     """With `Automatic`: the turn that the ledger takes, or has taken, without a person. 0: none."""
     is_replaced: bool = False
-    """True if the ledger was active before it became passive."""
+    """True if the ledger has published the zone, or was about to, and another one has taken over."""
 
     @property
     def awaits_own_turn(self) -> bool:
@@ -101,7 +101,7 @@ class StoredRole(WireModel):
 
 
 class GroupZones(NamedTuple):
-    """The other Zones of a namespace and group, while one of the group waits for its own turn."""
+    """The other Zones of a namespace and group, and a few of the cluster, while a ledger waits for its own turn."""
 
     asked_at: datetime | None = None
     """For a ledger that does not wait: when the newest waiting one first read its record."""

@@ -159,7 +159,7 @@ async def test_a_passive_zone_of_the_group_ends_the_chance(active: str, *, has_r
     returned = await site.prepare("returned")
     returned.put_other_zone("other", "Active")
     await apply(returned, a("www", EDITED))
-    assert "once Zone dns/other of the same group has read its role" in returned.zone_message()
+    assert "once Zone dns/other has read its role" in returned.zone_message()
 
     returned.put_other_zone("other", "Passive", active=active)
     await returned.work()

@@ -8,6 +8,11 @@
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [list, watch]
+# An annotation of its own Provider remembers that another cluster has replaced this one.
+- apiGroups: [dns.appthrust.io]
+  resources: [providers]
+  resourceNames: [{{ .Values.settings.providerName | default "google.dns.appthrust.io" }}]
+  verbs: [patch]
 # Claims are read as metadata only, for the UIDs that Events carry.
 - apiGroups: [dns.appthrust.io]
   resources: [zones, recordsets]

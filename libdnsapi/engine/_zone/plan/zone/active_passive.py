@@ -22,7 +22,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork, build_text_record, is_paused_by_owner, is_shared, zone_notice
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine._zone.plan.zone.active_passive_first_role import may_create_record
+from libdnsapi.engine._zone.plan.zone.active_passive_first_role import has_published, may_create_record
 from libdnsapi.engine._zone.plan.zone.active_passive_receipts import has_removable_pages
 from libdnsapi.engine._zone.plan.zone.active_passive_succession import (
     answer_new_zones,
@@ -252,8 +252,8 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         role = Role.PASSIVE
         predecessor = named.ledger
         # With this cluster's name, the record is about an earlier ledger of this Zone, which no longer publishes.
-        # But if this ledger was active itself, the other one is a second cluster of that name.
-        is_replaced = old.role is Role.ACTIVE or old.is_replaced
+        # But if it has replaced this ledger, it is a second cluster of that name.
+        is_replaced = _is_replaced(snapshot, old, named)
         is_own_cluster = bool(own_name) and named.name == own_name and not is_replaced
         active = "" if is_own_cluster else named.title
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
@@ -264,6 +264,15 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
     turn = max(old.turn, named.turn)
     news = {"role": role, "turn": turn, "active": active, "predecessor": predecessor, "is_unclear": False}
     return old.model_copy(update=news | {"is_replaced": is_replaced})
+
+
+def _is_replaced(snapshot: ZoneSnapshot, old: StoredRole, other: ActiveLedger) -> bool:
+    """Return True if the other ledger has taken this one's place. A spare never had that place."""
+    if old.is_replaced or old.role is Role.ACTIVE:
+        return True
+    has_missed_its_turn = old.awaits_own_turn and FIRST_TURN < old.own_turn <= other.turn
+    has_got_field_late = snapshot.role is None and has_published(snapshot, old)
+    return has_missed_its_turn or has_got_field_late
 
 
 def _as_unclear(role: StoredRole) -> StoredRole:

@@ -14,16 +14,11 @@ def may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
     """Return True if this ledger has published the zone so far, or its Zone is new in the active cluster."""
     unit = snapshot.unit
     state = snapshot.state
-    if RESTORED_ANNOTATION in unit.metadata.annotations:
-        return False  # a copy from a backup only seems to have published the zone
-    if state.role is not None and snapshot.role is None:
-        return False  # the role was stored under another uid, so this is a copy too
+    if _is_copy(snapshot):
+        return False
 
-    # A passive cluster owns its ACME tokens and `ownNames` too, so they prove nothing.
-    domain = unit.spec.zone.domain_name
-    common = [item for item in snapshot.items.values() if not is_per_cluster(item, role, domain)]
     # Conflicts are from the time before the field. They may be the records of a cluster that publishes this zone.
-    may_have_publisher = any(map(_is_in_conflict, common))
+    may_have_publisher = any(map(_is_in_conflict, _list_common_items(snapshot, role)))
 
     if snapshot.cluster_role is Role.ACTIVE and not (may_have_publisher or previewed(snapshot)):
         return True
@@ -31,8 +26,25 @@ def may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
         return False  # the spare has its records only because a commit reached it first
     if state.zone_token.startswith(unit.metadata.uid):
         return True  # this ledger has created the zone
-    changing = state.changing
-    return any(may_own(item, changing) for item in common)
+    return has_published(snapshot, role)
+
+
+def has_published(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
+    """Return True if this ledger owns a record that only an active cluster would write."""
+    changing = snapshot.state.changing
+    return not _is_copy(snapshot) and any(may_own(item, changing) for item in _list_common_items(snapshot, role))
+
+
+def _is_copy(snapshot: ZoneSnapshot) -> bool:
+    """Return True for a ledger from a backup. It only seems to have published the zone."""
+    has_role_of_other_uid = snapshot.state.role is not None and snapshot.role is None
+    return RESTORED_ANNOTATION in snapshot.unit.metadata.annotations or has_role_of_other_uid
+
+
+def _list_common_items(snapshot: ZoneSnapshot, role: StoredRole) -> list[Item]:
+    """Return the items without ACME tokens and `ownNames`. A passive cluster owns those too."""
+    domain = snapshot.unit.spec.zone.domain_name
+    return [item for item in snapshot.items.values() if not is_per_cluster(item, role, domain)]
 
 
 def _is_in_conflict(item: Item) -> bool:

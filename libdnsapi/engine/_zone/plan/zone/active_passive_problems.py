@@ -13,6 +13,10 @@ from libdnsapi.engine._zone.plan.zone.assembly import zone_unprogrammed
 from libdnsapi.engine.failures import consequence, failure_message
 
 _ACTIVATE = "Run `kubectl dns activate` in the cluster that should publish."
+_REPLACED = (
+    "This cluster does not make itself active, because another one has replaced it. Apply this Zone in that cluster. "
+    "To publish it from here instead, run `kubectl dns activate` here."
+)
 
 
 def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:
@@ -40,13 +44,15 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if role.awaits_own_turn and snapshot.group_zones.unread is not None:
         message = (
-            f"This cluster becomes active once Zone {snapshot.group_zones.unread} of the same group has read its role "
-            "again. If this lasts, see that Zone's status."
+            f"This cluster becomes active once Zone {snapshot.group_zones.unread} has read its role again. "
+            "If this lasts, see that Zone's status."
         )
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if role.is_unclear and not record.found:
         message = pause_message(snapshot, f"the TXT record {name} is not created")
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
+    if snapshot.activates_itself and snapshot.is_cluster_replaced and not role.is_unclear:
+        return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, _REPLACED)
     message = _describe_record(name, record, role, is_automatic=snapshot.activates_itself)
     return zone_unprogrammed(snapshot, Reason.PROVIDER_CONFLICT, message)
 

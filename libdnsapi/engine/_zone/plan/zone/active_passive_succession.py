@@ -65,6 +65,9 @@ def _keeps_own_turn(snapshot: ZoneSnapshot, role: StoredRole, found: Sequence[Re
     # A restore may be a drill.
     if _is_from_backup(snapshot):
         return False
+    # A replaced cluster may still follow Git, so its Zones can be as new as those of a rebuilt one.
+    if snapshot.is_cluster_replaced:
+        return False
     # This is a spare, or a cluster that has returned and got a new Zone from Git.
     return not snapshot.group_zones.has_passive
 

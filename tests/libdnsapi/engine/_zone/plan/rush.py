@@ -198,6 +198,7 @@ def snapshot_of(items: Mapping[ObjectKey, Item], now: datetime, arrived_at: date
         passive_parents={},
         cluster_role=None,
         group_zones=GroupZones(),
+        is_cluster_replaced=False,
         holder=None,
         rival=None,
         namesakes=frozenset(),
