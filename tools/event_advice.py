@@ -84,7 +84,9 @@ WARNINGS: dict[str, Advice] = {
     WarningReason.OTHER_CLUSTER_ACTIVE: Advice(
         "The Zone lacks `spec.activePassive`, but a TXT record in its zone names another cluster as active. Changes at "
         "the provider are not undone, and deletions are held.",
-        "[Add the field](active-passive.md#a-zone-without-the-field). If no other cluster is left, delete that record.",
+        "[Add the field](active-passive.md#a-zone-without-the-field), with a group of its own if the clusters publish "
+        "different names. In the other's group, this cluster stops publishing. If no other cluster is left, delete "
+        "that record.",
     ),
     WarningReason.DISPLACED: Advice(
         "This cluster was active, and another cluster with the same `global.clusterName` has taken over. No change "

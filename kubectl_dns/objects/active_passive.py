@@ -90,8 +90,8 @@ def warn_of_other_group(status: ActivePassiveStatus | None) -> str:
     if status is None or status.other_group is None:
         return ""
     return (
-        f"Only the group {status.other_group} has a record in this zone. Check spec.activePassive.group: the active "
-        "clusters of two groups would overwrite each other's records."
+        f"Only the group {status.other_group} has a record in this zone. Check spec.activePassive.group: two groups "
+        "are for clusters with different names in DNS. At the same names, they would overwrite each other's records."
     )
 
 

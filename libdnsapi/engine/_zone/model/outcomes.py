@@ -49,9 +49,10 @@ def held_message(held: HeldDeletions, *, protected: bool, other_active: OtherAct
     subject = "1 deletion is" if held.count == 1 else f"{held.count} deletions are"
     if other_active is not None:
         return (
-            f"{subject} held because cluster {other_active.cluster} is active in this zone. To keep the records, set "
-            f"spec.activePassive.group to {other_active.group}. To delete them, run `kubectl dns confirm`, which "
-            f"annotates the Zone with {CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
+            f"{subject} held because cluster {other_active.cluster} is active in this zone. If it replaces this one, "
+            f"set spec.activePassive.group to {other_active.group}: the records stay, and this cluster stops "
+            "publishing. To delete them, run `kubectl dns confirm`, which annotates the Zone with "
+            f"{CONFIRM_DELETIONS_ANNOTATION}={held.token}.{gone}"
         )
     if held.with_namespace:
         return explain_namespace_hold(held.count) + deleted_before(held.already_deleted)

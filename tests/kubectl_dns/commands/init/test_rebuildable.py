@@ -27,7 +27,13 @@ def test_the_option_adds_only_the_field_and_admission_accepts_it(options: str, t
 
 
 @pytest.mark.parametrize(
-    "words", ["global.clusterName=NAME", "same cluster name takes the names", "activation: Manual"]
+    "words",
+    [
+        "global.clusterName=NAME",
+        "same cluster name takes the names",
+        "activation: Manual",
+        "its own spec.activePassive.group",
+    ],
 )
 def test_the_advice_has_the_chart_value_and_the_price(words: str) -> None:
     assert words in " ".join(init(f"{SERVER} --rebuildable").err.split())

@@ -177,3 +177,35 @@ async def test_the_spare_stays_passive_when_a_reverted_commit_comes_back() -> No
         await cluster.join()
         await cluster.work()
     assert (await site.active(), green.status.role) == ("turn=1 name=blue", "Passive")
+
+
+@pytest.mark.parametrize("provider", PROVIDERS)
+@pytest.mark.parametrize("nightly_name", ["nightly", "blue"])
+async def test_with_a_group_of_its_own_a_cluster_goes_on_beside_one_with_other_names(
+    provider: str, nightly_name: str
+) -> None:
+    site = Site(provider)
+    blue = await site.add("blue", MAIL, a("www", BLUE), group="")
+    nightly = await site.add("nightly", a("test", GREEN), cluster_name=nightly_name, activation="Automatic")
+    await blue.work(COMPARISON)
+    assert other_active(blue) == f"{nightly_name} in prod"
+
+    await blue.edit_zone(activePassive={"group": "own"})
+    await blue.publish(leaving(MAIL), a("www", EDITED, generation=2))
+    await nightly.publish(a("test", EDITED, generation=2))
+
+    assert (blue.status.role, other_active(blue), nightly.status.role) == ("Active", None, "Active")
+    assert await site.values("www") == await site.values("test") == [EDITED]
+    assert await site.values("@", "MX") == []
+
+
+async def test_with_conflicts_a_group_of_its_own_needs_an_activation() -> None:
+    site = Site()
+    blue, _ = await replace_dead_cluster(site)
+    await blue.work()
+    await blue.edit_zone(activePassive={"group": "prdo"})
+    await blue.work(COMPARISON)
+    assert (blue.status.role, blue.status.other_group, blue.calls.writes) == ("Passive", "prod", 0)
+
+    await blue.activate()
+    assert (blue.status.role, await site.values("www")) == ("Active", [BLUE])

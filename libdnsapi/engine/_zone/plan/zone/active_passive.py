@@ -22,7 +22,11 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.work import ZoneWork, build_text_record, is_paused_by_owner, is_shared, zone_notice
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine._zone.plan.zone.active_passive_first_role import has_published, may_create_record
+from libdnsapi.engine._zone.plan.zone.active_passive_first_role import (
+    has_published,
+    may_create_record,
+    must_follow_other_cluster,
+)
 from libdnsapi.engine._zone.plan.zone.active_passive_receipts import has_removable_pages
 from libdnsapi.engine._zone.plan.zone.active_passive_succession import (
     answer_new_zones,
@@ -203,7 +207,7 @@ def _join_group(snapshot: ZoneSnapshot, found: Found) -> StoredRole:
         role = snapshot.role.role
         # A group that has a record already counts its own turns.
         turn = 0 if ActiveLedger.parse(found) else snapshot.role.turn
-    elif state.was_passive or state.other_active is not None or own_turn:
+    elif state.was_passive or must_follow_other_cluster(snapshot) or own_turn:
         role = Role.PASSIVE
     return StoredRole(
         ledger=hash_ledger(snapshot.unit.metadata.uid),

@@ -29,6 +29,15 @@ def may_create_record(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
     return has_published(snapshot, role)
 
 
+def must_follow_other_cluster(snapshot: ZoneSnapshot) -> bool:
+    """Return True if a Zone that gets the field begins as passive, because it has seen another cluster's record."""
+    other = snapshot.state.other_active
+    if other is None:
+        return False
+    # A group of its own is for a cluster with other names. With conflicts, the group is more likely mistyped.
+    return other.group == snapshot.group or any(map(_is_in_conflict, snapshot.items.values()))
+
+
 def has_published(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
     """Return True if this ledger owns a record that only an active cluster would write."""
     changing = snapshot.state.changing

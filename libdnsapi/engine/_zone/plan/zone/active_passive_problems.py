@@ -71,7 +71,7 @@ def _describe_record(name: str, record: ObservedActiveRecord, role: StoredRole, 
     if not record.found:
         return (
             f"{nobody}: the TXT record {name} does not exist. {_ACTIVATE} "
-            "If a cluster publishes it without spec.activePassive, add the field there instead."
+            "If a cluster without spec.activePassive publishes the same names, add the field there instead."
         )
     if named is not None and named.turn < role.turn:
         return (

@@ -280,4 +280,5 @@ async def test_a_zone_without_a_role_warns_while_another_cluster_is_active(serve
         await served.settle()
         warnings = served.zone(ZONE).status.warnings or ()
         assert [warning.reason for warning in warnings] == expected
-        assert all("Cluster green" in warning.message and "group to prod" in warning.message for warning in warnings)
+        for part in ("Cluster green", "a name other than prod", "group to prod: this one then stops publishing"):
+            assert all(part in warning.message for warning in warnings)
