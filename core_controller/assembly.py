@@ -10,6 +10,7 @@ from core_controller.metrics import CoreMetrics
 from core_controller.other_cores import warn_of_other_cores
 from core_controller.payloads import Payloads
 from core_controller.settings import NAME, CoreSettings
+from core_controller.stored_waits import has_stored_waits
 from core_controller.watches import Mappers
 from core_controller.zoneunit.apply import CoreApplier
 from core_controller.zoneunit.gather import CoreGatherer
@@ -101,6 +102,7 @@ def add_zoneunit(settings: CoreSettings, manager: Manager) -> None:
         gatherer, applier, dirty, queue, manager.clock, manager.client, probe, barrier, namespaces, resumed_at
     )
     manager.controller(CONTROLLER, reconciler, queue, workers=settings.workers)
+    manager.keep_time_while(lambda: has_stored_waits(caches.zones))
     own = settings.lease_of(manager.name)
     manager.runnable("other-cores", lambda: warn_of_other_cores(manager.client, NAME, own, manager.clock), leading=True)
     for name, run in (

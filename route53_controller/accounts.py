@@ -43,7 +43,7 @@ class AwsAccounts(IdentityAdapter[Route53Identity]):
         """Start with no clients."""
         self._context = context
         self._metrics = AwsMetrics(context.registry)
-        self._connections = Connections(Sdk(timeouts, context.clock), self._metrics)
+        self._connections = Connections(Sdk(timeouts), self._metrics)
         self._limits = limits
         self._policy = policy
         self._random = random

@@ -11,6 +11,7 @@ from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.runtime.options import run_with
 from route53_controller.accounts import ACCESS_KEY_ID, SECRET_ACCESS_KEY, SESSION_TOKEN, AwsAccounts
+from route53_controller.aws.dates import use_date
 from route53_controller.dialect import ROUTE53
 from route53_controller.settings import Route53Settings
 from route53_controller.tags import tags_refusal
@@ -32,6 +33,7 @@ CONTROLLER = ProviderController(
     connect,
     secret_keys=(ACCESS_KEY_ID, SECRET_ACCESS_KEY, SESSION_TOKEN),
     class_rule=tags_refusal,
+    use_date=use_date,
 )
 
 

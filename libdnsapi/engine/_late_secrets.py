@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.gather.stores import Stores
@@ -22,11 +21,12 @@ class AfterSecrets:
     stores: Stores
     secrets: Mapping[str, Informer[CredentialSecret]]
     clock: Clock
-    started_at: datetime
+    started_at: float
+    """On the monotonic clock."""
 
     async def reconcile(self, key: ObjectKey) -> Result:
         """Reconcile the ZoneUnit, or requeue it while Secrets are still being listed after startup."""
-        if self.clock.now() - self.started_at < PATIENCE and self._lacks_list(key):
+        if self.clock.monotonic() - self.started_at < PATIENCE.total_seconds() and self._lacks_list(key):
             return Result(requeue_after=WAIT)
         return await self.units.reconcile(key)
 

@@ -1,6 +1,5 @@
 """Builds the process of one provider's controllers: caches, queues and services."""
 
-from functools import partial
 from random import random
 from typing import Any
 
@@ -18,6 +17,7 @@ from libdnsapi.engine._history.writer import HistoryWriter
 from libdnsapi.engine._inventory.writer import InventoryWriter
 from libdnsapi.engine._late_secrets import AfterSecrets
 from libdnsapi.engine._scope import Unserved, scope_of
+from libdnsapi.engine._stored_waits import has_stored_waits
 from libdnsapi.engine._zone.apply.dnssec import SigningCalls
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
 from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
@@ -72,7 +72,13 @@ IDENTITY_WORKERS = 4
 
 def run(controller: ProviderController[IdentityT, SettingsT], settings: SettingsT) -> int:
     """Run the controllers until a signal arrives. Return the exit status."""
-    return launch(controller.names.process, settings, partial(assemble, controller, settings))
+
+    def set_up(manager: Manager) -> None:
+        if controller.use_date is not None:
+            controller.use_date(manager.clock.estimate_true_date)
+        assemble(controller, settings, manager)
+
+    return launch(controller.names.process, settings, set_up)
 
 
 def assemble(controller: ProviderController[Any, Any], settings: EngineSettings, manager: Manager) -> None:
@@ -144,7 +150,7 @@ def add_identities(
     manager.at_end(adapter.aclose)
     store = caches.identities.store
     gatherer = IdentityGatherer(
-        store, adapter, secrets, manager.clock, started_at=manager.clock.now(), intervals=settings.check_intervals
+        store, adapter, secrets, manager.clock, started_at=manager.clock.monotonic(), intervals=settings.check_intervals
     )
     writer = StatusWriter(manager.client, resource, store, manager.recorder, "CheckCredentials")
     reconciler = IdentityReconciler(gatherer, CredentialObserver(adapter, manager.clock), writer)
@@ -224,8 +230,9 @@ def add_zone_units(
         reconciler.hurry(unit)
 
     UnitMappers(caches, ask).attach()
-    patient = AfterSecrets(reconciler, stores, shared.secrets, manager.clock, manager.clock.now())
+    patient = AfterSecrets(reconciler, stores, shared.secrets, manager.clock, manager.clock.monotonic())
     manager.controller(ZONE_UNIT_CONTROLLER, patient, queue, workers=settings.workers)
+    manager.keep_time_while(lambda: has_stored_waits(stores.units, manager.clock.now()))
 
     uses: WorkQueue[UseKey] = WorkQueue(IN_USE_CONTROLLER, manager.clock, metrics=manager.metrics)
     UseMappers(caches, names.unit_finalizer, uses.add).attach()

@@ -11,6 +11,7 @@ A provider's `main` is a `ProviderController` and one call:
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Generic, TypeVar
 
 from libdnsapi.api.dns.identity import IdentityKind, IdentityT
@@ -37,3 +38,5 @@ class ProviderController(Generic[IdentityT, SettingsT]):
     """The keys that are read from Secrets. Empty if each identity names its own keys."""
     class_rule: ClassRule = no_rule
     """The provider's own checks of a ZoneClass, in addition to schema and rules."""
+    use_date: Callable[[Callable[[], datetime]], None] | None = None
+    """For an SDK that signs with the date. Called once at the start, with a better source than the node's clock."""

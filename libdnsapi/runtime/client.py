@@ -12,7 +12,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import errors, rest
 from libdnsapi.runtime._lists import Lean, Scope
 from libdnsapi.runtime.clock import in_batches
-from libdnsapi.runtime.kubernetes import EventType, ListPage, Propagation, WatchEvent
+from libdnsapi.runtime.kubernetes import DateRange, EventType, ListPage, Propagation, WatchEvent
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.transport import LIST_LIMIT, Credentials, HttpRequest, Transport
 
@@ -57,6 +57,10 @@ class KubernetesClient:
     async def close(self) -> None:
         """Close all connections. Running requests fail."""
         await self._transport.close()
+
+    def server_date(self) -> DateRange | None:
+        """Return the API server's present date, or None before its first answer. This makes no request."""
+        return self._transport.date.read()
 
     async def get(self, resource: ResourceType, key: ObjectKey, *, metadata_only: bool = False) -> bytes:
         """Read one object from the storage, not from a cache."""

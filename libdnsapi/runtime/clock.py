@@ -1,6 +1,7 @@
 """The clock as an argument. Only this module reads the system's clock, so tests can use their own."""
 
 import asyncio
+import sys
 import time
 from collections.abc import AsyncGenerator, Awaitable, Sequence
 from datetime import UTC, datetime, timedelta
@@ -29,14 +30,16 @@ class Clock(Protocol):
 
 
 class SystemClock:
-    """The clock of the system."""
+    """The clock of the node. Its date can step, so services use the clock of their `Manager`."""
 
     def now(self) -> datetime:
         """Return the current time in UTC, with its time zone."""
         return datetime.now(UTC)
 
     def monotonic(self) -> float:
-        """Return the system's monotonic seconds."""
+        """Return the system's monotonic seconds. On Linux, they include the time in which it was suspended."""
+        if sys.platform == "linux":
+            return time.clock_gettime(time.CLOCK_BOOTTIME)
         return time.monotonic()
 
     async def sleep(self, duration: timedelta) -> None:

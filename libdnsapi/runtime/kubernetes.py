@@ -6,7 +6,7 @@ a model. Every method raises only the errors of `libdnsapi.runtime.errors`.
 
 from collections.abc import AsyncGenerator
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Literal, Protocol
 
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
@@ -33,6 +33,18 @@ class WatchEvent:
     object: RawObject
 
 
+@dataclass(frozen=True, slots=True)
+class DateRange:
+    """The bounds of a date that is not known exactly."""
+
+    earliest: datetime
+    latest: datetime
+
+    def nearest_to(self, date: datetime) -> datetime:
+        """Return this date if it lies within the bounds, or else the nearer bound."""
+        return min(max(date, self.earliest), self.latest)
+
+
 class Kubernetes(Protocol):
     """The requests that this project makes.
 
@@ -40,6 +52,10 @@ class Kubernetes(Protocol):
     `metadata_only` asks for PartialObjectMetadata. An empty `namespace` means all namespaces for lists and watches, and
     none for cluster-scoped objects.
     """
+
+    def server_date(self) -> DateRange | None:
+        """Return the API server's present date, or None before its first answer. This makes no request."""
+        ...
 
     async def get(self, resource: ResourceType, key: ObjectKey, *, metadata_only: bool = False) -> bytes:
         """Read one object from the storage, not from a cache."""

@@ -23,6 +23,7 @@ from typing import Protocol, TypeVar
 import structlog
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
+from libdnsapi.runtime._cluster_clock import ClusterClock
 from libdnsapi.runtime.backoff import Backoff
 from libdnsapi.runtime.clock import Clock, SystemClock, bounded
 from libdnsapi.runtime.controller import Controller
@@ -93,13 +94,15 @@ class Manager:
         """Set up the metrics, Event recorder and health server of a process.
 
         `name` is the name of the lease and the sender of Events. `on_synced` is called when all caches are complete.
+        `clock` is the node's; the parts get the cluster's time from `self.clock`.
         """
         self.name = name
         self.client = client
         self.settings = settings
-        self.clock = clock or SystemClock()
+        node = clock or SystemClock()
+        self.clock = ClusterClock(node, client.server_date)
         self.metrics = metrics or Metrics()
-        self.metrics.started.set(self.clock.now().timestamp())
+        self.metrics.started.set(node.now().timestamp())
         self.identity = f"{socket.gethostname()}_{uuid.uuid4()}"
         self.recorder = EventRecorder(client, Reporter(name, self.identity), self.clock, metrics=self.metrics)
         self.health = HealthServer(self.metrics.registry, settings.health_host, settings.health_port)
@@ -114,6 +117,7 @@ class Manager:
         self._runnables: list[tuple[str, Callable[[], Awaitable[None]], bool]] = []
         self._closers: list[Callable[[], Awaitable[None]]] = [self.health.stop]
         self._flushes: list[Callable[[], Awaitable[None]]] = []
+        self._wait_checks: list[Callable[[], bool]] = []
         self._parts = Parts()
         self._leads = False
         self._restored = asyncio.Event()
@@ -238,6 +242,10 @@ class Manager:
         """Add a function that runs until the end of the process, or with `leading` only while this process leads."""
         self._runnables.append((name, run, leading))
 
+    def keep_time_while(self, has_waits: Callable[[], bool]) -> None:
+        """Follow no step of the API server's date while this function finds a stored wait that still runs."""
+        self._wait_checks.append(has_waits)
+
     def before_handover(self, flush: Callable[[], Awaitable[None]]) -> None:
         """Call this function in an orderly stop, after the controllers have ended and before the lease is free."""
         self._flushes.append(flush)
@@ -277,7 +285,14 @@ class Manager:
     def _start_always(self) -> set[Part]:
         always = {begin(f"informer-{informer.name}", informer.run()) for informer in self._informers}
         always.add(begin("events", self.recorder.run()))
+        if self._controllers:  # all replicas of the webhook would end at once, and it has no waits
+            always.add(begin("date", self._fail_at_new_date()))
         return always | {begin(name, run()) for name, run, leading in self._runnables if not leading}
+
+    async def _fail_at_new_date(self) -> None:
+        """End the process when the API server has a new date, because the times in its memory would not fit that."""
+        await self.clock.wait_for_lasting_step(lambda: any(has_waits() for has_waits in self._wait_checks))
+        raise DnsapiError("the API server has a new date, so this process must start again")
 
     async def _stand(self) -> None:
         """Prepare the leader election, if it is on, and look at the lease before the first list."""

@@ -27,7 +27,7 @@ from libdnsapi.runtime.errors import (
     NamespaceTerminatingError,
     NotFoundError,
 )
-from libdnsapi.runtime.kubernetes import EventType, ListPage, Propagation, WatchEvent
+from libdnsapi.runtime.kubernetes import DateRange, EventType, ListPage, Propagation, WatchEvent
 from libdnsapi.testing._copies import copied
 from libdnsapi.testing.faults import WRITES, Fault, SentRequest, Verb, refused
 from libdnsapi.testing.objects import StoredEvent, listed, mark_deleting, metadata_of, sent, shown, updated
@@ -120,6 +120,11 @@ class FakeKubernetes:
         self._tell("BOOKMARK", resource, None, shell)
 
     # The Kubernetes protocol.
+
+    def server_date(self) -> DateRange | None:
+        """Return the date of this server's clock."""
+        now = self.clock.now()
+        return DateRange(now, now)
 
     async def get(self, resource: ResourceType, key: ObjectKey, *, metadata_only: bool = False) -> bytes:
         """Read one object. A kind that is not `missing` has a CustomResourceDefinition, even if none was seeded."""

@@ -6,6 +6,7 @@ from functools import partial
 from google_controller.dialect import DIALECT
 from google_controller.identity import GoogleIdentities
 from google_controller.settings import GoogleSettings
+from google_controller.tokens import use_date
 from libdnsapi.api.google.identity import GOOGLE_GROUP, GOOGLE_IDENTITY_KIND
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
@@ -13,7 +14,11 @@ from libdnsapi.engine.names import ControllerNames
 from libdnsapi.runtime.options import run_with
 
 CONTROLLER = ProviderController(
-    ControllerNames("dnsapi-google", GOOGLE_GROUP, "google"), GOOGLE_IDENTITY_KIND, DIALECT, GoogleIdentities
+    ControllerNames("dnsapi-google", GOOGLE_GROUP, "google"),
+    GOOGLE_IDENTITY_KIND,
+    DIALECT,
+    GoogleIdentities,
+    use_date=use_date,
 )
 
 

@@ -4,13 +4,14 @@
 
 import asyncio
 import logging
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from datetime import datetime
 from http import HTTPStatus
 from typing import Any, Literal
 
 import msgspec
-from google.auth import compute_engine, identity_pool, impersonated_credentials
+from google.auth import _helpers, compute_engine, identity_pool, impersonated_credentials
 from google.auth.credentials import DEFAULT_UNIVERSE_DOMAIN, Credentials
 from google.auth.exceptions import GoogleAuthError
 from google.auth.transport.requests import Request
@@ -35,6 +36,11 @@ REQUEST_SECONDS = 10
 
 for _library in ("google.auth", "google.oauth2", "urllib3"):
     logging.getLogger(_library).setLevel(logging.CRITICAL)
+
+
+def use_date(read_date: Callable[[], datetime]) -> None:
+    """Have the library sign with this date. It has no option for that, and Google refuses a wrong one."""
+    _helpers.utcnow = lambda: read_date().replace(tzinfo=None)
 
 
 class Key(msgspec.Struct, frozen=True):
@@ -115,7 +121,7 @@ class Login:
             transport.session.close()
         if credentials.token is None or credentials.expiry is None:
             raise self._failure(transport, settings)
-        lifetime = credentials.expiry.replace(tzinfo=UTC) - datetime.now(UTC)
+        lifetime = credentials.expiry - _helpers.utcnow()
         return AccessToken(credentials.token, lifetime, caller=_name_principal(credentials))
 
     def _credentials(self, settings: GoogleSettings) -> Credentials:

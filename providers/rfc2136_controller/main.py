@@ -9,12 +9,13 @@ from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.runtime.options import run_with
+from rfc2136_controller.dates import use_date
 from rfc2136_controller.dialect import Rfc2136Dialect
 from rfc2136_controller.identity import Accounts
 from rfc2136_controller.settings import Rfc2136Settings
 
 NAMES = ControllerNames("dnsapi-rfc2136", RFC2136_GROUP, "rfc2136")
-CONTROLLER = ProviderController(NAMES, RFC2136_IDENTITY_KIND, Rfc2136Dialect(), Accounts)
+CONTROLLER = ProviderController(NAMES, RFC2136_IDENTITY_KIND, Rfc2136Dialect(), Accounts, use_date=use_date)
 
 
 def main(arguments: Sequence[str]) -> int:

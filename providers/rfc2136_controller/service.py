@@ -1,7 +1,6 @@
 """The engine's `Service` for one DNS server and key."""
 
 import asyncio
-import time
 from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
@@ -19,6 +18,7 @@ from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, R
 from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import Failure, ServiceError
 from rfc2136_controller.contents import ZoneContent
+from rfc2136_controller.dates import DATE
 from rfc2136_controller.dnssec import Answer, signing_of
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
 from rfc2136_controller.transfers import TransferLimits, ZoneCopy
@@ -100,7 +100,7 @@ class Rfc2136Service(Service):
         types = (RdataType.SOA, RdataType.CDS, RdataType.DNSKEY)
         soa, cds, dnskey = [await self._ask(domain, type_, dnssec=True) for type_ in types]
         _check_serial(soa.records[0].serial, least)
-        return signing_of(cds, dnskey, soa, int(time.time()))
+        return signing_of(cds, dnskey, soa, int(DATE.time()))
 
     async def _least_serial(self, domain: str) -> int | None:
         return await self._serial(domain) if self.source != self.server else None

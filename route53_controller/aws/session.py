@@ -7,7 +7,7 @@ endpoints.
 
 import ssl
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import TYPE_CHECKING, Protocol
 
 from aiobotocore.config import AioConfig
@@ -18,7 +18,6 @@ from botocore import utils as sdk_utils
 from botocore.exceptions import UnknownRegionError
 
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.proxies import is_exempt
 from libdnsapi.runtime.trust import add_private_cas, verify_as_go
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
@@ -75,11 +74,10 @@ class _HttpSession(AIOHTTPSession):  # type: ignore[misc]  # the SDK has no type
 class Sdk:
     """Creates sessions that share the loaded service models. Otherwise each session loads them again."""
 
-    def __init__(self, timeouts: Timeouts, clock: Clock) -> None:
+    def __init__(self, timeouts: Timeouts) -> None:
         """Start without loaded models."""
         self._first = AioSession()
         self._first.get_component("data_loader").file_loader = CompactFileLoader()
-        self._clock = clock
         self.timeouts = timeouts
         self.config = AioConfig(
             connect_timeout=timeouts.connect.total_seconds(),
@@ -102,7 +100,7 @@ class Sdk:
         if not source.steps:
             return root
         chain = RoleChain(root, source.region, source.steps, self.config)
-        credentials = AioDeferredRefreshableCredentials(chain.assume, "assume-role", time_fetcher=self._local_now)
+        credentials = AioDeferredRefreshableCredentials(chain.assume, "assume-role")
         return self._new(source.region, _Fixed(credentials))
 
     def _rooted(self, region: str, keys: StaticKeys | None) -> AioSession:
@@ -120,9 +118,6 @@ class Sdk:
         if provider is not None:
             session.register_component("credential_provider", provider)
         return session
-
-    def _local_now(self) -> datetime:
-        return self._clock.now()
 
 
 class RoleChain:

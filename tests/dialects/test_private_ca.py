@@ -14,7 +14,6 @@ from azure_controller import credentials as azure
 from google_controller.settings import GoogleSettings
 from google_controller.tokens import Login, read_key
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
 from route53_controller.aws.session import Sdk, Timeouts
 from route53_controller.aws.translation import translated
@@ -23,7 +22,7 @@ from tests.google_controller.builders import google, identity, key_file
 from tests.proxies import refusing_proxy
 
 ROLE, KEYS = "arn:aws:iam::123456789012:role/dns", StaticKeys("id", "secret")
-SDK = Sdk(Timeouts(), FakeClock())
+SDK = Sdk(Timeouts())
 Call = Callable[[str], Awaitable[None]]
 
 

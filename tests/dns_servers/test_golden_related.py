@@ -21,5 +21,5 @@ from tests.golden.scenes import related_scenes
 def sites(monkeypatch: pytest.MonkeyPatch) -> tuple[str, ...]:
     """The server has the recorded signatures, which expire. So the controller judges them at the time of the record."""
     recorded_at = related_scenes(SECURE)["rfc2136"].recorded_at
-    monkeypatch.setattr(service, "time", SimpleNamespace(time=recorded_at.timestamp))
+    monkeypatch.setattr(service, "DATE", SimpleNamespace(time=recorded_at.timestamp))
     return (PARENT, LEADER, "rfc2136")

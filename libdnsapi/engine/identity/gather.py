@@ -1,7 +1,7 @@
 """Reads an identity's snapshot from the caches, and stores the credentials tests of this process."""
 
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
 from libdnsapi.api.dns.identity import Identity
@@ -25,7 +25,8 @@ class IdentityGatherer:
     adapter: IdentityAdapter[Any]
     secrets: IdentitySecrets
     clock: Clock
-    started_at: datetime
+    started_at: float
+    """On the monotonic clock: at the start, the cluster's time is not known yet."""
     intervals: CheckIntervals = field(default_factory=CheckIntervals)
     checks: dict[ObjectKey, LiveCheck] = field(default_factory=dict)
 
@@ -50,7 +51,7 @@ class IdentityGatherer:
         """Return True if the Secret seems to be missing only because the cache is not complete yet."""
         if not snapshot.identity.secret_name or snapshot.basis.secret is not None or not snapshot.secrets_readable:
             return False
-        young = snapshot.now - self.started_at < PATIENCE
+        young = self.clock.monotonic() - self.started_at < PATIENCE.total_seconds()
         return young and not self.secrets.complete(snapshot.identity.metadata.namespace)
 
     def remember(self, key: ObjectKey, check: LiveCheck) -> None:

@@ -4,7 +4,7 @@ import asyncio
 import base64
 import ssl
 from contextlib import AsyncExitStack, aclosing
-from datetime import timedelta
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -22,6 +22,16 @@ async def test_an_authority_that_kubectl_accepts_is_accepted(tmp_path: Path, odd
     made = issued(tmp_path, oddity)
     async with serving(made.server) as server, connected(trusting(tmp_path, server, made.authority)) as transport:
         assert await transport.request(GET) == b"anybody"
+
+
+async def test_an_answer_tells_the_date_of_the_server(tmp_path: Path) -> None:
+    made = issued(tmp_path)
+    async with serving(made.server) as server, connected(trusting(tmp_path, server, made.authority)) as transport:
+        assert transport.date.read() is None
+        await transport.request(GET)
+        before, date, after = datetime.now(UTC), transport.date.read(), datetime.now(UTC)
+    assert date.earliest <= after
+    assert before <= date.latest
 
 
 @pytest.mark.parametrize(("fault", "told"), [({"days": -1}, "has expired"), ({"host": "127.0.0.2"}, "mismatch")])

@@ -49,7 +49,7 @@ class Adapter:
     def __post_init__(self) -> None:
         """Make sessions, but open nothing."""
         self.clock = HastyClock()
-        self.sdk = Sdk(self.timeouts, self.clock)
+        self.sdk = Sdk(self.timeouts)
         self.connections = Connections(self.sdk, self.metrics)
         self.budgets = Budgets(self.limits, self.clock, self.metrics.budgets, str(USER))
 

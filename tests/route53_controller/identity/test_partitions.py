@@ -7,7 +7,6 @@ from importlib.resources import files
 import pytest
 
 from libdnsapi.api.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
-from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.session import Sdk, Timeouts
 from route53_controller.identity.acceptance import Claimed, IdentityPolicy, refusal
 from tests.route53_controller.identity.builders import identity
@@ -23,7 +22,7 @@ REGIONS = [
 @pytest.mark.spec("R53-ID-010", "R53-IS-003")
 @pytest.mark.parametrize(("partition", "region"), REGIONS)
 def test_every_region_and_a_role_of_its_partition_are_accepted(partition: str, region: str) -> None:
-    sdk = Sdk(Timeouts(), FakeClock())
+    sdk = Sdk(Timeouts())
     assert sdk.partition(region) == partition
     spec = {"region": region, "assumeRoleChain": [{"roleARN": f"arn:{partition}:iam::123456789012:role/dns"}]}
     assert refusal(Claimed("platform", identity(spec=spec).spec, partition, IdentityPolicy())) is None

@@ -69,7 +69,7 @@ class World:
         secrets = IdentitySecrets(self.informers, "Route 53")
         context = AdapterContext(secrets, self.clock, CollectorRegistry(), lambda: None, lambda _: None)
         accounts = FakeAwsAccounts(context, self.route53_account)
-        gatherer = IdentityGatherer(self.store, accounts, secrets, self.clock, self.clock.now())
+        gatherer = IdentityGatherer(self.store, accounts, secrets, self.clock, self.clock.monotonic())
         writer = StatusWriter(self.kubernetes, ROUTE53_IDENTITIES, self.store, self, "CheckCredentials")
         self.reconciler = IdentityReconciler(gatherer, CredentialObserver(accounts, self.clock), writer)
 

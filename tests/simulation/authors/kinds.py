@@ -11,6 +11,7 @@ from tests.simulation.authors.bridge import BridgeAuthor
 from tests.simulation.authors.budget import BudgetAuthor
 from tests.simulation.authors.bulks import BulksAuthor, ProtectedBulksAuthor
 from tests.simulation.authors.choices import ChoicesAuthor
+from tests.simulation.authors.dates import with_dates
 from tests.simulation.authors.delegation import DelegationAuthor
 from tests.simulation.authors.dnssec_server import SigningAuthor
 from tests.simulation.authors.edits import EditsAuthor
@@ -132,5 +133,13 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "challenges-alone": (RENEWING, RenewalsAuthor),
     "dnssec": (tuple(SIGNERS), DnssecAuthor),
     **{kind: (author.LEADERS, author) for kind, author in PAIR_AUTHORS.items()},
+    "dates": (("route53", "rfc2136", "cloudflare", "google"), with_dates(protection.ProtectionAuthor)),
+    "dates-azure": ("azure", with_dates(protection.ProtectedAzureAuthor)),
+    "dates-bridge": ("bridge", with_dates(protection.ProtectedBridgeAuthor)),
+    "dates-sources": ("route53", with_dates(ProtectedSourcesAuthor, "sources")),
+    "dates-challenges": (tuple(PROVIDERS), with_dates(ChallengesAuthor, "sources")),
+    "dates-dnssec": (tuple(SIGNERS), with_dates(DnssecAuthor)),
+    "dates-followers": (PAIR_AUTHORS["followers"].LEADERS, with_dates(PAIR_AUTHORS["followers"])),
+    "dates-switches": (SwitchesAuthor.PROVIDERS, with_dates(SwitchesAuthor)),
     **SHORT,
 }

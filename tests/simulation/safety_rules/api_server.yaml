@@ -35,3 +35,20 @@
   new: if False
   provider: rfc2136
   story: test_a_missing_right_does_not_count_as_the_webhook_s_answer
+- rule: "Dates: the time of a process does not step with its node"
+  function: runtime._cluster_clock:ClusterClock.now
+  old: return self._origin + elapsed
+  new: return self._node.now()
+  provider: dates
+- rule: "Dates: a new process begins at the date of the API server"
+  function: runtime._cluster_clock:ClusterClock.now
+  old: server.nearest_to(self._node.now())
+  new: self._node.now()
+  provider: dates
+  seed: 1
+- rule: "Dates: a step of the API server is not followed while a wait runs"
+  function: runtime._cluster_clock:ClusterClock.wait_for_lasting_step
+  old: and not has_waits()
+  new: ""
+  provider: dates-dnssec
+  story: test_the_waits_of_dnssec_outlast_a_step_forward

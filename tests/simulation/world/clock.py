@@ -1,18 +1,22 @@
 """Virtual time: the event loop jumps to its next timer when nothing can run."""
 
 import asyncio
+from collections import defaultdict
 from datetime import datetime, timedelta
 
 import async_solipsism
 
 from libdnsapi.testing.clock import START
+from tests.libdnsapi.runtime.dates import MovableClock
 
 
 class VirtualClock:
-    """An event loop without sockets, and its time as the services' `Clock`."""
+    """An event loop without sockets, and its time as a `Clock`. This is the true time, in which judges measure."""
 
     def __init__(self) -> None:
         self.loop = async_solipsism.EventLoop()
+        self.nodes = defaultdict[str, list[MovableClock]](list)
+        """By the name of a process: the clock of each node on which one runs."""
 
     def monotonic(self) -> float:
         return self.loop.time()

@@ -98,6 +98,7 @@ class Connection:
         self._server = server
         self._network = network
         self._route = route
+        self.server_date = server.server_date  # no request, so nothing intercepts it
         self.stalled_until: dict[str, float] = {}
         """By kind: the time before which its watch delivers nothing."""
         self.expires_at: dict[str, float] = {}

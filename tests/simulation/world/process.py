@@ -19,6 +19,7 @@ from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
+from tests.libdnsapi.runtime.dates import MovableClock
 from tests.simulation.world.accounts import Accounts
 from tests.simulation.world.cluster import ApiServer, Connection
 from tests.simulation.world.network import Network, Route
@@ -68,6 +69,8 @@ class Process:
     ) -> None:
         self._route, self._server, self._network, self._events = route, server, network, events
         self._assemble = assemble
+        self._node = MovableClock(network.clock)
+        network.clock.nodes[route].append(self._node)
         self._start(0)
 
     def kill(self, down_for: float) -> None:
@@ -132,7 +135,7 @@ class Process:
             self._start(1)
 
     def _new_manager(self, connection: Connection) -> Manager:
-        manager = Manager(self._route, connection, _core_settings(), clock=self._network.clock)
+        manager = Manager(self._route, connection, _core_settings(), clock=self._node)
         manager.recorder, manager.health.start = self._events, _open_no_port
         self._assemble(manager)
         return manager

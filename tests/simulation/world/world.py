@@ -5,6 +5,7 @@ import random
 from collections import Counter
 from collections.abc import Awaitable
 from contextlib import ExitStack
+from datetime import timedelta
 from functools import partial
 
 from structlog.testing import capture_logs
@@ -79,6 +80,12 @@ class Stage:
         for _ in range(int(seconds // LONGEST_RUN)):
             self.run(asyncio.sleep(LONGEST_RUN))
         self.run(asyncio.sleep(seconds % LONGEST_RUN))
+
+    def move_date(self, process: str, hours: float, *, node: int = 0) -> None:
+        """Step the date of a process's node, also for its successors. `node` chooses among processes of one name."""
+        nodes = self.clock.nodes[process]
+        nodes[node % len(nodes)].offset += timedelta(hours=hours)
+        self.counts["steps of the date"] += 1
 
     def close(self) -> None:
         self._closing.close()

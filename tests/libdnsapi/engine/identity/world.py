@@ -34,7 +34,7 @@ class World:
             self.adapter,
             IdentitySecrets({"platform": self.secrets}, "Example"),
             self.clock,
-            self.clock.now(),
+            self.clock.monotonic(),
         )
         writer = StatusWriter(self.kubernetes, EXAMPLES.resource, self.store, self, "CheckCredentials")
         self.reconciler = IdentityReconciler(gatherer, CredentialObserver(self.adapter, self.clock), writer)

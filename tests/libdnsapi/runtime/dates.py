@@ -1,0 +1,16 @@
+"""The clock of a machine whose date can be set."""
+
+from datetime import datetime, timedelta
+
+from libdnsapi.runtime.clock import Clock
+
+
+class MovableClock:
+    """Its date is `offset` ahead of the true one. Its monotonic time is always right."""
+
+    def __init__(self, true: Clock, offset: timedelta = timedelta()) -> None:
+        self._true, self.offset = true, offset
+        self.monotonic, self.sleep = true.monotonic, true.sleep
+
+    def now(self) -> datetime:
+        return self._true.now() + self.offset
