@@ -25,6 +25,15 @@ LARGEST_PAGES = {
     ("discovery.k8s.io", "endpointslices"): 100,
 }
 """The most objects in a page, for others' kinds with large objects. A page is in memory twice before it is trimmed."""
+PAGE_OF_TEAMS = 20
+"""The same for the kinds that ask for DNS names. Any team can fill each of these objects to a megabyte and a half."""
+_KINDS_OF_TEAMS = frozenset(
+    {
+        *("ingresses", "services", "dnsendpoints", "gateways", "listenersets", "virtualservices", "routes"),
+        *("httproutes", "grpcroutes", "tlsroutes", "tcproutes", "udproutes"),
+        *("ingressroutes", "ingressroutetcps", "ingressrouteudps"),
+    }
+)
 
 log = structlog.get_logger(__name__)
 
@@ -52,7 +61,8 @@ async def complete_list(client: Kubernetes, resource: ResourceType, lean: Lean, 
     The first page is all of a small kind. For a large one, its version shows that the stream is not stale.
     """
     if not scope["metadata_only"]:
-        limit = min(limit, LARGEST_PAGES.get((resource.group, resource.plural), limit))
+        usual = PAGE_OF_TEAMS if resource.plural in _KINDS_OF_TEAMS else limit
+        limit = min(limit, LARGEST_PAGES.get((resource.group, resource.plural), usual))
     page = await client.list_page(resource, limit=limit, **scope)
     if page.continue_token and isinstance(client, StreamingLists):
         try:

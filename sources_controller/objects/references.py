@@ -169,6 +169,7 @@ class References:
             PartialObject,
             namespace=place.namespace,
             optional=True,
+            packed=True,
             clock=self._manager.clock,
             metrics=self._manager.metrics,
         )

@@ -142,6 +142,7 @@ class ClusterWatch(Watch[T]):
             indexers=self.kind.indexers,
             trim=self.kind.trim,
             optional=True,
+            packed=True,
             clock=self._manager.clock,
             metrics=self._manager.metrics,
         )

@@ -6,9 +6,8 @@ from typing import Any, TypeVar
 
 from libdnsapi._sources.kinds.gateway.source import GATEWAYS
 from libdnsapi._sources.kinds.gateway.targets import through
-from libdnsapi._sources.kinds.ingress.source import INGRESSES
+from libdnsapi._sources.kinds.ingress.source import BY_CLASS, INGRESSES
 from libdnsapi._sources.objects.addresses import Addresses
-from libdnsapi._sources.objects.endpoints import ServedBy
 from libdnsapi._sources.objects.watches import Watch, WatchedKind
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
@@ -55,10 +54,8 @@ class Selectable:
         gateways = self._seen(GATEWAYS) if selection.gateways is not None else None
         if gateways is not None and not any(selection.admits(through(gateway)) for gateway in gateways.objects()):
             return "spec.gateways matches no existing Gateway"
-        ingresses = self._seen(INGRESSES) if selection.ingress_classes is not None else None
-        if ingresses is not None and not any(
-            selection.admits(ServedBy(ingress_class=ingress.class_name)) for ingress in ingresses.objects()
-        ):
+        classes, ingresses = selection.ingress_classes, self._seen(INGRESSES)
+        if classes is not None and ingresses and not any(ingresses.by_index(BY_CLASS, name) for name in classes):
             return "spec.ingressClassNames matches no existing Ingress"
         if self._admits_nothing(pipeline):
             return "spec.targetNetFilter admits no address of any source"

@@ -32,6 +32,7 @@ async def test_large_objects_come_in_smaller_pages() -> None:
         (WIDGETS, {}, 1),
         (CUSTOM_RESOURCE_DEFINITIONS, {}, 12),
         (ResourceType("", "v1", "Secret", "secrets"), {}, 12),
+        (ResourceType("networking.k8s.io", "v1", "Ingress", "ingresses"), {}, 6),
         (ResourceType("", "v1", "Pod", "pods"), {}, 2),
         (ResourceType("", "v1", "Pod", "pods"), {"page": 40}, 3),
         (ResourceType("", "v1", "Pod", "pods"), {"metadata_only": True}, 1),

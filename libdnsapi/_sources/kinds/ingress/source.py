@@ -5,7 +5,10 @@ from libdnsapi._sources.objects.adapters import Adapter
 from libdnsapi._sources.objects.sources import SourceWatches
 from libdnsapi._sources.objects.watches import WatchedKind
 
-INGRESSES = WatchedKind("Ingress", "networking.k8s.io", "ingresses", Ingress, trim=trim_ingress)
+BY_CLASS = "class"
+INGRESSES = WatchedKind(
+    "Ingress", "networking.k8s.io", "ingresses", Ingress, {BY_CLASS: lambda found: (found.class_name,)}, trim_ingress
+)
 
 
 def ingresses(sources: SourceWatches) -> Adapter[Ingress]:
