@@ -4,6 +4,7 @@
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
 .PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
+.PHONY: bench-large-namespace
 
 N ?= 10000
 ZONES ?= 200
@@ -93,6 +94,9 @@ bench-sources: $(VENV) ## 5,000 routes to record sets, without a server, then at
 
 bench-large-objects: $(VENV) ## the largest source objects: pauses, memory, another team's edit; SHAPE=NAME ONLY=server or memory; JSON lines
 	@$(PY) -m benchmarks.large_objects $(call given,SHAPE,shape) $(call given,ONLY,only) $(BENCH_ARGS)
+
+bench-large-namespace: $(VENV) ## 20,000 small and 100 large Ingresses in one namespace: peak memory, another team's changes; JSON lines
+	@$(PY) -m benchmarks.large_objects.namespace $(BENCH_ARGS)
 
 bench-console: $(VENV) ## CPU and memory of `kubectl dns ui` with N record sets, and its refusal of too many; JSON lines
 	@$(PY) -m benchmarks.console --records $(N) $(BENCH_ARGS)

@@ -144,13 +144,13 @@ def _edit_until_idle(team: cluster.OtherTeam, running: Sources, probe: Probe) ->
         if seconds < QUIET_SECONDS:
             continue
         is_quiet = probe.usage.cpu_seconds - cpu_before < seconds * QUIET_SHARE
-        if is_quiet and _has_empty_queues(running):
+        if is_quiet and has_empty_queues(running):
             return longest, True
         since, cpu_before = time.monotonic(), probe.usage.cpu_seconds
     return longest, False
 
 
-def _has_empty_queues(running: Sources) -> bool:
+def has_empty_queues(running: Sources) -> bool:
     """Return True if the process answers and has no work. One that waits for the API server uses little CPU too."""
     try:
         with urlopen(f"{running.health}/metrics", timeout=EDIT_LIMIT_SECONDS) as answer:  # noqa: S310 — our own process
