@@ -30,6 +30,7 @@ from libdnsapi.runtime.reconciler import Result
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.long_work import LongWork
 from sources_controller.objects.lost_names import LostNames, Published
+from sources_controller.objects.shares import Shares
 from sources_controller.remarks import Remarks
 
 WITHDRAWAL_DELAY = timedelta(seconds=1)
@@ -51,6 +52,8 @@ class SourceReconciler:
         *,
         adapters: Mapping[str, Adapter[Any]],
         evaluations: Evaluations,
+        shares: Shares,
+        long_work: LongWork,
         remarks: Remarks,
         published: Published,
         enqueue: Callable[[SourceKey, HostKey, timedelta], None],
@@ -69,12 +72,13 @@ class SourceReconciler:
         """
         self._adapters = adapters
         self._evaluations = evaluations
+        self._shares = shares
         self._remarks = remarks
         self._published = published
         self._enqueue = enqueue
         self._appeared = appeared
         self._evaluated = evaluated
-        self._long_work = LongWork()
+        self._long_work = long_work
         self._uids: dict[SourceKey, str] = {}
         self._keeps_addresses = keeps_addresses
         self._grace = Grace[SourceKey, SourceHold](clock, grace)
@@ -95,13 +99,14 @@ class SourceReconciler:
             evaluation, ends = await self._evaluate(key)
         except Exception:
             # A fault of ours: the object keeps what it has published, and the withdrawals of others do not wait for it.
-            self._evaluations.put(SourceEvaluation(key, hold=FAULT))
+            self._shares.release(key)
+            self._shares.hosts_changed(self._evaluations.put(SourceEvaluation(key, hold=FAULT)))
             raise
         left = min((end.left for end in ends.values() if not end.is_over), default=None)
         is_new = self._note_identity(key)
         if evaluation is not None:
             before = self._evaluations.get(key)
-            evaluation = self._with_lost(evaluation, before)
+            evaluation = self._shares.fit(self._with_lost(evaluation, before))
             # To compare two large evaluations costs their names times their annotations.
             if not is_new and not self._is_long_work(key) and evaluation == before:
                 return Result(requeue_after=left)  # RecordSets that changed meanwhile have their names planned anyway
@@ -111,10 +116,12 @@ class SourceReconciler:
             hosts |= self._evaluations.put(evaluation)
             self._remarks.put(evaluation, partial(self._findings, ends=ends, published=is_published))
         else:
+            self._shares.release(key)
             hosts |= self._evaluations.remove(key)
             self._remarks.forget(key)
             for lost in self._lost.values():
                 lost.forget(key)
+        self._shares.hosts_changed(hosts)
         self._remarks.hosts_changed(hosts)
         delay = WITHDRAWAL_DELAY if evaluation is None else timedelta()
         for host in sorted(hosts, key=str):

@@ -4,7 +4,6 @@ An object that no pipeline reads gets no such Event, and an annotation that a fi
 mistake.
 """
 
-from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
@@ -17,8 +16,6 @@ from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.selectors import LabelSelector
 from sources_controller.events import EVALUATION, SourceEvents
 
-MOST_OF_ONE_REASON = 5000
-"""Of one object's findings. Each is judged again whenever a pipeline changes, and only the first get an Event."""
 Findings = Callable[[SourceEvaluation], Sequence[SourceFinding]]
 """Returns the findings of an evaluation or of one of its variants."""
 
@@ -85,7 +82,7 @@ class Remarks:
     def _tell(self, evaluation: SourceEvaluation, find: Findings) -> None:
         source, metadata = evaluation.source, evaluation.metadata
         used = self._table().in_use(evaluation) if evaluation.variants else [evaluation]
-        findings = tuple(finding for version in used for finding in self._with_defaults(version, _cut(find(version))))
+        findings = tuple(finding for version in used for finding in self._with_defaults(version, find(version)))
         if findings and metadata is not None:
             findings = self._relevant(source, metadata, findings)
         findings = tuple(self._judge_missing_target(source, finding) for finding in findings)
@@ -127,14 +124,3 @@ class Remarks:
             return others
         rest = Annotations({key: value for key, value in metadata.annotations if key not in used})
         return (*others, *rest.unsupported())
-
-
-def _cut(findings: Sequence[SourceFinding]) -> list[SourceFinding]:
-    """Return the first findings of each reason."""
-    counts: Counter[str] = Counter()
-    first = []
-    for finding in findings:
-        counts[finding.reason] += 1
-        if counts[finding.reason] <= MOST_OF_ONE_REASON:
-            first.append(finding)
-    return first

@@ -12,7 +12,7 @@ from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
 from libdnsapi._acme.placement import MAX_TOKENS
 from libdnsapi._sources.kinds.istio.evaluation import MOST_MISSING
-from libdnsapi._sources.objects import size_limits
+from libdnsapi._sources.objects import namespace_limits, size_limits
 from libdnsapi._sources.objects.annotations import MOST_REPORTED
 from libdnsapi._sources.pipelines.status import MAX_ZONES
 from libdnsapi._sources.records.member_limit import MAX_IDENTIFIERS
@@ -41,7 +41,6 @@ from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
 from route53_controller.aws.wire.values import TXT_VALUE_LIMIT
 from route53_controller.settings import Route53Settings
-from sources_controller.remarks import MOST_OF_ONE_REASON
 from tools.generated import ROOT, run
 from tools.limits_of_schemas import group_by_bound
 from webhook.acme import orders
@@ -288,6 +287,18 @@ TABLES: dict[str, tuple[Limit, ...]] = {
     ),
     "Sources": (
         Limit(
+            "names without a RecordSet in one namespace",
+            f"{namespace_limits.MOST_UNPUBLISHED_NAMES:,}",
+            "the Event `TooManyNames`; new names are published only until the namespace has that many RecordSets. "
+            "Names that have a RecordSet follow edits",
+        ),
+        Limit(
+            "requests of one namespace beyond its RecordSets: each type of each name of each object, and each value "
+            f"of a list of more than {namespace_limits.LONG_LIST:,}",
+            f"{namespace_limits.MOST_REQUESTS:,}",
+            "the Event `TooManyNames`; further requests are left out",
+        ),
+        Limit(
             "names of one object",
             f"{size_limits.MOST_NAMES:,}",
             "the Event `ObjectTooLarge`; the object's published records stay, and follow no edit",
@@ -308,7 +319,12 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "likewise",
         ),
         Limit("invalid names or targets that are reported for one list", f"{MOST_REPORTED}", "the first are reported"),
-        Limit("an object's findings of one reason, also in the metric", f"{MOST_OF_ONE_REASON:,}", "likewise"),
+        Limit(
+            "an object's findings of one reason, also in the metric",
+            f"{namespace_limits.MOST_OF_ONE_REASON:,}",
+            "likewise",
+        ),
+        Limit("an object's names that no pipeline serves", f"{namespace_limits.MOST_UNSERVED_NAMES:,}", "likewise"),
         Limit(
             "missing Gateways of a VirtualService with their own grace time", f"{MOST_MISSING}", "the rest share one"
         ),

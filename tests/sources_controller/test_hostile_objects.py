@@ -32,6 +32,8 @@ from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.events import SourceEvents
 from sources_controller.metrics import SourcesMetrics
+from sources_controller.objects.long_work import LongWork
+from sources_controller.objects.shares import Shares
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.remarks import Remarks
 from sources_controller.reminders import Reminders
@@ -88,6 +90,15 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
         evaluated=lambda _: None,
         adapters={"HTTPRoute": Broken()},
         evaluations=evaluations,
+        shares=Shares(
+            evaluations=evaluations,
+            is_published=lambda _: False,
+            count_record_sets=lambda _: 0,
+            table=PipelineTable,
+            evaluate=lambda _: None,
+            clock=clock,
+        ),
+        long_work=LongWork(),
         remarks=Remarks(events, PipelineTable, LabelSelector(), evaluations),
         published=lambda _: {},
         enqueue=lambda _source, _host, _delay: None,
@@ -99,7 +110,7 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
     with pytest.raises(ZeroDivisionError):
         await reconciler.reconcile(WEB)
 
-    assert not evaluations.has_pending
+    assert not evaluations.pending_namespaces
     assert evaluations.is_held(WEB, HostKey("apps", "web.example.com"))
 
 
@@ -121,7 +132,7 @@ def test_an_object_that_does_not_fit_its_model_is_waited_for_like_all_others() -
     sources.seen("HTTPRoute", [ObjectKey("apps", "web")])
 
     assert queued == [WEB]
-    assert evaluations.has_pending
+    assert evaluations.count_pending("apps") == 1
 
 
 @pytest.mark.spec("ROUTE-CO-015")

@@ -4,7 +4,7 @@ Used from one event loop. After a start, nothing is deleted until every object h
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, KeysView, Sequence
 from dataclasses import replace
 
 from libdnsapi._sources.objects.addresses import Addresses
@@ -22,7 +22,8 @@ class Evaluations:
         """Most names have one object, and a set would need four times the memory."""
         self._namespaces_by_name: Counter[str] = Counter()
         """How many namespaces ask for each host name."""
-        self._fresh: set[SourceKey] = set()
+        self._fresh: dict[str, set[SourceKey]] = {}
+        """The objects that were never evaluated, by namespace."""
         self.addresses = Addresses()
 
     def __iter__(self) -> Iterator[SourceEvaluation]:
@@ -30,14 +31,19 @@ class Evaluations:
         return iter(list(self._evaluations.values()))
 
     @property
-    def has_pending(self) -> bool:
-        """Whether there is an object that was never evaluated."""
-        return bool(self._fresh)
+    def pending_namespaces(self) -> KeysView[str]:
+        """The namespaces with an object that was never evaluated."""
+        return self._fresh.keys()
+
+    def count_pending(self, namespace: str, *, apart_from: SourceKey | None = None) -> int:
+        """Return how many objects of a namespace were never evaluated."""
+        fresh = self._fresh.get(namespace, ())
+        return len(fresh) - (apart_from in fresh)
 
     def expect(self, key: SourceKey) -> None:
         """Note that an object exists and has not been evaluated yet."""
         if key not in self._evaluations:
-            self._fresh.add(key)
+            self._fresh.setdefault(key.namespace, set()).add(key)
 
     def get(self, key: SourceKey) -> SourceEvaluation | None:
         """Return the last evaluation of an object."""
@@ -58,7 +64,10 @@ class Evaluations:
 
     def remove(self, key: SourceKey) -> set[HostKey]:
         """Forget an object and return the host names that it published."""
-        self._fresh.discard(key)
+        fresh = self._fresh.get(key.namespace, set())
+        fresh.discard(key)
+        if not fresh:
+            self._fresh.pop(key.namespace, None)
         old = self._evaluations.pop(key, None)
         if old is None:
             return set()
@@ -75,6 +84,10 @@ class Evaluations:
         self._namespaces_by_name[host.hostname] -= 1
         if not self._namespaces_by_name[host.hostname]:
             del self._namespaces_by_name[host.hostname]
+
+    def is_asked_for(self, host: HostKey) -> bool:
+        """Return True if an object asks for a host name in its namespace."""
+        return host in self._by_host
 
     def is_requested(self, hostname: str) -> bool:
         """Return True if an object of any namespace asks for a host name."""
@@ -100,8 +113,10 @@ class Evaluations:
     def is_held(self, key: SourceKey, host: HostKey, reading: Reading = DEFAULT) -> bool:
         """Whether an object must keep its records of a name: it is held, or not evaluated yet."""
         evaluation = self._evaluations.get(key)
-        if key in self._fresh or evaluation is None or (hold := evaluation.under(reading).hold) is None:
-            return key in self._fresh
+        if evaluation is None:
+            return key in self._fresh.get(key.namespace, ())
+        if (hold := evaluation.under(reading).hold) is None:
+            return False
         return not (hold.lost_names and evaluation.under(reading).find_endpoints(host.hostname))
 
 

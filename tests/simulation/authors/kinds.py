@@ -34,6 +34,7 @@ from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.followers.authors import PAIR_AUTHORS
 from tests.simulation.sources.authors import (
     ChildAuthor,
+    FloodAuthor,
     PipelinesAuthor,
     RoutingAuthor,
     SourcesAuthor,
@@ -82,6 +83,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "protected-etcd": (("route53", "rfc2136", "cloudflare"), lists.ProtectedEtcdAuthor),
     "sources": ("route53", SourcesAuthor),
     "sources-bulks": ("route53", SourcesBulksAuthor),
+    "sources-floods": ("route53", FloodAuthor),
     "sources-groups": ("route53", RoutingAuthor),
     "sources-pipelines": ("route53", PipelinesAuthor),
     "sources-child": ("route53", ChildAuthor),

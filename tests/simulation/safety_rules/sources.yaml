@@ -14,6 +14,12 @@
   story: test_a_team_reads_no_hidden_field_of_another_namespace
 
 # Partial reads
+- rule: A record stays for an object whose request was left out at its namespace's limit
+  function: sources.records.reconciler:HostReconciler._recall_left_out
+  old: is_abandoned or is_deleted
+  new: 'False'
+  provider: sources-floods
+  story: test_a_record_stays_for_an_object_whose_request_was_left_out
 - rule: A partial read deletes no record that has no replacement
   function: source_rules.records.deletions:_decide_unwanted
   old: not snapshot.complete and not is_replaced

@@ -205,3 +205,27 @@ class SourcesBulksAuthor(SourcesAuthor):
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
         self.options["bulks"] = True
+
+
+class FloodAuthor(SourcesAuthor):
+    """Teams go past a lowered limit of names for a while. In the end they delete these objects."""
+
+    FLOOD = " ".join(f"flood{number}" for number in range(20))
+
+    def __init__(self, seed: int) -> None:
+        super().__init__(seed)
+        self.options["limits"] = {"MOST_UNPUBLISHED_NAMES": 8, "MOST_UNSERVED_NAMES": 1}
+        self._floods = [f"Ingress/{namespace}/flood" for namespace in sorted(set(NAMESPACES))]
+
+    def steps(self, wishes: Wishes) -> Iterator[Step]:
+        yield from super().steps(wishes)
+        flooding = {wish.source for wish in wishes.moments[-1].wishes if wish.host.startswith("flood")}
+        yield step("teams.delete", *sorted({*self._floods, *flooding}))
+
+    def _choices(self, wishes: Wishes) -> list[tuple[float, Step]]:
+        flood = self.one(*self._floods)
+        return [
+            *super()._choices(wishes),
+            (10, step("teams.apply", flood, hosts=self.FLOOD)),
+            (3, step("teams.delete", flood)),
+        ]

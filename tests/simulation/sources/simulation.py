@@ -1,5 +1,9 @@
 """What a story about the sources is written with."""
 
+from collections.abc import Mapping
+from unittest.mock import patch
+
+from libdnsapi._sources.objects import namespace_limits
 from tests.simulation.actors.contents import key, marker, marker_name
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.recoveries import Recoveries
@@ -83,7 +87,7 @@ class Neighbour(Stranger):
 
 
 class SourcesSimulation(Simulation):
-    """Begins with one pipeline, in one of the forms that `Pipeline` names."""
+    """Begins with one pipeline, in one of the forms that `Pipeline` names. `limits` lowers those of a namespace."""
 
     def __init__(  # noqa: PLR0913 — the options of a story
         self,
@@ -95,8 +99,11 @@ class SourcesSimulation(Simulation):
         bulks: bool = False,
         grants: bool = False,
         rebuildable: bool = False,
+        limits: Mapping[str, int] | None = None,
     ) -> None:
         self.time = Stage(PROVIDERS[provider], bulks=bulks)
+        if limits:
+            self.time.keep(patch.multiple(namespace_limits, **limits))
         self.world = world = SourcesWorld(self.time, grants=grants)
         self.platform, self.teams = Platform(world), Teams(world)
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected, rebuildable=rebuildable)

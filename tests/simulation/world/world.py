@@ -4,7 +4,7 @@ import asyncio
 import random
 from collections import Counter
 from collections.abc import Awaitable
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, ExitStack
 from datetime import timedelta
 from functools import partial
 
@@ -61,6 +61,10 @@ class Stage:
             self._closing.enter_context(small_bulks())
         self._log = self._closing.enter_context(capture_logs())
         self._closing.callback(self.clock.close)
+
+    def keep(self, context: AbstractContextManager[object]) -> None:
+        """Enter a context until the story ends."""
+        self._closing.enter_context(context)
 
     def run(self, step: Awaitable[object]) -> None:
         """Run the world until this step is done. Raises BrokenPromiseError."""

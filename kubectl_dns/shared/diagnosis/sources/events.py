@@ -52,7 +52,7 @@ def find_cause(
         reasons |= _LOSSES
     # The forecast applies the same limits. If it finds nothing, such an Event is about an earlier version.
     if request.outcome is not None and request.outcome.cause is None:
-        reasons.discard("ObjectTooLarge")
+        reasons -= {"ObjectTooLarge", "TooManyNames"}
     source = request.source
     names = {request.name, *request.siblings}
 

@@ -1,17 +1,24 @@
 """A pipeline, a setting or another controller keeps a name from its answer, until the test takes the given step."""
 
+import json
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 
+from libdnsapi._sources.objects import namespace_limits
 from libdnsapi.api._source_advice import REMARKS, SOURCES
 from libdnsapi.api.advice import NOTHING
+from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.problems import next_steps
-from tests.kubectl_dns.shared.problems.event_stories import MAIN, RULES, SOURCE_FLAGS, STORIES, Story, play
-from tests.kubectl_dns.shared.problems.faults import COMMON, HOST, RARE
+from tests.kubectl_dns.shared.problems.event_stories import MAIN, RULES, SOURCE_FLAGS, STORIES, Story, delete, play
+from tests.kubectl_dns.shared.problems.faults import APP, COMMON, HOST, RARE
 from tests.kubectl_dns.shared.problems.installation import (
+    ADDRESS,
+    TEAM,
     Installation,
     explain,
+    ingress,
     list_problems,
 )
 from tests.libdnsapi._sources.kinds.service.pods import PODS
@@ -44,7 +51,40 @@ def test_the_name_answers_after_the_step_for_its_reason(story: Story, install: C
     assert (explain(f"{story.kind}/app").status, list_problems()["problems"]) == (0, [])
 
 
-TAKEN_ELSEWHERE = {"NoPipeline": next_steps.CASES["no pipeline"]}
+@pytest.mark.slow
+def test_a_name_past_the_limit_of_its_namespace_answers_after_the_step(
+    install: Callable[..., Installation], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    monkeypatch.setattr(namespace_limits, "MOST_UNPUBLISHED_NAMES", 2)
+    flood = ingress("flood.example.com", hostname=",".join(f"f{number}.example.com" for number in range(5)))
+    file = tmp_path / "app.json"
+    file.write_text(json.dumps(APP))
+    cluster = install(allowedRecordSets=RULES)
+    cluster.run_sources(["ingress"])
+    play(cluster, [MAIN, flood])
+
+    planned = called("plan", f"--namespace={TEAM}", f"--filename={file}")
+    play(cluster, [APP])
+    explained = explain("ingress/app")
+    waited = called("wait", "ingress/app", f"--namespace={TEAM}", "--timeout=0s")
+
+    assert f"{HOST} may get no RecordSet" in planned.out
+    assert cluster.answer(HOST) == []
+    assert (explained.status, waited.status) == (1, 4)
+    assert SOURCES["TooManyNames"].action in explained.out
+    assert "more than 2 names without a RecordSet" in waited.out
+    assert explain("ingress/flood").status == 1
+
+    play(cluster, [delete(flood)])
+
+    assert cluster.answer(HOST) == [ADDRESS]
+    assert (explain("ingress/app").status, list_problems()["problems"]) == (0, [])
+
+
+TAKEN_ELSEWHERE = {
+    "NoPipeline": next_steps.CASES["no pipeline"],
+    "TooManyNames": test_a_name_past_the_limit_of_its_namespace_answers_after_the_step,
+}
 WITHOUT_A_STEP = {"EvaluationFailed": "It is a bug of ours, which the user can only report."}
 
 
