@@ -37,6 +37,7 @@ WITH_SERVERS = {
     "bench-grants": "BENCH_ARGS='--namespaces 2 --records 5'",
     "bench-history": "BENCH_ARGS='--changes 300'",
     "bench-import": "N=20",
+    "bench-large-namespace": "BENCH_ARGS='--small 100 --large 2'",
     "bench-large-objects": "SHAPE=deep-json ONLY=server",
     "bench-libraries": "BENCH_ARGS='--runs 1'",
     "bench-pace": "N=110 BENCH_ARGS='--each 1'",
