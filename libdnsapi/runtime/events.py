@@ -1,6 +1,8 @@
 """Emits Events (events.k8s.io/v1) in the background, so that the caller never waits.
 
 - `emit` neither blocks nor raises. If the queue is full, the Event is dropped and counted.
+- A Warning that was dropped so, or that the API server refused, is tried again each minute for an hour. It keeps its
+  time. Most senders emit a Warning only once, when its cause appears.
 - An Event that equals one from the last six minutes is added to a series. The first repetition is written at once,
   later ones at most once a minute.
 - `emit_if_it_stays` waits some seconds and emits the Event only if it is still true.
@@ -23,7 +25,14 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference, ResourceT
 from libdnsapi.api.printable import printable
 from libdnsapi.runtime.backoff import Backoff, TokenBucket
 from libdnsapi.runtime.clock import Clock, bounded, micro_time
-from libdnsapi.runtime.errors import KubernetesError, NotFoundError, ThrottledError, UnavailableError, describe
+from libdnsapi.runtime.errors import (
+    AlreadyExistsError,
+    KubernetesError,
+    NotFoundError,
+    ThrottledError,
+    UnavailableError,
+    describe,
+)
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.metrics import Metrics
 
@@ -34,6 +43,8 @@ INSTANCE_LENGTH = 128
 SERIES_END = timedelta(minutes=6)
 PATIENCE = timedelta(seconds=10)
 """How long an object may be missing before that is reported. Objects that are applied together arrive one by one."""
+LIFETIME = timedelta(hours=1)
+"""By default, the API server deletes an Event after this time."""
 ATTEMPTS = 4
 PAUSES = Backoff(timedelta(seconds=0.5), timedelta(seconds=10), jitter=0)
 
@@ -90,6 +101,15 @@ class _Patient:
     stands: Callable[[], bool]
 
 
+@dataclass(frozen=True, slots=True)
+class _Unwritten:
+    """A Warning that has not reached the API server. `expires_at` is on the monotonic clock."""
+
+    event: Event
+    moment: datetime
+    expires_at: float
+
+
 @dataclass(slots=True)
 class _Series:
     """An Event that exists at the API server, and how often it was repeated."""
@@ -125,6 +145,7 @@ class EventRecorder:
         self._spam: OrderedDict[bytes, TokenBucket] = OrderedDict()
         self._series: OrderedDict[bytes, _Series] = OrderedDict()
         """The key is a fingerprint, because an Event needs two kilobytes and thousands are stored."""
+        self._unwritten: OrderedDict[bytes, _Unwritten] = OrderedDict()
         self._serial = 0
         self._patient: deque[_Patient] = deque(maxlen=self._limits.queued)
         self._put_off = asyncio.Event()
@@ -133,10 +154,12 @@ class EventRecorder:
         """Queue an Event, or drop it if there are too many. Returns at once and never raises."""
         # A different resource version does not make it a different Event.
         plain = replace(event, regarding=event.regarding.model_copy(update={"resource_version": ""}))
+        moment = self._clock.now()
         try:
-            self._queue.put_nowait((plain, self._clock.now()))
+            self._queue.put_nowait((plain, moment))
         except asyncio.QueueFull:
             self._count("dropped-full")
+            self._keep_if_warning(plain, moment)
 
     def emit_if_it_stays(self, event: Event, stands: Callable[[], bool]) -> None:
         """Emit the Event after the delay `PATIENCE`, if the callback `stands` says that it still applies.
@@ -191,15 +214,46 @@ class EventRecorder:
             self._count("dropped-rate")
 
     async def _write_new(self, event: Event, moment: datetime) -> None:
+        self._unwritten.pop(fingerprint(event), None)
+        if not await self._create(event, moment, ATTEMPTS):
+            self._keep_if_warning(event, moment)
+
+    def _keep_if_warning(self, event: Event, moment: datetime) -> None:
+        if event.type != "Warning":
+            return
+        expires_at = self._clock.monotonic() + LIFETIME.total_seconds()
+        self._unwritten[fingerprint(event)] = _Unwritten(event, moment, expires_at)
+        if len(self._unwritten) > self._limits.known:
+            self._unwritten.popitem(last=False)
+
+    async def _retry_unwritten(self) -> None:
+        """Try the unwritten Warnings again. A namespace that still refuses costs one request, and delays no other."""
+        refusing: set[str] = set()
+        for mark, warning in list(self._unwritten.items()):
+            event = warning.event
+            if self._unwritten.get(mark) is not warning:  # it was emitted again meanwhile
+                continue
+            has_ended = event.applies is not None and not _still_stands(event, event.applies)
+            if has_ended or warning.expires_at <= self._clock.monotonic():
+                del self._unwritten[mark]
+            elif event.regarding.namespace not in refusing:
+                del self._unwritten[mark]
+                if not await self._create(event, warning.moment, attempts=1):
+                    refusing.add(event.regarding.namespace)
+                    # It is the last now, because the refusal may concern only this one.
+                    self._unwritten.setdefault(mark, warning)
+
+    async def _create(self, event: Event, moment: datetime, attempts: int) -> bool:
+        """Create an Event. Return False if it is still missing, and a later try may help."""
         key = ObjectKey(event.regarding.namespace or "default", self._name(event.regarding.name, moment))
         body = self._body(event, key, moment)
         try:
-            written = await self._attempt(lambda: self._client.create(EVENTS, key.namespace, body))
+            written = await self._attempt(lambda: self._client.create(EVENTS, key.namespace, body), attempts)
         except NotFoundError:
             self._count("failed")  # the namespace was deleted, so nobody can read this Event
-            return
+            return True
         if not written:
-            return
+            return False
         self._count("created")
         now = self._clock.monotonic()
         mark = fingerprint(event)
@@ -207,6 +261,7 @@ class EventRecorder:
         self._series[mark] = _Series(key, seen_at=now, written_at=now, last=moment)
         if len(self._series) > self._limits.known:
             self._series.popitem(last=False)
+        return True
 
     async def _repeat(self, event: Event, series: _Series) -> None:
         """Update a repeated Event's count. If the Event is gone (they live for about an hour), start a new series."""
@@ -219,20 +274,22 @@ class EventRecorder:
         series.written, series.written_at = series.count, self._clock.monotonic()
         patch: JsonObject = {"series": {"count": series.count, "lastObservedTime": micro_time(series.last)}}
         try:
-            if await self._attempt(lambda: self._client.merge_patch(EVENTS, series.key, patch)):
+            if await self._attempt(lambda: self._client.merge_patch(EVENTS, series.key, patch), ATTEMPTS):
                 self._count("updated")
         except NotFoundError:
             return False
         return True
 
-    async def _attempt(self, request: Callable[[], Awaitable[bytes]]) -> bool:
+    async def _attempt(self, request: Callable[[], Awaitable[bytes]], attempts: int) -> bool:
         """Send a write, with some retries if they can help. Raises NotFoundError. Other failures are only counted."""
         await self._clock.sleep(self._bucket.reserve(self._clock.monotonic()))
-        for attempt in range(ATTEMPTS):
+        for attempt in range(attempts):
             try:
                 await request()
             except NotFoundError:
                 raise
+            except AlreadyExistsError:  # the answer to an earlier attempt was lost
+                return True
             except (ThrottledError, UnavailableError) as error:
                 asked = error.retry_after if isinstance(error, ThrottledError) else timedelta()
                 await self._clock.sleep(max(asked, PAUSES.delay(attempt, lambda: 0.0)))
@@ -261,6 +318,7 @@ class EventRecorder:
         while True:
             await self._clock.sleep(self._limits.series_period)
             await self._sweep(everything=False)
+            await self._retry_unwritten()
 
     async def _sweep(self, *, everything: bool) -> None:
         """Write the outstanding repetitions, and forget series that have ended."""

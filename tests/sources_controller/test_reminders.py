@@ -12,9 +12,11 @@ from libdnsapi.api._problem_warnings import MISLEADING
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.runtime.events import EVENTS
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
+from libdnsapi.testing.kubernetes import Fault
 from sources_controller.assembly import add_sources
 from tests.simulation.world.clock import VirtualClock
 from tests.sources_controller.world import INGRESSES, PREFIX, Document, World
@@ -94,6 +96,19 @@ def published(cluster: Cluster) -> Cluster:
     cluster.start_sources()
     cluster.wait(seconds=2)
     return cluster
+
+
+def test_a_warning_that_the_api_server_refused_comes_a_minute_after_the_refusals_end(published: Cluster) -> None:
+    fault = Fault(UnavailableError(503, "ServiceUnavailable", "no"), verb="create", resource=EVENTS, times=10**6)
+    published.api.fail(fault)
+    published.report(REFUSED)
+    published.wait(minutes=3)
+    assert published.list_warnings() == []
+
+    fault.times = 0
+    published.wait(seconds=61)
+
+    assert [event["reason"] for event in published.list_warnings()] == ["NotAllowedByZone"]
 
 
 @pytest.mark.parametrize("hours", HOURS)

@@ -9,14 +9,23 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.meta import JsonObject, ObjectReference
-from libdnsapi.runtime.errors import ForbiddenError, NotFoundError, ThrottledError, UnavailableError, UndecodableError
-from libdnsapi.runtime.events import EVENTS, PATIENCE, Event, EventLimits, EventRecorder, Reporter
+from libdnsapi.runtime.errors import (
+    ForbiddenError,
+    KubernetesError,
+    NotFoundError,
+    ThrottledError,
+    UnavailableError,
+    UndecodableError,
+)
+from libdnsapi.runtime.events import EVENTS, LIFETIME, PATIENCE, Event, EventLimits, EventRecorder, Reporter
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
 
 ZONE = ObjectReference(api_version="x/v1", kind="Zone", namespace="shop", name="example", uid="u1")
 CLASS = ObjectReference(api_version="x/v1", kind="ZoneClass", name="default", uid="u2")
+MINUTE = timedelta(minutes=1)
+FORBIDDEN = ForbiddenError(403, "Forbidden", "x")
 
 
 class Scene:
@@ -166,11 +175,69 @@ async def test_all_together_are_limited_too() -> None:
 async def test_failures_are_tried_again_where_that_may_help(scene: Scene, fault: Fault, written: int) -> None:
     scene.server.fail(fault)
     await scene.emit()
-    await scene.clock.advance(timedelta(seconds=60))
+    await scene.clock.advance(timedelta(seconds=30))
     assert len(scene.events()) == written
     assert scene.count("failed") == 1 - written
     await scene.emit("next")
     assert len(scene.events()) == written + 1
+
+
+def refuse_events(scene: Scene, error: KubernetesError) -> Fault:
+    fault = Fault(error, verb="create", times=10**6)
+    scene.server.fail(fault)
+    return fault
+
+
+@pytest.mark.parametrize("error", [UnavailableError(503, "X", "x"), FORBIDDEN])
+async def test_a_refused_warning_is_written_once_with_its_own_time(scene: Scene, error: KubernetesError) -> None:
+    fault = refuse_events(scene, error)
+    await scene.emit(times=2)
+    scene.recorder.emit(Event(ZONE, "Normal", "R", "progress", "A"))
+    await scene.clock.advance(5.5 * MINUTE)
+    fault.times = 0
+
+    await scene.clock.advance(MINUTE)
+    written = scene.events()
+    await scene.clock.advance(10 * MINUTE)
+
+    assert [(event["note"], event["eventTime"]) for event in written] == [("hello", "2026-01-01T00:00:00.000000Z")]
+    assert scene.events() == written
+
+
+async def test_a_warning_that_met_a_full_queue_is_written_later() -> None:
+    scene = Scene(EventLimits(queued=1))
+    for note in ("first", "second"):
+        scene.recorder.emit(Event(ZONE, "Warning", "R", note, "A"))
+    await settle(100)
+    await scene.clock.advance(MINUTE)
+    assert sorted(str(event["note"]) for event in scene.events()) == ["first", "second"]
+    await scene.end()
+
+
+@pytest.mark.parametrize(("applies", "refused_for"), [(False, MINUTE / 2), (True, LIFETIME + 2 * MINUTE)])
+async def test_a_refused_warning_that_has_ended_or_expired_is_not_written(
+    scene: Scene, applies: bool, refused_for: timedelta
+) -> None:
+    fault = refuse_events(scene, FORBIDDEN)
+    scene.recorder.emit(Event(ZONE, "Warning", "R", "old", "A", applies=lambda: applies))
+    await settle(100)
+    await scene.clock.advance(refused_for)
+    fault.times = 0
+    await scene.clock.advance(2 * MINUTE)
+    assert (scene.count("failed") > 0, scene.events()) == (True, [])
+
+
+async def test_a_namespace_that_goes_on_refusing_costs_one_request_a_minute_and_delays_no_other(scene: Scene) -> None:
+    fault = refuse_events(scene, FORBIDDEN)
+    for number in range(10):
+        await scene.emit(f"n{number}")
+    await scene.emit("elsewhere", CLASS)
+    fault.times = 1
+
+    await scene.clock.advance(MINUTE)
+    assert [event["note"] for event in scene.events()] == ["elsewhere"]
+    await scene.clock.advance(MINUTE)
+    assert len(scene.events()) == 11
 
 
 @pytest.mark.parametrize(("note", "length"), [("x" * 1024, 1024), ("x" * 2000, 1024), ("é" * 600, 1023)])
