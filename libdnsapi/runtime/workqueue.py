@@ -4,6 +4,7 @@
 - Only one worker handles a key. If the key is added during that time, it is handled again afterwards.
 - `add_after` never delays a key that is already waiting. With several times, the earliest counts.
 - Urgent keys come first. Every eighth key is one that is not urgent, so that none waits forever.
+- With a `FairLine`, no key waits behind the flood of another namespace.
 - With `changes_first`, keys that were added before the workers started come last, unless they are added again. Among
   them the newest comes first, because the previous leader has probably handled the others.
 - After `shutdown` the queue returns no more keys.
@@ -18,12 +19,10 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Generic, TypeVar
 
+from libdnsapi.runtime._lines import Line
 from libdnsapi.runtime.backoff import Backoff, Random, TokenBucket
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.metrics import Metrics
-
-URGENT_IN_A_ROW = 7
-"""The number of urgent keys in a row after which another key gets its turn."""
 
 K = TypeVar("K", bound=Hashable)
 N = TypeVar("N", int, float)
@@ -67,19 +66,18 @@ class WorkQueue(Generic[K]):
         metrics: Metrics | None = None,
         random: Random = system_random.random,
         changes_first: bool = False,
+        line: Line[K] | None = None,
     ) -> None:
-        """Start empty. `bucket` also limits the rate of retries over all keys."""
+        """Start empty. `bucket` also limits the rate of retries over all keys. `line` orders the waiting keys."""
         self._clock = clock
         self._backoff = backoff or Backoff()
         self._bucket = bucket
         self._random = random
-        self._ready: dict[K, None] = {}
-        self._urgent: dict[K, None] = {}
+        self._line = Line[K]() if line is None else line
         self._changes_first = changes_first
         self._initial: dict[K, None] = {}
         """With `changes_first`: the keys from before the start that still wait."""
         self._marked_urgent: set[K] = set()
-        self._urgent_in_a_row = 0
         self._dirty: dict[K, float] = {}
         self._working: dict[K, float] = {}
         self._failures: dict[K, int] = {}
@@ -92,7 +90,7 @@ class WorkQueue(Generic[K]):
 
     def __len__(self) -> int:
         """Return the number of keys that a worker can take now."""
-        return len(self._ready) + len(self._urgent)
+        return len(self._line)
 
     @property
     def pending(self) -> int:
@@ -123,7 +121,8 @@ class WorkQueue(Generic[K]):
         self._resting = False
         now = self._clock.monotonic()
         self._dirty = dict.fromkeys(self._dirty, now)
-        self._ready = dict.fromkeys(reversed(self._initial)) | self._ready
+        for key in self._initial:
+            self._line.move_to_front(key)
 
     def add(self, key: K, *, urgent: bool = False) -> None:
         """Add a key. Urgent keys are handled before all others."""
@@ -193,8 +192,7 @@ class WorkQueue(Generic[K]):
     def shutdown(self) -> None:
         """Return no more keys, drop all waiting ones and wake all waiting workers."""
         self._shut_down = True
-        self._ready.clear()
-        self._urgent.clear()
+        self._line = Line()
         self._marked_urgent.clear()
         self._dirty.clear()
         if self._alarm is not None:
@@ -203,9 +201,7 @@ class WorkQueue(Generic[K]):
             self._wake_one()
 
     def _take(self) -> K:
-        line = self._line()
-        key = next(iter(line))
-        del line[key]
+        key = self._line.take()
         self._initial.pop(key, None)
         self._marked_urgent.discard(key)
         now = self._clock.monotonic()
@@ -213,25 +209,15 @@ class WorkQueue(Generic[K]):
         self._working[key] = now
         return key
 
-    def _line(self) -> dict[K, None]:
-        """Return the group of keys from which the next one is taken."""
-        if not self._ready or not self._urgent or self._urgent_in_a_row >= URGENT_IN_A_ROW:
-            self._urgent_in_a_row = 0
-            return self._ready or self._urgent
-        self._urgent_in_a_row += 1
-        return self._urgent
-
     def _make_ready(self, key: K) -> None:
-        line = self._urgent if key in self._marked_urgent else self._ready
-        line[key] = None
+        self._line.put(key, urgent=key in self._marked_urgent)
         self._wake_one()
 
     def _mark_urgent(self, key: K) -> None:
         """Mark a key as urgent. If a worker is handling it, this applies to its next turn."""
         self._marked_urgent.add(key)
-        if key in self._ready:
-            del self._ready[key]
-            self._urgent[key] = None
+        if key in self._line:
+            self._line.put(key, urgent=True)
 
     def _wake_one(self) -> None:
         while self._waiters:
