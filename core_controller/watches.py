@@ -25,7 +25,7 @@ from core_controller.zoneunit.indexes.wildcard_hosts import WildcardWatch
 from core_controller.zoneunit.pacing.collector import Collector
 from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
-from core_controller.zoneunit.pacing.limits import DUE_SOON, LONG_SERIES, ONE_OBJECT
+from core_controller.zoneunit.pacing.limits import DUE_SOON, FLOOD, LONG_SERIES, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
@@ -284,10 +284,12 @@ class Mappers:
         self._enqueue(unit)
 
     def _queue_changes(self, unit: ObjectKey, names: Iterable[str], *, is_edit: bool = False) -> None:
-        """Queue new or edited RecordSets. One that comes alone does not wait for the finalizers of a bulk."""
+        """Queue new or edited RecordSets. A single new one, or a limited number of edits, does not wait for a bulk."""
         names = tuple(names)
-        if len(names) == 1:
-            self._dirty.mark_urgent(unit, *names, is_edit=is_edit)
+        most_urgent = FLOOD if is_edit else 1
+        if len(names) <= most_urgent:
+            for name in names:
+                self._dirty.mark_urgent(unit, name, is_edit=is_edit)
         self.queue_names(unit, names)
 
     def _all(self, unit: ObjectKey) -> None:

@@ -67,7 +67,7 @@ NOTES = {
 `action` is Route 53's (`GetChange`) or STS's with its prefix (`sts:GetCallerIdentity`); `outcome` is `Success` or the
 kind of failure (`Throttled`, `AccessDenied`, `UnknownOutcome`). `priority` is `user`, `verify` or `drift`. When AWS
 throttles, the controller lowers its request rate, but never below 1/32 of the configured one. It lowers the rate of
-changes to no less than 1/4. `size` is `few` (up to 50 changes wait in the hosted zone) or `many`.
+changes to no less than 1/4. `size` is `few` (up to 200 changes wait in the hosted zone) or `many`.
 """,
     "The Route 53 controller: zones": """\
 `zone` is `namespace/name` of the Zone. `state` of a record set is `programmed`, `pending`, `deferred`, `failed`,

@@ -1,9 +1,9 @@
-"""Remembers which names of a unit need a pass, and lets single changes overtake a bulk."""
+"""Remembers which names of a unit need a pass, and lets edits and single changes overtake a bulk."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
-from core_controller.zoneunit.pacing.limits import AT_ONCE
+from core_controller.zoneunit.pacing.limits import AT_ONCE, FLOOD
 from libdnsapi.api.meta import ObjectKey
 
 
@@ -16,7 +16,7 @@ class ChangedNames:
     is_rest: bool = False
     """True if these names did not fit into the last pass, and nothing has changed since."""
     edited: set[str] = field(default_factory=set)
-    """The names of single edits. Only they overtake: a deletion or a new RecordSet may depend on earlier changes."""
+    """Edits outside a flood. Only they overtake: a deletion or a new RecordSet may depend on earlier changes."""
     single: set[str] = field(default_factory=set)
     """The names of single new or deleted RecordSets."""
     is_overtaken: bool = False
@@ -75,11 +75,14 @@ class DirtyNames:
         self._units.setdefault(unit, ChangedNames()).everything = True
 
     def take_edits(self, unit: ObjectKey) -> tuple[str, ...]:
-        """Return and clear a ZoneUnit's single edits if they get a pass of their own, because many others wait."""
+        """Return and clear a ZoneUnit's urgent edits if they get a pass of their own, because many others wait."""
         changed = self._units.get(unit)
         if changed is None or not changed.edited or changed.is_overtaken:
             return ()
-        if len(changed.names) <= AT_ONCE * len(changed.edited) or len(changed.edited) > AT_ONCE:
+        edits = len(changed.edited)
+        # A pass costs ledger writes of its own, so the edits must gain much by it.
+        many_others_wait = len(changed.names) > min(AT_ONCE * edits, edits + FLOOD)
+        if edits > FLOOD or not many_others_wait:
             return ()
         names, changed.edited, changed.is_overtaken = tuple(sorted(changed.edited)), set(), True
         for name in names:
@@ -87,7 +90,7 @@ class DirtyNames:
         return names
 
     def take(self, unit: ObjectKey) -> ChangedNames:
-        """Return and clear the changed DNS names of a ZoneUnit, the single edits first."""
+        """Return and clear the changed DNS names of a ZoneUnit, the urgent edits first."""
         changed = self._units.pop(unit, None) or ChangedNames()
         if changed.edited:
             changed.names = dict.fromkeys(sorted(changed.edited)) | changed.names

@@ -6,6 +6,8 @@ from datetime import timedelta
 
 AT_ONCE = 20
 """Up to this many record sets that change together are neither collected nor in a bulk."""
+FLOOD = 100
+"""Up to this many edits that come together overtake other work, so that a team's failover does not wait for it."""
 A_SECOND = 0.5
 """How many further record sets of a Zone may change each second without being in a bulk."""
 IN_ALL_ZONES = 2 * AT_ONCE

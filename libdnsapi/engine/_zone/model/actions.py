@@ -95,6 +95,8 @@ class Waiting:
     zone_id: str
     batch: tuple[ChangeGroup, ...]
     changes: int
+    outside_floods: int
+    """The number of waiting changes from namespaces that do not flood the zone. It includes `few`."""
     few: int
     """The number of waiting changes from namespaces with only a few. They can go before the rest."""
     managed: int

@@ -93,3 +93,18 @@ async def test_a_change_that_cannot_wait_takes_earlier_edits_along(is_deletion: 
     await world.sync()
 
     assert list(world.dirty.take(ZONE).names) == ["last", "www"]
+
+
+async def test_collected_edits_get_a_pass_before_a_flood_that_waits() -> None:
+    world = World()
+    names = [f"shop{number}" for number in range(AT_ONCE + 5)]
+    world.put(*platform(), zone(), *map(record_set, names))
+    await world.settle()
+    world.dirty.mark(ZONE, [f"flood{number}" for number in range(1000)])
+
+    for name in names:
+        await world.edit(RECORD_SETS, ObjectKey(ZONE.namespace, name), {"spec": {"ttl": 61}})
+    await world.sync()
+    world.mappers.edits.flush(ZONE.namespace, ZONE)
+
+    assert set(world.dirty.take_edits(ZONE)) == set(names)

@@ -257,8 +257,8 @@ async def test_an_edit_interrupts_the_finalizers_of_a_bulk_in_its_zone_and_none_
     assert ttls[-1] == 61
 
 
-@pytest.mark.parametrize(("singles", "overtake"), [(1, True), (20, True), (21, False)])
-def test_a_few_single_edits_get_a_pass_of_their_own_but_not_twice_in_a_row(singles: int, overtake: bool) -> None:
+@pytest.mark.parametrize(("singles", "overtake"), [(1, True), (100, True), (101, False)])
+def test_edits_outside_a_flood_get_a_pass_of_their_own_but_not_twice_in_a_row(singles: int, overtake: bool) -> None:
     dirty, bulk = DirtyNames(), [f"bulk-{number}" for number in range(500)]
     urgent = sorted(f"single-{number}" for number in range(singles))
     dirty.mark(ZONE, [*bulk, *urgent])

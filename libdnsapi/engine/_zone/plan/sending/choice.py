@@ -33,6 +33,7 @@ from libdnsapi.engine._zone.plan.sending.full_zone import fit_into_room
 from libdnsapi.engine._zone.plan.sending.halving import next_changes
 from libdnsapi.engine._zone.plan.sending.holds import apply_deletion_guard, items_of, report_waiting
 from libdnsapi.engine._zone.plan.sending.pacing import (
+    changes_outside_floods,
     collected_shifts,
     collected_tokens,
     collected_until,
@@ -116,8 +117,14 @@ def _choose_batch(groups: list[ChangeGroup], snapshot: ZoneSnapshot, observation
 
     if batch:
         batch = tuple(with_fingerprints(group, snapshot.dialect) for group in batch)
-        size = sum(len(group.record_sets) for group in queue)
-        work.waiting = Waiting(work.state.zone_id, batch, size, small_changes(queue), managed_count(snapshot))
+        work.waiting = Waiting(
+            work.state.zone_id,
+            batch,
+            changes=sum(len(group.record_sets) for group in queue),
+            outside_floods=changes_outside_floods(queue),
+            few=small_changes(queue),
+            managed=managed_count(snapshot),
+        )
 
 
 def _build_queue(
@@ -159,10 +166,14 @@ def _room(snapshot: ZoneSnapshot, work: ZoneWork) -> int:
 def allowance(ask: Callable[[str, int], Allowance], waiting: Waiting) -> Allowance:
     """Return how many of a zone's waiting changes the rate limit allows now.
 
-    If it allows none, ask again for only the changes of namespaces that have few waiting record sets.
+    If it allows none, ask again without the floods, and then for only the small changes. These lead the batch.
     """
     allowed = ask(waiting.zone_id, waiting.changes)
-    return allowed if allowed.changes or not waiting.few else ask(waiting.zone_id, waiting.few)
+    if not allowed.changes and waiting.few < waiting.outside_floods < waiting.changes:
+        allowed = ask(waiting.zone_id, waiting.outside_floods)
+    if not allowed.changes and waiting.few:
+        allowed = ask(waiting.zone_id, waiting.few)
+    return allowed
 
 
 def submit(plan: Plan, waiting: Waiting, allowance: Allowance, now: datetime) -> Plan:

@@ -16,6 +16,7 @@ from libdnsapi.engine._pacing_limits import (
     COLLECTING_SHIFT,
     COLLECTING_TOKENS,
     COLLECTING_TOKENS_END,
+    FLOOD,
     IMMINENT,
     LONGEST_HOLD,
     OVERDUE,
@@ -146,8 +147,17 @@ def collected_shifts(groups: Sequence[ChangeGroup], observation: Observation, no
 
 def small_changes(groups: Sequence[ChangeGroup]) -> int:
     """Return the number of changes from namespaces with only a few waiting record sets."""
+    return _count_changes_up_to(groups, SMALL)
+
+
+def changes_outside_floods(groups: Sequence[ChangeGroup]) -> int:
+    """Return the number of changes from namespaces that do not flood the zone."""
+    return _count_changes_up_to(groups, FLOOD)
+
+
+def _count_changes_up_to(groups: Sequence[ChangeGroup], most_waiting: int) -> int:
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
-    return sum(len(group.record_sets) for group in groups if least_waiting(group, waiting) <= SMALL)
+    return sum(len(group.record_sets) for group in groups if least_waiting(group, waiting) <= most_waiting)
 
 
 def is_bulk(groups: Sequence[ChangeGroup]) -> bool:

@@ -48,6 +48,18 @@ def test_a_bulk_of_a_thousand_goes_in_few_calls_right_after_its_end(a_second: in
     assert max(rush.sent_at.values()) - arrivals[-1].at <= 1.5
 
 
+@pytest.mark.slow
+def test_a_hundred_edits_do_not_wait_for_the_turn_of_a_flood_that_has_used_up_the_budget() -> None:
+    flood = bulk(10_000, 2500)
+    edits = [Arrival(2.0, f"shop-{number}", "shop") for number in range(100)]
+    rush = Rush(SLOW)
+    rush.run([*flood, *edits])
+
+    sent_at = max(rush.sent_at[edit.name] for edit in edits)
+    assert (sent_at, len(edits)) in rush.batches
+    assert not [at for at, _ in rush.batches if edits[0].at < at < sent_at]
+
+
 def test_edits_one_after_the_other_do_not_wait_for_each_other() -> None:
     edits = [Arrival(0.2 * number, f"n{number}") for number in range(60)]
     rush = Rush(SLOW)
