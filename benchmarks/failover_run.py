@@ -60,6 +60,13 @@ class Failover:
             set_address(self.kube, name, address)
         arrivals.of((host, address) for host in (*self.hosts, OTHER_HOST))
 
+    def time_main(self) -> float:
+        """Give the main Gateway a new address, and return the seconds until Route 53 has it for all routes."""
+        address, arrivals = next(self._addresses), Arrivals(self.found.emulator)
+        started = time.time()
+        set_address(self.kube, MAIN, address)
+        return round(max(arrivals.of((host, address) for host in self.hosts)) - started, 2)
+
     def measure(self, program: Program) -> JsonObject:
         """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled."""
         emulator = self.found.emulator

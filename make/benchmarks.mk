@@ -2,7 +2,7 @@
 
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
-.PHONY: bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
+.PHONY: bench-failover-flood bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
 .PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
 .PHONY: bench-large-namespace
 
@@ -22,6 +22,9 @@ bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXT
 
 bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTES/ZONES RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
+
+bench-failover-flood: $(VENV) ## a team's 100 hosts get a new address, at rest and during another team's flood; RUNS=3; JSON lines
+	@$(PY) -m benchmarks.failover_flood $(call given,RUNS,runs) $(BENCH_ARGS)
 
 bench-switch: $(VENV) ## NAMES=1000 move to another cluster, beside a failover within one; RUNS=3; JSON lines
 	@$(PY) -m benchmarks.active_passive $(call given,NAMES,names) $(call given,RUNS,runs) $(BENCH_ARGS)

@@ -32,6 +32,7 @@ WITH_SERVERS = {
     "bench-cluster": "ZONES=4 RECORDS=80 BENCH_ARGS='--steps 2'",
     "bench-console": "N=200",
     "bench-failover": f"SHAPE=4/2 RUNS=1 {PEER}",
+    "bench-failover-flood": "RUNS=1 BENCH_ARGS='--routes 4 --flood 100'",
     "bench-first-address": f"RUNS=1 {PEER} BENCH_ARGS='--routes 8'",
     "bench-followers": "BENCH_ARGS='--sizes 10 --edits 1'",
     "bench-grants": "BENCH_ARGS='--namespaces 2 --records 5'",
