@@ -14,6 +14,7 @@ from core_controller.provider_finalizers import (
     KnownProviders,
     known_providers,
 )
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -131,6 +132,23 @@ def _waiting_warnings(units: Sequence[ZoneUnit], slices: Sequence[ZoneUnitSlice]
     ]
 
 
+def _warn_of_role_records(units: Sequence[ZoneUnit], namespaces: Namespaces) -> list[str]:
+    """Return warnings about the TXT records of `spec.activePassive`, which no RecordSet explains."""
+    warnings = []
+    for unit in sorted(units, key=lambda unit: unit.key):
+        spec = unit.spec.zone.active_passive
+        if spec is None or not _is_chosen(unit.key, namespaces):
+            continue
+        text = f"in Zone {unit.key}, the TXT record {ACTIVE_RECORD_PREFIX}{spec.group} stays at the provider too"
+        if spec.is_automatic:
+            text += (
+                f", and so do the receipts in {RECEIPT_PAGE_PREFIX}*. With them, a cluster of the same name takes the "
+                "records over without a question"
+            )
+        warnings.append(f"{text}. Delete such TXT records once no cluster has this Zone")
+    return warnings
+
+
 def _is_programmed(status: RecordSetItemStatus) -> bool:
     return status.provider is not None and bool(status.provider.state) and not status.deletion_completed
 
@@ -219,6 +237,7 @@ def _add_remainders(
     units, unreadable_units = parsed(ZoneUnit, raw_units)
     slices, unreadable_slices = parsed(ZoneUnitSlice, raw_slices)
     found.warnings.extend(_waiting_warnings(units, slices, namespaces))
+    found.warnings.extend(_warn_of_role_records(units, namespaces))
     found.left.extend(find_remainders(units, slices, namespaces))
     for key in (*unreadable_units, *unreadable_slices):
         if _is_chosen(key, namespaces):

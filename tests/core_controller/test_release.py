@@ -347,3 +347,15 @@ async def test_a_release_names_the_records_that_wait_for_their_deletion(api: Fak
         "in Zone team/example-com, these records of deleted RecordSets stay at the provider too: a A, c A"
     ]
     assert not (await survey(api, ("beside",), AsyncMock(return_value=[]))).warnings
+
+
+@pytest.mark.parametrize(("activation", "has_receipts"), [("Manual", False), ("Automatic", True)])
+async def test_the_records_of_a_group_of_clusters_are_named(
+    api: FakeKubernetes, activation: str, *, has_receipts: bool
+) -> None:
+    field: JsonObject = {"activePassive": {"group": "main", "activation": activation}}
+    for namespace in ("team", "beside"):
+        await api.merge_patch(ZONE_UNITS, ObjectKey(namespace, "example-com"), {"spec": {"zone": field}})
+    (warning,) = (await survey(api, ("team",), AsyncMock(return_value=[]))).warnings
+    assert warning.startswith("in Zone team/example-com, the TXT record _dnsapi-active-main stays")
+    assert ("receipts in _dnsapi-active-_*" in warning) is has_receipts

@@ -78,6 +78,8 @@ class RebuildJudge:
         if is_unconfirmed and any(sibling.replaced_at < inf for sibling in ledger.siblings):
             self.publications.end_promises()
         ledger.object_changed(kind, document, gone=gone)
+        if kind == "ZoneUnit" and gone and ledger is self.active:
+            self.publications.all.clear()  # no receipt outlives the active ledger
         if kind in {"ZoneUnit", "ZoneUnitSlice"}:
             self._follow_entries(ledger)
         self._note_replaced_ledgers()

@@ -43,6 +43,9 @@ def check_page(ledger: Ledger, key: Key, write: Write) -> Iterator[Finding]:
     if content(at(write.before, key)) == content(at(write.after, key)):
         yield PAGES, f"{ledger} wrote a page that had not changed"
 
+    if key not in write.creates and "deletionTimestamp" in ledger.zone["metadata"]:
+        return  # a deleted Zone removes its pages at once
+
     for sent_at, earlier_key in ledger.page_writes:
         is_same_round = write.sent_at - sent_at < ONE_ROUND and key != earlier_key
         is_early = 0 < write.sent_at - sent_at < MINUTE - 1

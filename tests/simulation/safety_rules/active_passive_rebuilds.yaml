@@ -33,6 +33,18 @@
   new: known.budget_at
   provider: rebuilds
   story: test_pages_wait_for_their_minute_and_for_the_end_of_a_pause
+- rule: "Rebuilds: a deleted Zone deletes no page in a pause"
+  function: engine.plan.zone.active_passive_ending:plan_end_of_pages
+  old: 'if not paused(snapshot):'
+  new: 'if True:'
+  provider: rebuilds
+  story: test_a_paused_zone_that_is_deleted_keeps_its_pages
+- rule: "Rebuilds: the pages go before their ledger ends"
+  function: engine.plan.zone.active_passive_ending:plan_end_of_pages
+  old: 'if not may_have_pages(snapshot, observation):'
+  new: 'if True:'
+  provider: rebuilds
+  story: test_the_records_of_a_deleted_zone_are_not_taken_over
 - rule: "Rebuilds: a Zone that gets Automatic late does not succeed"
   function: engine.plan.zone.active_passive_succession:note_new_ledger
   old: if is_first_sight or

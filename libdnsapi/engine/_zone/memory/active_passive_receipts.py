@@ -57,6 +57,10 @@ class ReceiptMemory:
         self.writing.note(error, now, settings)
         self.has_begun = False
 
+    def interrupt(self) -> None:
+        """Stop sending the rest of the survey's changes, so that the pages sent so far can be read."""
+        self.has_begun = False
+
     def take_unread(self) -> set[str]:
         """Return the names of the pages to read now."""
         if self.has_begun:

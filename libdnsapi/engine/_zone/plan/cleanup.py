@@ -36,9 +36,9 @@ from libdnsapi.engine._zone.plan.dnssec.calls import must_unsign
 from libdnsapi.engine._zone.plan.zone import unmanaged
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance, Extent
 from libdnsapi.engine._zone.plan.zone.active_passive import can_write_record, plan_role
+from libdnsapi.engine._zone.plan.zone.active_passive_ending import plan_end_of_pages
 from libdnsapi.engine._zone.plan.zone.active_passive_leftovers import report_leftovers
 from libdnsapi.engine._zone.plan.zone.active_passive_problems import report_role_problem
-from libdnsapi.engine._zone.plan.zone.active_passive_receipts import has_removable_pages, remove_pages
 from libdnsapi.engine._zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
 from libdnsapi.engine._zone.plan.zone.follower_apex import work_on_apex
 from libdnsapi.engine._zone.plan.zone.provider_zone import (
@@ -104,7 +104,7 @@ def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Accep
     if not snapshot.state.has_external:
         return _release(snapshot, observation, acceptance, work)
     if retains_everything(snapshot):
-        return _release(snapshot, observation, acceptance, work, _retained(snapshot))
+        return _retain_zone(snapshot, observation, acceptance, work)
     if acceptance.service is Extent.NOTHING:
         return _blocked(snapshot, observation, acceptance, work)
     if _is_deleted(snapshot, observation):
@@ -114,7 +114,7 @@ def clean_up(snapshot: ZoneSnapshot, observation: Observation, acceptance: Accep
 
 
 def retains_everything(snapshot: ZoneSnapshot) -> bool:
-    """Return True if nothing must change at the provider: the zone stays, and nothing is being removed."""
+    """Return True if the zone stays with all its records. Only pages of receipts may still have to go."""
     retains = isinstance(snapshot.parameters, ZonePolicy) and not snapshot.parameters.deletes
     if not (retains or snapshot.kind_removed):
         return False
@@ -136,6 +136,8 @@ def needs_provider(snapshot: ZoneSnapshot) -> bool:
     """Return True if this unit's next step may need the provider."""
     if not snapshot.unit.metadata.deleting or waits_for_claims(snapshot):
         return True
+    if snapshot.is_active and not snapshot.kind_removed:
+        return True  # only the provider knows whether there are pages of receipts
     return snapshot.state.has_external and not retains_everything(snapshot)
 
 
@@ -244,8 +246,16 @@ def _clean_zone(
         return _waiting(snapshot, observation, acceptance, work, message)
     if not deletes:
         shared = is_used_by_others(snapshot, observation.zone)
-        return _release(snapshot, observation, acceptance, work, _retained(snapshot, shared=shared))
+        return _retain_zone(snapshot, observation, acceptance, work, shared=shared)
     return _delete_zone(snapshot, observation, acceptance, work, zone)
+
+
+def _retain_zone(
+    snapshot: ZoneSnapshot, observation: Observation, acceptance: Acceptance, work: ZoneWork, *, shared: bool = False
+) -> Plan:
+    if pages_plan := plan_end_of_pages(snapshot, observation, acceptance, work):
+        return pages_plan
+    return _release(snapshot, observation, acceptance, work, _retained(snapshot, shared=shared))
 
 
 def _delete_zone(
@@ -262,9 +272,8 @@ def _delete_zone(
     if not is_sent:
         if message := _wait_for_resolvers(snapshot, observation, work, zone):
             return _waiting(snapshot, observation, acceptance, work, message)
-        if has_removable_pages(snapshot, observation):
-            remove_pages(snapshot, observation, work)
-            return assemble(snapshot, observation, _outcome(snapshot, acceptance, None), work)
+        if pages_plan := plan_end_of_pages(snapshot, observation, acceptance, work):
+            return pages_plan
         if found := observation.active_record.found:
             # Only an empty zone can be deleted, and the record that names the active ledger goes last.
             if can_write_record(snapshot, observation):
@@ -366,6 +375,8 @@ def _retained(snapshot: ZoneSnapshot, *, shared: bool = False) -> Notice:
     if shared and (snapshot.group or snapshot.state.other_active):
         why = ", because another cluster may use it"
     note = f"{_named(snapshot, snapshot.state.zone_id)} of {snapshot.unit.spec.zone.domain_name} was retained{why}."
+    if snapshot.is_active:
+        note += f" Its TXT record {snapshot.active_record_name} stays too. Delete it once no cluster has this Zone."
     return zone_notice(snapshot, "ExternalResourceRetained", note, snapshot.dialect.words.zone_action("Retain"))
 
 

@@ -211,3 +211,34 @@ def test_a_page_that_is_deleted_before_it_was_read_back_is_written_again() -> No
         apply_git(s)
         s.time.wait(60)
         assert answers(s) == SECOND
+
+
+def delete_zone_and_retain(s: RebuildSimulation) -> None:
+    s.tenants.abandon("team-a/www-a")
+    s.time.wait(2)
+    s.owner.delete_zone()
+    s.time.wait(30)
+
+
+def test_the_records_of_a_deleted_zone_are_not_taken_over() -> None:
+    with RebuildSimulation("rfc2136", zones=1) as s:
+        apply_git(s)
+        settle(s)
+        s.tenants.create("team-a", "mail", "A")  # the next write of pages must now wait for its minute
+        s.time.wait(15)
+        s.tenants.abandon("team-a/mail-a")
+        delete_zone_and_retain(s)
+        replace_cluster(s)
+        apply_git(s)
+        s.time.wait(60)
+        assert answers(s) == FIRST
+
+
+def test_a_paused_zone_that_is_deleted_keeps_its_pages() -> None:
+    with RebuildSimulation("rfc2136", zones=1) as s:
+        apply_git(s)
+        settle(s)
+        s.owner.pause()
+        s.time.wait(30)
+        delete_zone_and_retain(s)
+        s.clusters.lose()

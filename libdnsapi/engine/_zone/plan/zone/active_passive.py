@@ -111,7 +111,7 @@ def _decide_role(
 
     spec = snapshot.unit.spec.zone.active_passive
     if spec is None or spec.group != role.group:
-        if not ends and has_removable_pages(snapshot, observation):
+        if has_removable_pages(snapshot, observation):
             return role, found  # afterwards, no ledger would delete them
         return _leave_group(snapshot, old, role, found)
 

@@ -21,7 +21,7 @@ from libdnsapi.engine._zone.model.active_passive_receipts import (
     is_page,
     is_plain_text,
 )
-from libdnsapi.engine._zone.model.observation import Observation
+from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.record_sets import fits, same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, paused
@@ -52,25 +52,42 @@ def find_inheritance(snapshot: ZoneSnapshot, observation: Observation) -> Inheri
 
 
 def has_removable_pages(snapshot: ZoneSnapshot, observation: Observation) -> bool:
-    """Return True if this ledger should delete pages before it leaves its group or deletes its zone."""
-    role = snapshot.role
-    if role is None or role.effective is not Role.ACTIVE:
-        return False  # they are the active cluster's
+    """Return True if this ledger should delete pages before it leaves its group."""
     failure = observation.receipts.failure
-    if failure is not None and snapshot.now < failure.until:
-        return False  # pages that cannot be deleted hold nothing up
+    if failure is not None and failure.failures >= LASTING and snapshot.now < failure.until:
+        return False  # pages that cannot be deleted must not keep the ledger in its group
+    return may_have_pages(snapshot, observation)
+
+
+def may_have_pages(snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if the zone has, or may have, pages that this ledger is responsible for."""
+    if not snapshot.is_active:
+        return False  # they are the active cluster's
+    if observation.records is None:
+        return snapshot.activates_itself
+    if _has_stale_pages(snapshot, observation):
+        return True
     return any(any(map(is_plain_text, at_name)) for at_name in find_pages(snapshot, observation).values())
 
 
+def _has_stale_pages(snapshot: ZoneSnapshot, observation: Observation) -> bool:
+    """Return True if a page must be read again. One that was just created is not among the records yet."""
+    domain = snapshot.unit.spec.zone.domain_name
+    return any(is_page(name, snapshot.group, domain) for name in observation.stale_names)
+
+
 def remove_pages(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork) -> None:
-    """Plan the next call that deletes pages of a zone that is being deleted."""
-    pages = find_pages(snapshot, observation)
-    budget_at = observation.receipts.budget_at
-    if budget_at is not None:
-        work.wake_at = earliest(work.wake_at, budget_at)
-    elif observation.stale_names.isdisjoint(pages):
-        changes, _ = list_page_changes(snapshot, pages, own=frozenset(), inherited=frozenset())
-        work.actions.append(ChangeReceiptPages(_select_call(changes, snapshot.dialect)))
+    """Plan the next call that deletes pages of a ledger that ends."""
+    if observation.records is None or _has_stale_pages(snapshot, observation):
+        return
+    known = observation.receipts
+    # Only a failure needs the pause between two writes.
+    wait_until = known.budget_at or (known.write_at if known.failure else None)
+    if wait_until is not None:
+        work.wake_at = earliest(work.wake_at, wait_until)
+        return
+    changes, _ = list_page_changes(snapshot, find_pages(snapshot, observation), own=frozenset(), inherited=frozenset())
+    work.actions.append(ChangeReceiptPages(_select_call(changes, snapshot.dialect)))
 
 
 def work_on_receipts(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, *, serving: bool) -> None:
