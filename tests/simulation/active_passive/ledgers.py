@@ -88,7 +88,9 @@ class Ledger:
         """Since when it names another ledger, while this one is not new."""
         self.has_succeeded = False
         """Whether it is active by succession. Only then do receipts count."""
-        self.page_writes: list[tuple[float, Key]] = []
+        self.page_writes: list[tuple[float, Key, float]] = []
+        """When it wrote which page, and how long it must wait afterwards."""
+        self.active_since = inf
 
     def __str__(self) -> str:
         return self.label
@@ -228,7 +230,9 @@ class Ledger:
         settings = activation, _annotation(unit, "paused") == "true"
         if len(self._settings) == 1 or settings != self._settings[-1][1:]:
             self._settings.append((self.now, *settings))
-        if token := unit.get("status", {}).get("zone", {}).get("activePassive", {}).get("token"):
+        status = unit.get("status", {}).get("zone", {}).get("activePassive", {})
+        self.active_since = min(self.active_since, self.now) if status.get("role") == "Active" else inf
+        if token := status.get("token"):
             self._offers[token] = ""
 
     def _note_items(self) -> None:

@@ -1,5 +1,6 @@
 """The promises about who writes: the role's record, the pages of receipts, and whether a ledger may write at all."""
 
+import re
 from collections.abc import Iterator
 from math import inf
 
@@ -7,12 +8,15 @@ from tests.simulation.active_passive.ledgers import ROLE_KEY, Ledger, Named, rea
 from tests.simulation.judge.active_passive import PROMISE
 from tests.simulation.judge.ownership import content
 from tests.simulation.judge.writes import Finding
-from tests.simulation.world.records import DOMAIN, Key, at
+from tests.simulation.world.records import DOMAIN, Key, Records, at
 from tests.simulation.world.zone import Write
 
 SUCCESSION = "Only a rebuilt cluster activates itself"
 PAGES = "Receipts are written with care"
 MINUTE = 60
+BOOTSTRAP = 120
+SHORT_INTERVAL = 10
+"""Seconds between two writes of pages in a ledger's first minutes, and before its first receipts."""
 ONE_ROUND = 5
 """Seconds in which the calls for several pages count as one write."""
 
@@ -46,14 +50,20 @@ def check_page(ledger: Ledger, key: Key, write: Write) -> Iterator[Finding]:
     if key not in write.creates and "deletionTimestamp" in ledger.zone["metadata"]:
         return  # a deleted Zone removes its pages at once
 
-    for sent_at, earlier_key in ledger.page_writes:
+    for sent_at, earlier_key, interval in ledger.page_writes:
         is_same_round = write.sent_at - sent_at < ONE_ROUND and key != earlier_key
-        is_early = 0 < write.sent_at - sent_at < MINUTE - 1
+        is_early = 0 < write.sent_at - sent_at < interval - 1
         # A new process does not know when the last one wrote.
         was_restarted = any(sent_at <= crash <= write.sent_at for crash in ledger.network.crashes["engine"])
         if is_early and not is_same_round and not was_restarted:
-            yield PAGES, f"{ledger} wrote pages twice within a minute"
-    ledger.page_writes.append((write.sent_at, key))
+            yield PAGES, f"{ledger} wrote pages twice within {interval} s"
+    is_new = write.sent_at < ledger.active_since + BOOTSTRAP
+    is_hurried = is_new or not _has_own_receipts(ledger, write.after)
+    ledger.page_writes.append((write.sent_at, key, SHORT_INTERVAL if is_hurried else MINUTE))
+
+
+def _has_own_receipts(ledger: Ledger, records: Records) -> bool:
+    return any(re.search(rf"by={ledger.id} own=\S", record.value) for record in records.values())
 
 
 def check_role_record(ledger: Ledger, write: Write) -> Iterator[Finding]:

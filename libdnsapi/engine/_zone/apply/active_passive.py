@@ -72,6 +72,6 @@ async def _send_pages(action: ChangeReceiptPages, snapshot: ZoneSnapshot, memory
     except ServiceError as error:
         receipts.note_failure(action.changes, error, snapshot.now, snapshot.settings)
     else:
-        receipts.note_sent(action.changes, snapshot.now)
+        receipts.note_sent(action.changes, snapshot.now, action.interval)
         memory.comparison.batch_accepted()
     memory.content.names_in_doubt(receipts.take_unread())

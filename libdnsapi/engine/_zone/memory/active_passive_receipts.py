@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from libdnsapi.engine._zone.memory.retries import RetryState
 from libdnsapi.engine._zone.model.active_passive_receipts import WRITE_INTERVAL, ReceiptSurvey
@@ -19,6 +19,7 @@ class ReceiptMemory:
     survey: ReceiptSurvey | None = None
     write_at: datetime | None = None
     """When the changes of the next survey may be sent."""
+    sent_at: datetime | None = None
     has_begun: bool = False
     """True if only a part of the survey's changes was sent."""
     budget_at: datetime | None = None
@@ -37,10 +38,11 @@ class ReceiptMemory:
         """Note that a call was not made for lack of budget."""
         self.budget_at = budget_at
 
-    def note_sent(self, changes: Sequence[NameChange], now: datetime) -> None:
+    def note_sent(self, changes: Sequence[NameChange], now: datetime, interval: timedelta) -> None:
         """Note that the provider has accepted these changes of the survey."""
         self.unread.update(change.name for change in changes)
-        self.write_at = now + WRITE_INTERVAL
+        self.sent_at = now
+        self.write_at = now + interval
         self.writing.clear()
         if self.survey is not None:
             remaining = tuple(change for change in self.survey.changes if change not in changes)
@@ -73,7 +75,7 @@ class ReceiptMemory:
         """Return what a plan may know."""
         failure = self.writing.hold
         # After a long interruption, such as a pause, the remaining changes are too old.
-        goes_on = self.has_begun and self.write_at is not None and now < self.write_at
+        goes_on = self.has_begun and self.sent_at is not None and now < self.sent_at + WRITE_INTERVAL
         write_at = self.write_at
         if failure is not None and write_at is not None:
             write_at = max(write_at, failure.until)

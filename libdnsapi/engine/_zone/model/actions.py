@@ -63,6 +63,8 @@ class ChangeReceiptPages:
     """Create, replace or delete some pages of receipts, with one call."""
 
     changes: tuple[NameChange, ...]
+    interval: timedelta
+    """How long the changes of the next survey wait afterwards."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -19,6 +19,8 @@ MOST_RECEIPTS = 10_000
 RECEIPTS_A_PAGE = 80
 """So many fit into the 2,048 characters of a TXT record at Cloudflare."""
 WRITE_INTERVAL = timedelta(minutes=1)
+SURVEY_INTERVAL = timedelta(seconds=10)
+"""A survey looks at the whole ledger, so a stream of changes gets one in this time."""
 
 RECORD_BYTES = 10
 """A team can search for a value of its own that has the hash of a hand-made host. 80 bits are beyond that."""
@@ -134,3 +136,5 @@ class ReceiptSurvey:
     """The record sets that an earlier ledger published, and that no item owns."""
     omitted: int = 0
     """How many record sets get no receipt, because the pages are full."""
+    has_own: bool = False
+    """True if the ledger has receipts for records of its own."""

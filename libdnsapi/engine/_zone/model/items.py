@@ -213,6 +213,11 @@ class Item:
         return record_hash(self.name, self.type, self.set_identifier)
 
     @property
+    def gets_receipt(self) -> bool:
+        """False for the items of ACME Challenges, which belong to one cluster alone."""
+        return not (self.acme_tokens or self.zones_own)
+
+    @property
     def has_tokens(self) -> bool:
         """True if the item has the tokens of cert-manager's Challenges."""
         return self.acme_tokens and not self.copies_wildcard
@@ -303,11 +308,11 @@ class LedgerObject:
 
     @cached_property
     def receipts(self) -> Mapping[bytes, Item]:
-        """The items that own a record set, by its receipt. Those of ACME Challenges belong to one cluster alone."""
+        """The items that own a record set, by its receipt."""
         found = {}
         for item in self.items:
             mark = item.facts.mark
-            if mark is None or item.acme_tokens or item.zones_own:
+            if mark is None or not item.gets_receipt:
                 continue
             # Older format: a mark up to 0.3.0 may have no digest. It covers the declared content once that is
             # programmed.

@@ -221,3 +221,23 @@ async def test_a_record_set_at_the_name_of_a_page_is_not_published() -> None:
     ((name, page),) = (await site.pages()).items()
     await apply(old, a("www"), txt(name.removesuffix(f".{DOMAIN}"), claim="forged", adoption={"enabled": True}))
     assert (await site.pages(), old.marked()) == ({name: page}, {"www"})
+
+
+@pytest.mark.parametrize("seconds_without_records", [2, SETTLED])
+async def test_the_first_receipts_are_written_at_once(seconds_without_records: int) -> None:
+    site = RebuiltSite("ids")
+    old = await site.prepare("old")
+    await old.work(seconds_without_records)
+    await old.set_items(a("www"))
+    await old.work(1)
+    assert len(await site.pages()) == 1
+
+
+async def test_a_cluster_that_lives_less_than_a_minute_leaves_the_receipts_of_its_later_records_too() -> None:
+    site = RebuiltSite("ids")
+    old = await site.prepare("old")
+    for count in (1, 2, 3):
+        await old.set_items(*hosts(count))
+        await old.work(15)
+    new = await site.build("new", *hosts(3, GREEN))
+    assert new.marked() == {"host-0", "host-1", "host-2"}

@@ -9,6 +9,7 @@ from tests.simulation.stories.active_passive.rebuilds import (
     FIRST,
     HAND_MADE,
     SECOND,
+    THIRD,
     answers,
     apply_git,
     rebuild_once,
@@ -110,6 +111,8 @@ def test_a_record_that_was_retained_at_the_last_moment_still_has_its_receipt() -
     USES.clear()
     with RebuildSimulation("rfc2136", zones=1) as s:
         apply_git(s)
+        settle(s)
+        s.tenants.create("team-a", "mail", "A")  # the next write of pages must now wait for its minute
         s.time.wait(20)
         s.tenants.abandon("team-a/www-a")
         s.time.wait(5)
@@ -178,6 +181,8 @@ def test_the_first_cluster_of_a_group_trusts_no_page() -> None:
 def test_pages_wait_for_their_minute_and_for_the_end_of_a_pause() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         apply_git(s)
+        settle(s)
+        s.tenants.edit("team-a/www-a", series=3)
         s.time.wait(20)
         s.tenants.edit("team-a/www-a", series=2)
         s.time.wait(20)
@@ -242,3 +247,16 @@ def test_a_paused_zone_that_is_deleted_keeps_its_pages() -> None:
         s.time.wait(30)
         delete_zone_and_retain(s)
         s.clusters.lose()
+
+
+@pytest.mark.parametrize("seconds_without_records", [20, pytest.param(300, marks=pytest.mark.repetition)])
+def test_a_cluster_that_is_lost_seconds_after_its_takeover_leaves_receipts(seconds_without_records: int) -> None:
+    with RebuildSimulation("route53", zones=1, protected=True) as s:
+        begin_again(s)
+        s.time.wait(seconds_without_records)
+        s.tenants.create("team-a", "www", "A", series=2)
+        s.time.wait(3)  # Route 53 is still propagating the change
+        replace_cluster(s)
+        apply_git(s)
+        s.time.wait(200)
+        assert answers(s) == THIRD

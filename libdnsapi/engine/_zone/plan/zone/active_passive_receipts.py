@@ -14,22 +14,26 @@ from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_items import is_per_cluster
 from libdnsapi.engine._zone.model.active_passive_receipts import (
     RECORD_BYTES,
+    SURVEY_INTERVAL,
+    WRITE_INTERVAL,
     Inheritance,
     Pages,
     ReceiptSurvey,
     hash_record,
     is_page,
     is_plain_text,
+    make_receipt,
 )
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
 from libdnsapi.engine._zone.model.record_sets import fits, same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
+from libdnsapi.engine._zone.model.state import Answer
 from libdnsapi.engine._zone.model.work import ZoneWork, paused
 from libdnsapi.engine._zone.plan.zone.active_passive_pages import list_page_changes
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 
-SURVEY_INTERVAL = timedelta(seconds=10)
-"""A survey looks at the whole ledger, so a stream of changes gets one in this time."""
+BOOTSTRAP = timedelta(minutes=2)
+"""So long after its activation, a ledger writes the changes of every survey."""
 _MOST_PAGES_A_CALL = 10
 
 
@@ -87,7 +91,7 @@ def remove_pages(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
         work.wake_at = earliest(work.wake_at, wait_until)
         return
     changes, _ = list_page_changes(snapshot, find_pages(snapshot, observation), own=frozenset(), inherited=frozenset())
-    work.actions.append(ChangeReceiptPages(_select_call(changes, snapshot.dialect)))
+    work.actions.append(ChangeReceiptPages(_select_call(changes, snapshot.dialect), SURVEY_INTERVAL))
 
 
 def work_on_receipts(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, *, serving: bool) -> None:
@@ -111,9 +115,20 @@ def work_on_receipts(snapshot: ZoneSnapshot, observation: Observation, work: Zon
     survey = _update_survey(snapshot, observation, work, role, pages, writes_now=writes_now)
     work.receipts = survey
     if survey.changes and writes_now:
-        work.actions.append(ChangeReceiptPages(_select_call(survey.changes, snapshot.dialect)))
+        changes = _select_call(survey.changes, snapshot.dialect)
+        work.actions.append(ChangeReceiptPages(changes, _choose_interval(snapshot, role, survey)))
     elif survey.changes and may_write:
         work.wake_at = earliest(work.wake_at, wait_until)
+
+
+def _choose_interval(snapshot: ZoneSnapshot, role: StoredRole, survey: ReceiptSurvey) -> timedelta:
+    """Return how long the next survey's changes wait after this one's.
+
+    A takeover makes the old receipt useless, and a new cluster is often lost again soon. So its first receipts must
+    not wait for a minute, even if the write before them has only removed old ones.
+    """
+    is_new = snapshot.now < role.since + BOOTSTRAP
+    return SURVEY_INTERVAL if is_new or not survey.has_own else WRITE_INTERVAL
 
 
 def _update_survey(
@@ -136,7 +151,8 @@ def _update_survey(
         if observation.receipts.goes_on or old.basis == basis:
             return old
         due_at = old.made_at + SURVEY_INTERVAL
-        begins_to_write = writes_now and bool(old.changes)
+        has_first_receipts = not old.has_own and _may_have_own_receipts(snapshot)
+        begins_to_write = writes_now and (bool(old.changes) or has_first_receipts)
         if snapshot.now < due_at and not begins_to_write:
             work.wake_at = earliest(work.wake_at, due_at)
             return _drop_taken_records(old, work)
@@ -144,7 +160,14 @@ def _update_survey(
     own = _list_own_receipts(snapshot, role) if snapshot.activates_itself else frozenset[bytes]()
     inherited, left_over = _list_unspent_receipts(snapshot, observation, work)
     changes, omitted = list_page_changes(snapshot, pages, own=own, inherited=inherited - own)
-    return ReceiptSurvey(snapshot.now, rules, basis, changes, left_over, omitted)
+    return ReceiptSurvey(snapshot.now, rules, basis, changes, left_over, omitted, has_own=bool(own))
+
+
+def _may_have_own_receipts(snapshot: ZoneSnapshot) -> bool:
+    if not snapshot.activates_itself:
+        return False
+    has_marks = any(ledger_object.receipts for ledger_object in snapshot.objects.values())
+    return has_marks or bool(snapshot.state.pending_record_set_changes)
 
 
 def _drop_taken_records(survey: ReceiptSurvey, work: ZoneWork) -> ReceiptSurvey:
@@ -158,7 +181,7 @@ def _drop_taken_records(survey: ReceiptSurvey, work: ZoneWork) -> ReceiptSurvey:
 def _list_own_receipts(snapshot: ZoneSnapshot, role: StoredRole) -> frozenset[bytes]:
     """Return a receipt for the content that each item has last written or adopted."""
     domain = snapshot.unit.spec.zone.domain_name
-    receipts: set[bytes] = set()
+    receipts = _list_propagating_receipts(snapshot, role)
     for ledger_object in snapshot.objects.values():
         if not role.own_names:
             receipts.update(ledger_object.receipts)
@@ -168,6 +191,27 @@ def _list_own_receipts(snapshot: ZoneSnapshot, role: StoredRole) -> frozenset[by
             if not is_per_cluster(item, role, domain):
                 receipts.add(receipt)
     return frozenset(receipts)
+
+
+def _list_propagating_receipts(snapshot: ZoneSnapshot, role: StoredRole) -> set[bytes]:
+    """Return receipts for the first writes of items that the provider has accepted. Their marks can take a minute."""
+    accepted: dict[bytes, bytes] = {}
+    for change in snapshot.state.pending_record_set_changes:
+        if change.answer is Answer.WITH_ID:
+            accepted.update(change.contents)
+    if not accepted:
+        return set()
+
+    domain = snapshot.unit.spec.zone.domain_name
+    receipts = set()
+    for item in snapshot.unsettled_items.values():
+        is_accepted = item.hash in accepted and accepted[item.hash].hex() == item.digest
+        if not is_accepted or item.desired is None or item.facts.mark is not None:
+            continue
+        if item.gets_receipt and not is_per_cluster(item, role, domain):
+            record_hash = hash_record(snapshot.state.zone_id, item.desired.key, item.digest)
+            receipts.add(make_receipt(record_hash, item.key.namespace))
+    return receipts
 
 
 def _list_unspent_receipts(
