@@ -94,7 +94,7 @@ WARNINGS: dict[str, Advice] = {
         "[Take the names back](../troubleshooting.md#dnsapiclusterdisplaced), or retire this cluster.",
     ),
     WarningReason.NOT_REBUILDABLE: Advice(
-        "The Zone has `activation: Automatic`, but a rebuilt cluster would not get all its names back.",
+        "The Zone has `activation: Automatic`, but its last rebuild did not get all names back, or the next would not.",
         "Do what the message says. The most common cause is a missing `global.clusterName`.",
     ),
     WarningReason.HIDDEN_BY_DELEGATION: Advice(

@@ -63,7 +63,7 @@ class ActivePassiveStatus(WireModel):
     left_over: int | None = Field(default=None, ge=0)
     """After a rebuild: how many record sets the lost cluster published that no RecordSet has taken over."""
     rebuild_problem: str | None = Field(default=None, max_length=WARNING_MAX_LENGTH)
-    """With Automatic: why a rebuilt cluster would not get all names back. It is also the warning NotRebuildable."""
+    """With Automatic: why a rebuild does not get all names back. It is also the warning NotRebuildable."""
     displaced: Displacement | None = None
     """Set if this cluster was active, and another one of the same name is now. It is also the warning Displaced."""
 

@@ -306,6 +306,8 @@ class UnitState(WireModel):
     """The digests of the records that seem to name an active cluster, but were written by RecordSets."""
     new_ledger: str = ""
     """The hash of the ZoneUnit's uid, while it has no role and has always had `activation: Automatic`."""
+    unfit_receipts: int | None = None
+    """After a rebuild: how many of the lost cluster's receipts fitted no record. None until they are counted."""
     role_read_for: datetime | None = None
     """The last `GroupZones.asked_at` after which this ledger has read that it is still active."""
 

@@ -34,13 +34,17 @@ class RebuiltSite(Site):
         await apply(cluster, *items)
         return cluster
 
-    async def pages(self) -> dict[str, RecordSet]:
-        found, start = {}, None
+    async def list_record_sets(self) -> list[RecordSet]:
+        found, start = [], None
         while True:
             page = await self.service.page(self.zone_id, start)
-            found |= {each.key.name: each for each in page.record_sets if each.key.name.startswith("_dnsapi-active-_")}
+            found += page.record_sets
             if (start := page.next) is None:
                 return found
+
+    async def pages(self) -> dict[str, RecordSet]:
+        listed = await self.list_record_sets()
+        return {found.key.name: found for found in listed if found.key.name.startswith("_dnsapi-active-_")}
 
 
 async def apply(cluster: Cluster, *items: JsonObject) -> None:

@@ -1,5 +1,7 @@
 """What receipts let a rebuilt cluster take over, and when their pages are written."""
 
+from datetime import timedelta
+
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -8,7 +10,16 @@ from libdnsapi.engine._zone.plan.zone import active_passive_pages
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, UNIT, a, cname, item, leaving, txt
-from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, Site, fail
+from tests.libdnsapi.engine._zone.active_passive_clusters import (
+    BLUE,
+    EDITED,
+    GREEN,
+    MAIL,
+    PROVIDERS,
+    Cluster,
+    Site,
+    fail,
+)
 from tests.libdnsapi.engine._zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
 
 BY_HAND = "203.0.113.9"
@@ -241,3 +252,65 @@ async def test_a_cluster_that_lives_less_than_a_minute_leaves_the_receipts_of_it
         await old.work(15)
     new = await site.build("new", *hosts(3, GREEN))
     assert new.marked() == {"host-0", "host-1", "host-2"}
+
+
+async def rebuild_after_an_edit_by_hand() -> tuple[RebuiltSite, Cluster]:
+    site = RebuiltSite()
+    await site.put(a("vpn", BY_HAND))
+    await site.build("old", a("www"), a("edited"), a("late"))
+    await site.put(a("edited", BY_HAND))
+    return site, await site.build("new", a("www", GREEN), a("edited", GREEN))
+
+
+async def test_the_zone_tells_of_receipts_that_did_not_fit_until_its_owner_confirms_the_takeover() -> None:
+    site, new = await rebuild_after_an_edit_by_hand()
+    new.start()
+    await new.work(SETTLED)
+    assert "receipts that did not fit any record (1)" in new.status.rebuild_problem
+
+    (token,) = (entry.adoptable.token for entry in new.item_statuses() if entry.adoptable)
+    await new.annotate(confirm_adoptions=token)
+    await new.work()
+    await new.annotate(confirm_adoptions=None)
+    await new.work()
+    assert (await site.values("edited"), new.status.rebuild_problem) == ([GREEN], None)
+
+
+async def test_the_warning_about_unfit_receipts_ends_after_a_day() -> None:
+    site, new = await rebuild_after_an_edit_by_hand()
+    site.clock.jump(timedelta(hours=23))
+    await new.work()
+    assert new.status.rebuild_problem
+    site.clock.jump(timedelta(hours=1))
+    await new.work()
+    assert new.status.rebuild_problem is None
+
+
+async def test_receipts_for_another_id_of_the_zone_are_counted() -> None:
+    """A DNS server's zone gets its id from the server's address and the key's name."""
+    elsewhere, site = RebuiltSite("ids"), RebuiltSite("ids")
+    await elsewhere.build("old", a("www"), a("api"))
+    site.service.zones.clear()
+    site.zone_id = site.service.add_zone(DOMAIN).id
+    assert site.zone_id != elsewhere.zone_id
+    for record_set in await elsewhere.list_record_sets():
+        site.service.put(site.zone_id, record_set)
+    new = await site.build("new")
+    assert "did not fit any record (2)" in new.status.rebuild_problem
+
+
+@pytest.mark.parametrize("provider", PROVIDERS)
+async def test_receipts_that_were_used_are_not_unfit(provider: str) -> None:
+    site = RebuiltSite(provider)
+    await site.put(a("vpn", BY_HAND))
+    await site.build("old", a("www"), a("api"), a("late"))
+    new = await site.build("new", a("www", GREEN), cname("api"))
+    assert (new.marked(), new.status.rebuild_problem) == ({"www", "api"}, None)
+
+
+async def test_the_receipt_of_a_deleted_record_is_no_reason_for_a_warning() -> None:
+    site = RebuiltSite()
+    await site.build("old", a("www"), a("gone"))
+    await site.remove("gone", "A")
+    new = await site.build("new", a("www", GREEN))
+    assert new.status.rebuild_problem is None

@@ -1,4 +1,4 @@
-"""Reports what a rebuild has left over, and why the next one would need a person. Pure."""
+"""Reports what a rebuild has left over, and why it needs a person, or the next one would. Pure."""
 
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns._active_passive import ActivePassiveStatus
@@ -34,7 +34,7 @@ def report_rebuild(
 
     if survey is not None:
         left_over = len(survey.left_over) or None
-        problem = problem or _check_pages(snapshot, survey, observation.receipts.failure)
+        problem = problem or _check_pages(snapshot, survey, observation.receipts.failure) or _report_unfit(snapshot)
     elif stored := snapshot.zone_status.active_passive:
         # The process has just started, and has yet to read the zone.
         left_over = stored.left_over
@@ -58,6 +58,17 @@ def _check_pages(snapshot: ZoneSnapshot, survey: ReceiptSurvey, failure: RetryAf
             "Zone."
         )
     return None
+
+
+def _report_unfit(snapshot: ZoneSnapshot) -> str | None:
+    count = snapshot.state.unfit_receipts
+    if not count or not snapshot.inherits:
+        return None
+    return (
+        f"This cluster found receipts that did not fit any record ({count:,}), so it does not take those records over. "
+        "They have changed, or this cluster has another address or key name for the DNS server. Run "
+        "`kubectl dns restore` to confirm the takeovers."
+    )
 
 
 def _is_lasting(failure: RetryAfter) -> bool:

@@ -30,6 +30,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.state import Answer
 from libdnsapi.engine._zone.model.work import ZoneWork, paused
 from libdnsapi.engine._zone.plan.zone.active_passive_pages import list_page_changes
+from libdnsapi.engine._zone.plan.zone.active_passive_unfit_receipts import note_unfit_receipts
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 
 BOOTSTRAP = timedelta(minutes=2)
@@ -114,6 +115,8 @@ def work_on_receipts(snapshot: ZoneSnapshot, observation: Observation, work: Zon
 
     survey = _update_survey(snapshot, observation, work, role, pages, writes_now=writes_now)
     work.receipts = survey
+    if inheritance := find_inheritance(snapshot, observation):
+        note_unfit_receipts(snapshot, observation, work, inheritance, survey)
     if survey.changes and writes_now:
         changes = _select_call(survey.changes, snapshot.dialect)
         work.actions.append(ChangeReceiptPages(changes, _choose_interval(snapshot, role, survey)))
