@@ -29,6 +29,8 @@ from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 ALIAS_TYPES = frozenset({"A", "AAAA", "CNAME"})
 LONGEST_TEXT = 4096
 """Characters of all values of a TXT record set."""
+LONGEST_NATIONAL_TEXT = 1024
+"""The same in the national clouds. Source: Microsoft's page "DNS zones and records"."""
 _KEYWORDS = re.compile(r"^/subscriptions/([^/]+)/resourceGroups/([^/]+)/providers/", re.IGNORECASE)
 
 
@@ -36,7 +38,9 @@ class AzureDialect(ZoneFileDialect):
     """The dialect of Azure's public and private zones. The service refuses public-only features in private zones."""
 
     words = Terms(provider="Azure", zone="zone", event="Azure", account="resource group", network="virtual network")
-    traits = Traits(guard=Guard.CONTENT, creates_zones=True, stores_tokens=True, edits_apex=True)
+    traits = Traits(
+        guard=Guard.CONTENT, creates_zones=True, stores_tokens=True, edits_apex=True, longest_text=LONGEST_NATIONAL_TEXT
+    )
 
     def desired(self, item: RecordSetItem, domain: str) -> RecordSet:
         """Return the record set that an item asks for. Raises UnwritableError with a text for the item's owner."""

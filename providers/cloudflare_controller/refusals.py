@@ -33,7 +33,7 @@ _ADVICE = {
     1105: "the controller retries automatically",
     1118: "delegate or delete some of them",
 }
-_BAD_CONTENT = frozenset({9000, 9002, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
+_BAD_CONTENT = frozenset({9000, 9002, 9003, 9004, 9005, 9006, 9007, 9015, 9021, 9100})
 """Codes that only an edit can solve. Those that depend on the plan or other records, such as 9300, are not here."""
 _WORKER = 81062
 _GONE = frozenset({81044})

@@ -7,7 +7,7 @@ from datetime import timedelta
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.model.active_passive import hash_ledger
-from libdnsapi.engine._zone.model.active_passive_receipts import RECEIPTS_A_PAGE, is_page, read_page
+from libdnsapi.engine._zone.model.active_passive_receipts import is_page, read_page
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import UNIT, a
@@ -15,25 +15,27 @@ from libdnsapi.testing.items import UNIT, a
 GROUP = "main"
 LONGEST_TEXT = 2048
 """The lowest limit for a TXT value that a provider has documented: Cloudflare's. The emulators check the others."""
-HALF = RECEIPTS_A_PAGE // 2
 
 
-async def check_full_page(provider: ProviderSetup, adopt: Callable[[str], JsonObject] | None = None) -> None:
-    """Write a page, replace it in two rebuilt clusters, and delete it.
+async def check_full_page(
+    provider: ProviderSetup, adopt: Callable[[str], JsonObject] | None = None, *, size: int = 80
+) -> None:
+    """Write a page of `size` receipts, replace it in two rebuilt clusters, and delete it.
 
     `adopt` turns the zone's id into the `spec.adoption` of the last cluster.
     """
-    first = await _build_cluster(provider, _build_items("192.0.2.1"))
-    assert await _count_receipts(first) == (RECEIPTS_A_PAGE, 0)
+    first = await _build_cluster(provider, _build_items("192.0.2.1", size))
+    assert await _count_receipts(first) == (size, 0)
 
-    second = await _build_cluster(provider, _build_items("192.0.2.2")[:HALF])
+    half = size // 2
+    second = await _build_cluster(provider, _build_items("192.0.2.2", half))
     assert second.zone_id == first.zone_id
-    assert await _count_receipts(second) == (HALF, HALF)
+    assert await _count_receipts(second) == (half, half)
 
     adoption = adopt(first.zone_id) if adopt else None
-    third = await _build_cluster(replace(provider, adoption=adoption), _build_items("192.0.2.3"))
+    third = await _build_cluster(replace(provider, adoption=adoption), _build_items("192.0.2.3", size))
     assert third.zone_id == first.zone_id
-    assert await _count_receipts(third) == (RECEIPTS_A_PAGE, 0)
+    assert await _count_receipts(third) == (size, 0)
 
     # The provider's spelling of the page must not look like drift.
     third.start()
@@ -46,8 +48,16 @@ async def check_full_page(provider: ProviderSetup, adopt: Callable[[str], JsonOb
     assert await _read_pages(third) == []
 
 
-def _build_items(address: str) -> list[JsonObject]:
-    return [a(f"host-{number}", address) for number in range(RECEIPTS_A_PAGE)]
+async def count_pages_of_rebuild(before: ProviderSetup, after: ProviderSetup, records: int) -> tuple[int, int]:
+    """Return the number of pages before and after a rebuild, which must get all records back."""
+    first = await _build_cluster(before, _build_items("192.0.2.1", records))
+    first_pages = len(await _read_pages(first))
+    second = await _build_cluster(after, _build_items("192.0.2.2", records))
+    return first_pages, len(await _read_pages(second))
+
+
+def _build_items(address: str, count: int) -> list[JsonObject]:
+    return [a(f"host-{number}", address) for number in range(count)]
 
 
 async def _build_cluster(provider: ProviderSetup, items: list[JsonObject]) -> TestedZone:

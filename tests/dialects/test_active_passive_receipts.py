@@ -1,10 +1,12 @@
 """Each cloud's emulator keeps a full page of receipts. A rebuilt cluster finds the zone by its domain or by its id."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from azure_controller.dialect import DIALECT as AZURE
+from azure_controller.dialect import AzureDialect
 from e2e.emulators.route53.launch import emulator
 from google_controller.dialect import DIALECT as GOOGLE
 from libdnsapi.testing.conformance import ProviderSetup
@@ -12,7 +14,7 @@ from route53_controller.dialect import ROUTE53
 from route53_controller.service import Route53Service
 from tests.azure_controller import builders as azure
 from tests.cloudflare_controller import builders as cloudflare
-from tests.dialects.active_passive_receipts import check_full_page
+from tests.dialects.active_passive_receipts import check_full_page, count_pages_of_rebuild
 from tests.google_controller.builders import google
 from tests.route53_controller.aws.adapter import Adapter
 
@@ -57,4 +59,26 @@ async def test_azure_keeps_a_full_page_and_ignores_the_case_of_the_id() -> None:
     emulated = azure.without_sockets()
     emulated.world.zones.clear()
     adoption = {"resourceID": emulated.zone.id.replace("dnszones", "dnsZones").replace("example.com", "Example.com")}
-    await check_full_page(ProviderSetup(AZURE, emulated.service), lambda _: adoption)
+    await check_full_page(ProviderSetup(AZURE, emulated.service), lambda _: adoption, size=40)
+
+
+async def test_the_pages_fit_the_national_clouds_of_azure() -> None:
+    emulated = azure.without_sockets()
+    emulated.world.zones.clear()
+    emulated.world.is_national = True
+    setup = ProviderSetup(AZURE, emulated.service)
+    assert await count_pages_of_rebuild(setup, setup, 42) == (2, 2)
+
+
+class DialectWithLongPages(AzureDialect):
+    """As in 0.8.0."""
+
+    traits = replace(AZURE.traits, longest_text=2048)
+
+
+@pytest.mark.repetition
+async def test_a_long_page_of_an_earlier_release_still_opens_at_azure() -> None:
+    emulated = azure.without_sockets()
+    emulated.world.zones.clear()
+    released, present = (ProviderSetup(dialect, emulated.service) for dialect in (DialectWithLongPages(), AZURE))
+    assert await count_pages_of_rebuild(released, present, 80) == (1, 2)

@@ -74,7 +74,7 @@ def _route(world: World, request: Request) -> Result:
         return _page(world, request, [zone.sets[key] for key in sorted(zone.sets)])
     if request.method != "GET" and world.next_writes and (refusal := world.next_writes.popleft()):
         raise refusal
-    return _record_call(request, zone, name, type_)
+    return _record_call(world, request, zone, name, type_)
 
 
 def _operation(request: Request, domain: str, key: tuple[str, str] | None, zone: Zone | None) -> str:
@@ -139,10 +139,12 @@ def _zone_call(world: World, request: Request, domain: str, *, private: bool) ->
     return 200, body
 
 
-def _record_call(request: Request, zone: Zone, name: str, type_: str) -> Result:
+def _record_call(world: World, request: Request, zone: Zone, name: str, type_: str) -> Result:
     if type_ not in (records.PRIVATE if zone.private else records.PUBLIC):  # [sdk]; the answer is [assumed]
         raise ApiError(400, "InvalidResourceType", f"The resource type '{type_}' is not known.", wrapped=True)
     if request.method == "PUT":
+        if world.is_national and type_ == "TXT":
+            records.check_national_text(request.body)
         return records.put(zone, name, type_, request.headers, request.body)
     if request.method == "DELETE":
         return records.delete(zone, name, type_, request.headers)

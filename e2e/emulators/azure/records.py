@@ -117,5 +117,13 @@ def _check_records(type_: str, records: list[Json], *, private: bool) -> None:
                 raise _bad(f"The address '{value}' is invalid.") from None  # [assumed]
 
 
+def check_national_text(body: Json) -> None:
+    """Refuse a TXT record set of more than 1,024 characters, as the national clouds do [records]."""
+    properties = body.get("properties") or {}
+    values = properties.get(PUBLIC["TXT"]) or properties.get(PRIVATE["TXT"]) or []
+    if sum(len("".join(record["value"])) for record in values) > 1024:
+        raise _bad("The text is too long.")
+
+
 def _bad(message: str) -> ApiError:
     return ApiError(400, "BadRequest", message)

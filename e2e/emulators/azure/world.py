@@ -92,6 +92,8 @@ class World:
     throttles: bool = True
     largest_page: int = 1000
     """A larger $top is refused [assumed]."""
+    is_national: bool = False
+    """True for the clouds of China and the US Government."""
     may_list_zones: bool = True
     may_write: bool = True
     next_writes: deque[ApiError | None] = field(default_factory=deque)

@@ -4,6 +4,7 @@ import re
 import uuid
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
+from ipaddress import ip_address, ip_network
 
 from pydantic import JsonValue
 
@@ -15,6 +16,11 @@ PROXIABLE = {"A", "AAAA", "CNAME"}
 DATES: Record = {"created_on": "2026-01-01T00:00:00Z", "modified_on": "2026-01-01T00:00:00Z"}
 """The API schema requires them. Our provider does not read them, so they never change."""
 _HOSTS = {"A", "AAAA", "CNAME"}
+_UNROUTABLE = (
+    *("0.0.0.0/32", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.168.0.0/16"),
+    *("::/127", "fc00::/7", "fe80::/10"),
+)
+_UNROUTABLE_NETWORKS = tuple(map(ip_network, _UNROUTABLE))
 _TAG = re.compile(r"[\w-]{1,32}(:[^\r\n]{0,100})?")
 
 
@@ -60,7 +66,21 @@ def normal(fields: Mapping[str, JsonValue], domain: str, plan: Plan, identifier:
         "settings": fields.get("settings") or {},
         **DATES,
     }
-    return record | content_of(type_, fields)
+    record |= content_of(type_, fields)
+    if type_ in {"A", "AAAA"} and not _can_be_proxied(str(record["content"])):
+        if proxied:
+            raise invalid(9003, f"Target {record['content']} is not allowed for a proxied record.")
+        record["proxiable"] = False
+    return record
+
+
+def _can_be_proxied(address: str) -> bool:
+    """Return False for an address that the proxy cannot reach.
+
+    Sources: kubernetes-sigs/external-dns#6556 for the error, maxfield-allison/dnsweaver#161 for the networks, and
+    cloudflare/python-cloudflare#73 for `proxiable`.
+    """
+    return not any(ip_address(address) in network for network in _UNROUTABLE_NETWORKS)
 
 
 def punycode(name: str) -> str:

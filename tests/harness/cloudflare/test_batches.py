@@ -33,6 +33,8 @@ def after(*batches: dict[str, JsonValue], plan: Plan = PRO) -> Records:
         (record(proxied=True), {"proxied": True, "ttl": 1}),
         (record("TXT", "v=spf1 -all"), {"content": '"v=spf1 -all"'}),
         (record("TXT", '"a" "b"'), {"content": '"a" "b"'}),
+        (record(content="10.0.0.7"), {"proxied": False, "proxiable": False}),
+        (record("AAAA", "100::", proxied=True), {"proxied": True, "proxiable": True}),
         (record("CNAME", "X.example.net."), {"content": "x.example.net"}),
         (record("MX", "mail.example.com", priority=10), {"content": "mail.example.com", "priority": 10}),
     ],
@@ -46,6 +48,9 @@ def test_records_are_stored_in_cloudflares_form(fields: Record, stored: Record) 
     [
         (record(ttl=30), PRO, 9021),
         (record("TXT", "x", proxied=True), PRO, 9004),
+        (record(content="10.0.0.7", proxied=True), PRO, 9003),
+        (record(content="192.168.1.1", proxied=True), FREE, 9003),
+        (record("AAAA", "fd00::1", proxied=True), PRO, 9003),
         (record(content="192.0.2.256"), PRO, 9005),
         (record("AAAA", "192.0.2.1"), PRO, 9006),
         (record("MX", "mail.example.com"), PRO, 9100),

@@ -17,7 +17,7 @@ from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 
 MOST_RECEIPTS = 10_000
 RECEIPTS_A_PAGE = 80
-"""So many fit into the 2,048 characters of a TXT record at Cloudflare."""
+"""At most. So many fit into the 2,048 characters of a TXT record at Cloudflare."""
 WRITE_INTERVAL = timedelta(minutes=1)
 SURVEY_INTERVAL = timedelta(seconds=10)
 """A survey looks at the whole ledger, so a stream of changes gets one in this time."""
@@ -26,6 +26,9 @@ RECORD_BYTES = 10
 """A team can search for a value of its own that has the hash of a hand-made host. 80 bits are beyond that."""
 _NAMESPACE_BYTES = 8
 _RECEIPT_BYTES = RECORD_BYTES + _NAMESPACE_BYTES
+_RECEIPT_CHARACTERS = 24
+_HEAD_CHARACTERS = 64
+"""Room for all of a page's text but its receipts."""
 _RECEIPTS = r"((?:[A-Za-z0-9_-]{24})*)"
 _VALUE = re.compile(rf"v=1 by=([0-9a-f]{{16}}) own={_RECEIPTS} inherited={_RECEIPTS}", re.ASCII)
 
@@ -46,6 +49,11 @@ def hash_record(zone_id: str, key: RecordKey, digest: str) -> bytes:
 def make_receipt(record_hash: bytes, namespace: str) -> bytes:
     """Return the receipt of a record set that a RecordSet of this namespace owns."""
     return record_hash + sha256(record_hash + namespace.encode()).digest()[:_NAMESPACE_BYTES]
+
+
+def count_fitting_receipts(longest_text: int) -> int:
+    """Return how many receipts fit into a page of so many characters."""
+    return max(1, (longest_text - _HEAD_CHARACTERS) // _RECEIPT_CHARACTERS)
 
 
 def name_pages(group: str) -> str:

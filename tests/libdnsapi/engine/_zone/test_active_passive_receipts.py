@@ -314,3 +314,16 @@ async def test_the_receipt_of_a_deleted_record_is_no_reason_for_a_warning() -> N
     await site.remove("gone", "A")
     new = await site.build("new", a("www", GREEN))
     assert new.status.rebuild_problem is None
+
+
+async def test_a_page_that_is_longer_than_new_ones_keeps_its_receipts_and_gets_no_more(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    site = RebuiltSite("ids")
+    old = await site.build("old", *hosts(4))
+    before = await site.pages()
+    monkeypatch.setattr(active_passive_pages, "count_fitting_receipts", lambda _: 2)
+    old.start()
+    await apply(old, *hosts(5))
+    after = await site.pages()
+    assert (len(after), before.items() <= after.items()) == (2, True)

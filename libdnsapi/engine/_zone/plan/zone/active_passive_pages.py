@@ -13,6 +13,7 @@ from libdnsapi.engine._zone.model.active_passive_receipts import (
     RECEIPTS_A_PAGE,
     Page,
     Pages,
+    count_fitting_receipts,
     is_plain_text,
     name_pages,
     read_page,
@@ -33,6 +34,7 @@ def list_page_changes(
     unplaced = set(own | inherited)
     placed: dict[str, set[bytes]] = {}
     for name, page in old.items():
+        # Older format: 0.8.0 filled each page up to RECEIPTS_A_PAGE at Azure too. Such a page keeps its receipts.
         staying = unplaced & (page.own | page.inherited)
         placed[name] = set(sorted(staying)[:RECEIPTS_A_PAGE])
         unplaced -= placed[name]
@@ -44,9 +46,10 @@ def list_page_changes(
     new = sorted(unplaced)[:room]
     omitted = len(unplaced) - len(new)
     names = _list_names(sorted(old, key=is_unchanged), pages, snapshot)
+    page_size = min(RECEIPTS_A_PAGE, count_fitting_receipts(snapshot.dialect.traits.longest_text))
     while new:
         receipts = placed.setdefault(next(names), set())
-        free = RECEIPTS_A_PAGE - len(receipts)
+        free = max(0, page_size - len(receipts))
         receipts.update(new[:free])
         del new[:free]
 
