@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 
+from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX
 from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_covering_wildcard, host_of
 from libdnsapi.engine._zone.model.name_tree import NameTree
 from libdnsapi.engine.adapter import RecordSet
@@ -74,6 +75,8 @@ class HostIndex:
         """Index the record sets of a whole zone."""
         self.names: dict[str, set[str]] = {}
         """These names by their host."""
+        self.active_passive_names: set[str] = set()
+        """The names like those of a role's record or a page of receipts. Each plan needs them, but not the others."""
         self._tree = NameTree()
         """These hosts."""
         self.uncovered: UncoveredHosts | None = None
@@ -109,6 +112,11 @@ class HostIndex:
         return self._tree.find_below(wildcard.removeprefix("*."), stops_at=lambda name: _shields(name, records))
 
     def _put(self, name: str, types: Collection[str]) -> None:
+        if types and name.startswith(ACTIVE_RECORD_PREFIX):
+            self.active_passive_names.add(name)
+        else:
+            self.active_passive_names.discard(name)
+
         host = host_of(name)
         if types and (host != name or ADDRESS_TYPES.isdisjoint(types)):
             self.names.setdefault(host, set()).add(name)

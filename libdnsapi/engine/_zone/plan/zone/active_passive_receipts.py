@@ -43,7 +43,7 @@ def find_pages(snapshot: ZoneSnapshot, observation: Observation) -> Pages:
     domain = snapshot.unit.spec.zone.domain_name
     records = observation.records or {}
     pages = {}
-    for name in sorted(observation.hosts.names.get(domain, ())):
+    for name in sorted(observation.hosts.active_passive_names):
         if is_page(name, snapshot.group, domain) and name in records:
             pages[name] = records[name]
     return pages

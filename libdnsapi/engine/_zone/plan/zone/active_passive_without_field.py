@@ -57,10 +57,9 @@ def _find_other_cluster(named_by_group: Mapping[str, ActiveLedger], own_ledger: 
 def list_active_records(snapshot: ZoneSnapshot, observation: Observation) -> dict[str, str]:
     """Return the names of the records that may name an active ledger, by group, as of the last comparison."""
     domain = snapshot.unit.spec.zone.domain_name
-    about_apex = observation.hosts.names.get(domain, ())
     names = {}
-    for name in sorted(name for name in about_apex if is_active_record(name, "TXT", domain)):
-        if name.startswith(RECEIPT_PAGE_PREFIX):
+    for name in sorted(observation.hosts.active_passive_names):
+        if name.startswith(RECEIPT_PAGE_PREFIX) or not is_active_record(name, "TXT", domain):
             continue
         group = name.partition(".")[0].removeprefix(ACTIVE_RECORD_PREFIX)
         names[group[:MAX_GROUP]] = name

@@ -84,3 +84,12 @@ def test_each_name_whose_warning_changes_is_read_or_marked(reads: list[dict[str,
             assert host in index.find_in_reach(wildcard, new)
         assert index.names == HostIndex(new).names
         old = new
+
+
+def test_the_names_of_roles_and_receipts_are_kept_apart_from_the_other_names_about_the_apex() -> None:
+    role, page = "_dnsapi-active-main.z", "_dnsapi-active-_0d6e4079-0.z"
+    zone = records({role: "TXT", **{f"s{number}._domainkey.z": "TXT" for number in range(100)}})
+    index = HostIndex(zone)
+    assert index.active_passive_names == {role}
+    index.note_read(zone, records({role: "", page: "TXT"}))
+    assert index.active_passive_names == {page}
