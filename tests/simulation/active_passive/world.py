@@ -12,6 +12,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
 from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
@@ -50,6 +51,12 @@ class JudgedZone(Zone):
     """It has one judge for all clusters, to whom another cluster is no stranger."""
 
     judge: RebuildJudge | None = None
+
+    def create(self, token: str = "", *, is_late: bool = False) -> None:
+        """Refuse a second zone, as Cloudflare and Azure do. Route 53 and Google would keep both, which this cannot."""
+        if self.id:
+            raise ServiceError(Failure.CONFLICT, "a zone of this name exists already")
+        super().create(token, is_late=is_late)
 
     def store(self, write: Write, by: Log | None = None, *, new_version: bool = True) -> None:
         super().store(write, by, new_version=new_version)
