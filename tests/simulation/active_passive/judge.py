@@ -205,7 +205,7 @@ class RebuildJudge:
 
     def _check_taken_clients(self, ledger: Ledger, new: Record, write: Write) -> Iterator[Finding]:
         key = new.key
-        if "protection" not in ledger.zone["spec"] or key in ledger.owned or key.name in ledger.confirmed_names:
+        if key in ledger.owned or key.name in ledger.confirmed_names:
             return
         if any(owned.name == key.name and owned.type in HOST_TYPES for owned in ledger.owned):
             return

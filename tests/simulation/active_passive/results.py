@@ -67,7 +67,7 @@ def _check_claim(judge: RebuildJudge, ledger: Ledger, claim: Document) -> Iterat
 
     at_name = {record.key for record in judge.zone.records.values() if record.key.name == key.name}
     in_the_way = {other for other in at_name if other == key or judge.provider.excludes(other, key)}
-    may_take_clients = "protection" in ledger.zone["spec"] and key not in at_name and at_name > in_the_way
+    may_take_clients = key not in at_name and at_name > in_the_way
     if may_take_clients:
         return
     namespace = claim["metadata"]["namespace"]
