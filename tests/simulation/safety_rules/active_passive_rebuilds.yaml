@@ -99,6 +99,12 @@
   new: ""
   provider: rebuilds
   story: test_a_cluster_that_has_yet_to_read_its_role_does_not_take_a_zone_that_was_added_meanwhile
+- rule: "Rebuilds: a new Zone waits for an older one that may have written its turn"
+  function: engine.gather.active_passive:_collect_answers
+  old: ' or may_have_written'
+  new: ""
+  provider: rebuilds
+  story: test_a_cluster_that_was_lost_before_it_read_its_own_turn_does_not_take_a_new_zone
 - rule: "Rebuilds: a new Zone waits for one that has got the field late"
   function: engine.gather.stores:may_publish
   old: bool(state.zone_id) and

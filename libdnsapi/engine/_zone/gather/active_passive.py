@@ -56,23 +56,25 @@ def is_cluster_replaced(stores: Stores, unit: ZoneUnit) -> bool:
 
 
 def find_group_zones(units: Store[ZoneUnit], unit: ZoneUnit, state: UnitState, now: datetime) -> GroupZones:
-    """Return what the other Zones ask of an active ledger, or what they say to one that waits for its own turn."""
+    """Return what the other Zones ask of a ledger, and what they say to one that waits for its own turn."""
     group = name_group(unit)
     role = state.find_role(unit.metadata.uid)
     if not group or role is None:
         return GroupZones()
     publishers = list_asked_publishers(units)
+    asking = units.by_index(BY_OWN_TURN, WHOLE_CLUSTER if unit.key in publishers else group)
+    waiting = filter(None, map(_read_role, _list_others(units, asking, unit)))
+    asked_at = max((other.since for other in waiting), default=None)
 
     if role.awaits_own_turn:
         asked = set(units.by_index(BY_GROUP, group))
         # A broken Zone outside the group must not stop a rebuild.
         if now < role.since + LONGEST_WAIT_OUTSIDE_GROUP:
             asked.update(publishers)
-        return _collect_answers(_list_others(units, asked, unit), role.since)
-
-    asking = units.by_index(BY_OWN_TURN, WHOLE_CLUSTER if unit.key in publishers else group)
-    waiting = filter(None, map(_read_role, _list_others(units, asking, unit)))
-    return GroupZones(asked_at=max((other.since for other in waiting), default=None))
+        answers = _collect_answers(_list_others(units, asked, unit), role.since)
+        is_asked = asked_at is not None and asked_at > role.since
+        return answers._replace(asked_at=asked_at) if is_asked else answers
+    return GroupZones(asked_at=asked_at)
 
 
 def _list_others(units: Store[ZoneUnit], keys: Iterable[ObjectKey], unit: ZoneUnit) -> list[ZoneUnit]:
@@ -91,13 +93,16 @@ def _collect_answers(others: list[ZoneUnit], asked_at: datetime) -> GroupZones:
         role = state.find_role(other.metadata.uid)
         if role is not None and role.role is Role.PASSIVE and not role.awaits_own_turn:
             return GroupZones(has_passive=True)
-        if unread is None and may_publish(other) and not _has_answered(state, role, asked_at):
+        # An older Zone that still waits may have written its turn, and been replaced before it could read that.
+        may_have_written = role is not None and role.awaits_own_turn and role.since < asked_at
+        must_answer = may_publish(other) or may_have_written
+        if unread is None and must_answer and not _has_answered(state, role, asked_at):
             unread = other.spec.zone.ref.key
     return GroupZones(unread=unread)
 
 
 def _has_answered(state: UnitState, role: StoredRole | None, asked_at: datetime) -> bool:
-    """Return True if a ledger has read its record since the question, and is still active."""
+    """Return True if a ledger has read its record since the question, and was not replaced."""
     if role is None or role.is_unclear:
         return False
     return state.role_read_for is not None and state.role_read_for >= asked_at

@@ -104,7 +104,7 @@ class GroupZones(NamedTuple):
     """The other Zones of a namespace and group, and a few of the cluster, while a ledger waits for its own turn."""
 
     asked_at: datetime | None = None
-    """For a ledger that does not wait: when the newest waiting one first read its record."""
+    """When the newest waiting ledger first read its record. A waiting one hears only of those that came later."""
     has_passive: bool = False
     """For a waiting ledger: True if another one is passive, and does not wait."""
     unread: ObjectKey | None = None

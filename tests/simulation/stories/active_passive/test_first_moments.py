@@ -17,3 +17,35 @@ def test_two_clusters_that_create_a_zone_at_once_end_with_one_active_if_the_seco
             s.clusters.use(number)
             roles.append(s.roles.status["role"])
         assert sorted(roles) == ["Active", "Passive"]
+
+
+def test_a_cluster_that_was_lost_before_it_read_its_own_turn_does_not_take_a_new_zone() -> None:
+    with RebuildSimulation("google", zones=2) as s:
+        s.provider.lag(200)
+        s.owner.apply()
+        s.time.wait(40)
+        s.clusters.lose()
+        s.time.wait(240)
+        s.clusters.build("lab")
+        s.owner.apply()
+        s.time.wait(2)
+        s.clusters.use(1, zone="org")
+        s.owner.apply()
+        s.clusters.use()
+        s.provider.hang(3)
+        s.clusters.bring_back()
+        s.time.wait(30)
+        s.clusters.use(zone="org")
+        assert s.roles.status["role"] == "Passive"
+
+
+def test_a_paused_zone_that_waits_for_its_turn_does_not_hold_up_a_newer_one() -> None:
+    with RebuildSimulation("rfc2136", zones=2) as s:
+        s.owner.apply()
+        s.owner.pause()
+        s.time.wait(30)
+        assert s.roles.status["role"] == "Passive"
+        s.clusters.use(zone="org")
+        s.owner.apply()
+        s.time.wait(10)
+        assert s.roles.status["role"] == "Active"

@@ -59,7 +59,7 @@ def plan_role(
         elif wanted != found and can_write_record(snapshot, observation):
             work.actions.append(ChangeActiveRecord(found, wanted))
         else:
-            if found:
+            if found or (role is not None and role.awaits_own_turn):
                 work.state = answer_new_zones(snapshot, work.state)
             return None
 

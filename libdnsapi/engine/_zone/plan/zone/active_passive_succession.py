@@ -98,9 +98,11 @@ def may_take_own_turn(snapshot: ZoneSnapshot, role: StoredRole) -> bool:
 
 
 def answer_new_zones(snapshot: ZoneSnapshot, state: UnitState) -> UnitState:
-    """Return the state that tells the group's new Zones that this one is still active. Its record was just read."""
+    """Return the state that tells the group's new Zones that this one was not replaced. Its record was just read."""
     role = snapshot.role
     asked_at = snapshot.role_asked_at
-    if role is None or role.effective is not Role.ACTIVE or asked_at == state.role_read_for:
+    if role is None or asked_at == state.role_read_for:
+        return state
+    if not (snapshot.is_active or role.awaits_own_turn):
         return state
     return state.model_copy(update={"role_read_for": asked_at})
