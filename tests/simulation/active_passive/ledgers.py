@@ -63,6 +63,8 @@ class Ledger:
         self.confirmed_names: set[str] = set()
         """The names at which a person has confirmed a takeover."""
         self.has_confirmed_role = False
+        self.activated_at = -inf
+        """When a person last confirmed its activation."""
         self.was_passive = self.was_active = False
         self.reads: list[Read] = []
         self._objects: dict[str, Document] = {}
@@ -213,6 +215,7 @@ class Ledger:
                 self.confirmed_names.add(name)
             else:
                 self.has_confirmed_role = True
+                self.activated_at = self.now
 
     def _claim_changed(self, claim: Document) -> None:
         if "deletionTimestamp" in claim["metadata"] and _annotation(claim, "deletion-policy") != "Retain":

@@ -44,12 +44,17 @@ def _check_passive(judge: RebuildJudge, ledger: Ledger) -> Iterator[Finding]:
     # A record that changes after the first read ends the chance. A Zone that is passive keeps its whole group passive.
     present = at(judge.zone.records, ROLE_KEY)
     has_seen_change = any(at(read.shown, ROLE_KEY) != present for read in ledger.reads if read.shows(ROLE_KEY.name))
-    has_passive_sibling = any(other is not ledger and other.status.get("role") != "Active" for other in ledger.siblings)
+    has_passive_sibling = any(_was_passive_beside(other, ledger) for other in ledger.siblings if other is not ledger)
     named = read_role(judge.zone.records)
     is_new = ledger.was_always_automatic and not ledger.is_from_backup
     has_the_name = not named.ledger or (ledger.cluster_name and named.cluster == ledger.cluster_name)
     if is_new and has_the_name and not has_seen_change and not has_passive_sibling:
         yield BACK, f"{ledger} has not made itself active"
+
+
+def _was_passive_beside(sibling: Ledger, ledger: Ledger) -> bool:
+    """A person who activates the sibling later gives the ledger no second chance."""
+    return sibling.status.get("role") != "Active" or sibling.activated_at > ledger.created_at
 
 
 def _check_claim(judge: RebuildJudge, ledger: Ledger, claim: Document) -> Iterator[Finding]:

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.simulation.active_passive.simulation import RebuildSimulation
+from tests.simulation.stories.active_passive.rebuilds import apply_git, replace_cluster
 
 
 @pytest.mark.parametrize("provider", ["google", pytest.param("route53", marks=pytest.mark.repetition)])
@@ -49,3 +50,21 @@ def test_a_paused_zone_that_waits_for_its_turn_does_not_hold_up_a_newer_one() ->
         s.owner.apply()
         s.time.wait(10)
         assert s.roles.status["role"] == "Active"
+
+
+def test_a_new_zone_stays_passive_when_a_person_activates_the_replaced_one_beside_it() -> None:
+    with RebuildSimulation("rfc2136", zones=2) as s:
+        apply_git(s)
+        s.time.wait(30)
+        replace_cluster(s)
+        apply_git(s, zones=("com", "org"))
+        s.time.wait(30)
+        s.clusters.use(1)
+        s.clusters.bring_back()
+        apply_git(s, zones=("org",))
+        s.time.wait(30)
+        s.owner.activate(takes_over=False)
+        s.time.wait(30)
+        assert s.roles.status["role"] == "Active"
+        s.clusters.use(zone="org")
+        assert s.roles.status["role"] == "Passive"
