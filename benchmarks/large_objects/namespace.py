@@ -20,6 +20,7 @@ from benchmarks.machine import facts
 from benchmarks.rig import client_of, emit, in_parallel, progress, stack
 from e2e.bulk_objects import NAMESPACE as OTHER_NAMESPACE
 from e2e.kube import Document, Kube
+from e2e.polling import eventually
 from e2e.stack import Stack
 from e2e.stack.sources import Sources, sources
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -69,8 +70,8 @@ class Teams:
         """Publish the name that the large namespace edits later."""
         self._kube = kube
         self._edits = 0
-        self.edit_own_name()
-        (record_set,) = kube.list(RECORD_SETS.api_version, RECORD_SETS.kind, NAMESPACE)
+        kube.apply(ingress(NAMESPACE, "web", [f"web-{NAMESPACE}.{SERVED}"]))
+        (record_set,) = eventually(lambda: kube.list(RECORD_SETS.api_version, RECORD_SETS.kind, NAMESPACE))
         self._own_record_set: str = record_set["metadata"]["name"]
 
     def edit_own_name(self) -> float:
@@ -96,11 +97,8 @@ class Teams:
         return _time_until(lambda: address in list_addresses())
 
     def _list_own_addresses(self) -> list[str]:
-        if self._edits == 1:
-            return _read_addresses(self._kube.list(RECORD_SETS.api_version, RECORD_SETS.kind, NAMESPACE))
-        return _read_addresses(
-            [self._kube.get(RECORD_SETS.api_version, RECORD_SETS.kind, NAMESPACE, self._own_record_set)]
-        )
+        record_set = self._kube.get(RECORD_SETS.api_version, RECORD_SETS.kind, NAMESPACE, self._own_record_set)
+        return _read_addresses([record_set])
 
     def _list_other_addresses(self) -> list[str]:
         return _read_addresses(self._kube.list(RECORD_SETS.api_version, RECORD_SETS.kind, OTHER_NAMESPACE))

@@ -7,7 +7,7 @@ left out, only a hash remains. Before a RecordSet loses anything, `recall` bring
 from array import array
 from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
@@ -49,9 +49,11 @@ class _LeftOut:
     is_provisional: bool
     """True if names are left out only because other objects of the namespace were not evaluated yet."""
     lacking_requests: int
+    """The requests of the names that only the limit of requests leaves out."""
     readers: tuple[Pipeline, ...] | None
     """The object's pipelines, if names are left out because none of these serves them."""
     recalled: set[str] = field(default_factory=set)
+    """The names that the next evaluation must keep."""
 
     def has(self, name: str) -> bool:
         place = bisect_left(self.hashes, hash(name))
@@ -105,23 +107,13 @@ class Shares:
         share = self._shares[source.namespace]
 
         is_past_limit = limits.has_too_many_names(share.unpublished_names + len(names.new) + len(names.unserved))
-        room = len(names.new)
-        # An object that is not evaluated yet may have the names that put the namespace past its limit.
-        if is_past_limit or self._evaluations.count_pending(source.namespace, apart_from=source):
-            first_names = limits.count_first_names(self._count_record_sets(source.namespace))
-            room = max(0, first_names - len(share.planned_names))
+        room = self._count_room(source, len(names.new), is_past_limit=is_past_limit)
         beyond_names = names.new[room:]
 
-        kept = set(names.kept)
-        share.requests += sum(requests[name] for name in kept)
-        allowed_requests = limits.count_allowed_requests(self._count_record_sets(source.namespace))
-        beyond_requests = []
-        for name in (*names.shared, *names.new[:room]):
-            if share.requests + requests[name] <= allowed_requests:
-                kept.add(name)
-                share.requests += requests[name]
-            else:
-                beyond_requests.append(name)
+        share.requests += sum(requests[name] for name in names.kept)
+        candidates = [*names.shared, *names.new[:room]]
+        beyond_requests = self._take_requests(source.namespace, candidates, requests)
+        kept = {*names.kept, *candidates}.difference(beyond_requests)
 
         fitted = limits.keep_only(evaluation, kept)
         if len(kept) == len(requests):
@@ -143,6 +135,26 @@ class Shares:
         if beyond_requests:
             findings.append(limits.report_left_out(beyond_requests, of_names=False))
         return replace(fitted, findings=tuple(findings))
+
+    def _count_room(self, source: SourceKey, new_names: int, *, is_past_limit: bool) -> int:
+        """Return how many of an object's new names the limit of names lets in."""
+        # An object that is not evaluated yet may have the names that put the namespace past its limit.
+        if not is_past_limit and not self._evaluations.count_pending(source.namespace, apart_from=source):
+            return new_names
+        first_names = limits.count_first_names(self._count_record_sets(source.namespace))
+        return max(0, first_names - len(self._shares[source.namespace].planned_names))
+
+    def _take_requests(self, namespace: str, names: Iterable[str], requests: Mapping[str, int]) -> list[str]:
+        """Count the requests of the names that fit into a namespace's share. Return the other names."""
+        share = self._shares[namespace]
+        allowed = limits.count_allowed_requests(self._count_record_sets(namespace))
+        beyond = []
+        for name in names:
+            if share.requests + requests[name] <= allowed:
+                share.requests += requests[name]
+            else:
+                beyond.append(name)
+        return beyond
 
     def _find_readers(self, evaluation: SourceEvaluation) -> tuple[Pipeline, ...]:
         candidates = self._table().candidates(evaluation.source.namespace)

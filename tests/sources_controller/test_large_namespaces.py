@@ -196,7 +196,7 @@ async def test_a_repeated_name_that_was_left_out_keeps_the_record_when_the_first
     assert "Ingress/copy5" in warned(world)
     assert "repeat names or list values more than 3 times" in world.notes()
 
-    # The other copies use up the room, so the name has no place but that of its RecordSet.
+    # With no room at all, only the RecordSet can bring the name back.
     monkeypatch.setattr(namespace_limits, "MOST_REQUESTS", 0)
     await world.delete(INGRESSES, "apps", "first")
     await world.settle(6)
@@ -261,7 +261,7 @@ async def test_a_name_that_is_left_out_needs_little_more_memory_than_its_text(
     await world.start()
     await take_in(world, [(kind, asking(kind, "first", hosts("first", 4000, domain)))])
     world.put(kind, asking(kind, "second", hosts("second", 4000, domain)))
-    world.put(kind, asking(kind, "last", hosts("last", 1, domain)))
+    world.put(kind, asking(kind, "displaces-the-model", hosts("last", 1, domain)))
 
     tracemalloc.start()
     await take_in(world, [])
