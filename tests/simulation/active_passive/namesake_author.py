@@ -8,8 +8,8 @@ from tests.simulation.story import Step, step
 
 HOSTS = {"org": "docs", "net": "wiki"}
 """The Zones that come into Git later, each with its one host."""
-NOTICED = 90
-"""Seconds in which a cluster that works reads that it was replaced."""
+NOTICED = 300
+"""Seconds in which a cluster that works reads that it was replaced, also if its reads lag."""
 
 
 class NamesakesAuthor(RebuildsAuthor):
