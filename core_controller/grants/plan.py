@@ -3,8 +3,10 @@
 import hashlib
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import cached_property
 from typing import Literal
 
+from core_controller.grants.rule_index import RuleIndex
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -32,7 +34,7 @@ class ZoneFacts:
     passive: ActivePassive | None = None
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Offer:
     """The part of a Zone that its grants depend on."""
 
@@ -48,8 +50,13 @@ class Offer:
 
     def to(self, namespace: ObjectMeta) -> list[AllowedRecords]:
         """Return the entries that apply to a namespace. The Zone's own namespace reads the Zone itself."""
-        is_own = namespace.name == self.zone.key.namespace
-        return [] if is_own else allowed_records(self.rules, namespace.labels, namespace.name)
+        if namespace.name == self.zone.key.namespace:
+            return []
+        return allowed_records(self._index.find_candidates(namespace.labels), namespace.labels, namespace.name)
+
+    @cached_property
+    def _index(self) -> RuleIndex:
+        return RuleIndex(self.rules)
 
 
 @dataclass(frozen=True, slots=True)

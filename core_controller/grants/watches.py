@@ -1,9 +1,10 @@
 """Follows Zones, namespaces and ledgers, and queues the ZoneGrants that a change affects."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import chain
+from typing import Generic, TypeVar
 
 from core_controller.grants.deletions import Deletion, deletions_in, shown
 from core_controller.grants.kept_records import count_kept, list_kept_names
@@ -21,19 +22,54 @@ COLLECT_DELETIONS = timedelta(milliseconds=200)
 """A grant follows the ledger this much later, so that many deletions share one write."""
 
 
+T = TypeVar("T")
+
+
+class _Parts(Generic[T]):
+    """What each ledger object has of each namespace. A grant reads only the objects that have a part of its own."""
+
+    def __init__(self) -> None:
+        self._by_object: dict[LedgerRef, Mapping[str, T]] = {}
+        self.by_namespace: dict[str, dict[LedgerRef, T]] = {}
+
+    def of(self, namespace: str) -> Iterable[T]:
+        """Return a namespace's parts."""
+        return self.by_namespace.get(namespace, {}).values()
+
+    def replace(self, ref: LedgerRef, new: Mapping[str, T]) -> set[str]:
+        """Store the parts of a ledger object, and return the namespaces whose part has changed."""
+        old = self._by_object.pop(ref, {})
+        for namespace in old:
+            del self.by_namespace[namespace][ref]
+            if not self.by_namespace[namespace]:
+                del self.by_namespace[namespace]
+
+        if new:
+            self._by_object[ref] = new
+        for namespace, part in new.items():
+            self.by_namespace.setdefault(namespace, {})[ref] = part
+        return {namespace for namespace in old.keys() | new.keys() if old.get(namespace) != new.get(namespace)}
+
+
 @dataclass(slots=True)
 class _Ledger:
     """What the grants need of a Zone's ledger. Its slices can be seen before its ZoneUnit."""
 
     facts: LedgerFacts | None = None
-    deletions: dict[LedgerRef, Mapping[str, tuple[Deletion, ...]]] = field(default_factory=dict)
-    unclaimed: dict[LedgerRef, Mapping[str, int]] = field(default_factory=dict)
+    deletions: _Parts[tuple[Deletion, ...]] = field(default_factory=_Parts)
+    unclaimed: _Parts[int] = field(default_factory=_Parts)
     """How many records of each namespace stay without a RecordSet."""
     kept_names: dict[LedgerRef, str] = field(default_factory=dict)
 
     def has(self, namespace: str) -> bool:
         """Return True if records of a namespace wait."""
-        return any(namespace in by_namespace for by_namespace in self.deletions.values())
+        return namespace in self.deletions.by_namespace
+
+    @property
+    def is_empty(self) -> bool:
+        """True if no grant needs anything of it."""
+        has_records = self.deletions.by_namespace or self.unclaimed.by_namespace or self.kept_names
+        return self.facts is None and not has_records
 
 
 class WantedGrants:
@@ -58,9 +94,7 @@ class WantedGrants:
         if namespace is None or facts is None:
             return None if offered is None else grant_of(*offered, None)
 
-        waiting: list[Deletion] = []
-        for by_namespace in ledger.deletions.values():
-            waiting += by_namespace.get(key.namespace, ())
+        waiting = list(chain.from_iterable(ledger.deletions.of(key.namespace)))
         created = namespace.creation_timestamp
         held = facts.holds_deletions
         stays = key.name in self._offers
@@ -69,7 +103,7 @@ class WantedGrants:
             return None if deletions is None else grant_of(facts.zone, [], deletions)
 
         zone, records = offered
-        unclaimed = sum(counts.get(key.namespace, 0) for counts in ledger.unclaimed.values())
+        unclaimed = sum(ledger.unclaimed.of(key.namespace))
         left_over = unclaimed + count_earlier_deletions(waiting, created)
         kept_count = count_kept(ledger.kept_names.values(), records)
         return grant_of(zone, records, deletions, left_over, kept_count)
@@ -84,7 +118,8 @@ class WantedGrants:
         name = grant_name(change.key)
         old, new = self._offers.pop(name, None), offer_of(change.new)
         if new is not None:
-            self._offers[name] = new
+            # A Zone's status changes often. An equal offer has indexed its rules already.
+            self._offers[name] = old if old is not None and old == new else new
         if old != new:
             for namespace in self._namespaces.values():
                 if _offered(old, namespace) != _offered(new, namespace):
@@ -108,7 +143,7 @@ class WantedGrants:
         ledger, facts = self._ledgers.setdefault(name, _Ledger()), None if change.new is None else facts_of(change.new)
         if ledger.facts != facts:
             ledger.facts = facts
-            for namespace in sorted(set(chain.from_iterable(ledger.deletions.values()))):
+            for namespace in sorted(ledger.deletions.by_namespace):
                 self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
         self._note(name, LedgerRef(change.key), change.new)
 
@@ -119,16 +154,13 @@ class WantedGrants:
 
     def _note(self, name: str, ref: LedgerRef, found: ZoneUnit | ZoneUnitSlice | None) -> None:
         ledger = self._ledgers.setdefault(name, _Ledger())
-        self._note_unclaimed(name, ref, {} if found is None else count_unclaimed(found))
         self._note_kept(name, ref, "" if found is None else list_kept_names(found))
-        old, new = ledger.deletions.pop(ref, {}), {} if found is None else deletions_in(found)
-        if new:
-            ledger.deletions[ref] = new
-        elif ledger.facts is None and not (ledger.deletions or ledger.unclaimed or ledger.kept_names):
+        changed = ledger.unclaimed.replace(ref, {} if found is None else count_unclaimed(found))
+        changed |= ledger.deletions.replace(ref, {} if found is None else deletions_in(found))
+        if ledger.is_empty:
             del self._ledgers[name]
-        for namespace in sorted(old.keys() | new.keys()):
-            if old.get(namespace) != new.get(namespace):
-                self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
+        for namespace in sorted(changed):
+            self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
 
     def _note_kept(self, name: str, ref: LedgerRef, new: str) -> None:
         kept_names = self._ledgers[name].kept_names
@@ -138,15 +170,6 @@ class WantedGrants:
         # Only the patterns say whose names these are. A grant whose count stays the same is not written.
         for namespace in self._namespaces if old != new else ():
             self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
-
-    def _note_unclaimed(self, name: str, ref: LedgerRef, new: Mapping[str, int]) -> None:
-        unclaimed = self._ledgers[name].unclaimed
-        old = unclaimed.pop(ref, {})
-        if new:
-            unclaimed[ref] = new
-        for namespace in sorted(old.keys() | new.keys()):
-            if old.get(namespace) != new.get(namespace):
-                self._enqueue(ObjectKey(namespace, name), COLLECT_DELETIONS)
 
 
 def _needed(namespace: Namespace | None) -> ObjectMeta | None:
