@@ -5,6 +5,7 @@ pkg/issuer/acme). Pure.
 """
 
 from collections.abc import Mapping
+from functools import cached_property
 from urllib.parse import urlsplit
 
 from pydantic import Field
@@ -15,6 +16,8 @@ from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireM
 CLUSTER_ISSUERS = ResourceType("cert-manager.io", "v1", "ClusterIssuer", "clusterissuers", namespaced=False)
 ISSUERS = ResourceType("cert-manager.io", "v1", "Issuer", "issuers")
 _HTTPS_PORT = 443
+
+Labels = frozenset[tuple[str, str]]
 
 
 class SolverSelector(WireModel):
@@ -29,6 +32,29 @@ class SolverSelector(WireModel):
         """True if it limits the names. Labels limit nobody, because teams choose their own."""
         return bool(self.dns_names or self.dns_zones)
 
+    @cached_property
+    def labels(self) -> Labels:
+        """The entries of `matchLabels`."""
+        return frozenset(self.match_labels.items())
+
+    @cached_property
+    def names(self) -> frozenset[str]:
+        """The entries of `dnsNames`."""
+        return frozenset(self.dns_names)
+
+    @cached_property
+    def _zones(self) -> frozenset[bytes]:
+        # cert-manager ignores the case of ASCII letters only, and an entry with a final dot contains no name.
+        return frozenset(zone.encode().lower() for zone in self.dns_zones)
+
+    def measure_zone(self, name: str) -> int:
+        """Return the number of labels in the longest entry of `dnsZones` that contains the name, or 0."""
+        parts = name.encode().split(b".") if self.dns_zones else []
+        for start in range(len(parts)):
+            if b".".join(parts[start:]) in self._zones:
+                return len(parts) - start
+        return 0
+
 
 class IssuerSolver(ChallengeSolver):
     """An entry of `spec.acme.solvers`."""
@@ -38,20 +64,11 @@ class IssuerSolver(ChallengeSolver):
 
     def rank(self, name: str, labels: Mapping[str, str]) -> tuple[int, ...]:
         """Return how well the solver fits a name, or () if it does not."""
-        names, zones, wanted = self.selector.dns_names, self.selector.dns_zones, self.selector.match_labels
-        longest = max((_matching_labels(zone, name) for zone in zones), default=0)
+        names, zones, wanted = self.selector.names, self.selector.dns_zones, self.selector.match_labels
+        longest = self.selector.measure_zone(name)
         is_selected = (not names or name in names) and (not zones or longest) and wanted.items() <= labels.items()
         can_prove = self.dns01 is not None or (self.http01 is not None and not name.startswith("*."))
         return (bool(names), longest, len(wanted)) if is_selected and can_prove else ()
-
-
-def _matching_labels(zone: str, name: str) -> int:
-    """Return the number of labels in an entry of `dnsZones` if it contains the name, or else 0.
-
-    cert-manager ignores the case of ASCII letters only, and an entry with a final dot contains no name.
-    """
-    labels = zone.encode().lower().split(b".")
-    return len(labels) if name.encode().split(b".")[-len(labels) :] == labels else 0
 
 
 class _KeyRef(WireModel):
@@ -78,9 +95,28 @@ class AcmeIssuer(WireModel):
 
     def our_solvers_for(self, name: str) -> list[IssuerSolver]:
         """Return dnsapi's solvers that get a name with some labels. If any labels lead to a solver, its own do."""
-        choices = dict.fromkeys(tuple(solver.selector.match_labels.items()) for solver in self.solvers if solver.ours)
-        chosen = (self.solver_for(name, dict(labels)) for labels in choices)
-        return [solver for solver in chosen if solver and solver.ours]
+        # An issuer may have a solver for each team's label, so each solver is ranked only once.
+        ranks = [solver.rank(name, solver.selector.match_labels) for solver in self.solvers]
+        best_first = sorted(range(len(ranks)), key=ranks.__getitem__, reverse=True)
+        best: dict[Labels, tuple[int, IssuerSolver]] = {}
+        for order, place in enumerate(best_first):
+            solver = self.solvers[place]
+            if ranks[place]:
+                best.setdefault(solver.selector.labels, (order, solver))
+
+        chosen = []
+        for rivals in self._rival_labels:
+            if fitting := [best[labels] for labels in rivals if labels in best]:
+                _, solver = min(fitting)
+                chosen.append(solver)
+        return [solver for solver in chosen if solver.ours]
+
+    @cached_property
+    def _rival_labels(self) -> list[list[Labels]]:
+        """For the labels of each of dnsapi's solvers: the labels of all solvers that such a Certificate fits."""
+        choices = dict.fromkeys(solver.selector.labels for solver in self.solvers if solver.ours)
+        known = {solver.selector.labels for solver in self.solvers}
+        return [list(filter(labels.issuperset, known)) for labels in choices]
 
 
 class _IssuerSpec(WireModel):
