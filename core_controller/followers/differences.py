@@ -10,6 +10,7 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract._content import read_content
 from libdnsapi.contract._follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied, Original
@@ -21,17 +22,20 @@ _USUAL_WAITS = ("", Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING)
 def find_only_at_follower(name: NamePair) -> Iterator[Difference]:
     """Yield the records of deleted copies that still answer. Under Together, the follower's own records differ too."""
     follows = name.zones.pair.follower.spec.follows
-    overrides: list[Entry] = []
-    if name.own_entries:
-        for original in name.published.values():
-            overrides += name.find_overrides(original.item)
+    known = name.published | name.originals | name.copies
+    own_keys = {entry.item.key for entry in name.own_entries}
+    further = [entry for entry in name.facts.entries.values() if set_key(entry.item) not in known]
+    if not further:
+        return
 
-    for entry in name.facts.entries.values():
-        if not entry.place.is_marked or entry in overrides:
+    override_keys = set[ObjectKey]()
+    for original in name.published.values():
+        override_keys.update(override.item.key for override in name.find_overrides(original.item))
+
+    for entry in further:
+        if not entry.place.is_marked or entry.item.key in override_keys:
             continue
-        if set_key(entry.item) in name.published | name.originals | name.copies:
-            continue
-        if entry not in name.own_entries:
+        if entry.item.key not in own_keys:
             cause = "its deletion waits" if entry.ends else "its copy is missing"
             yield differs(DifferenceKind.OTHER, entry.item, cause)
         elif follows is not None and follows.serve == TOGETHER:

@@ -42,6 +42,11 @@ class NamePair:
                 published[key] = entry
         return published
 
+    @cached_property
+    def possible_records(self) -> list[RecordSetItem]:
+        """The leader's items that have a record, or may have one."""
+        return [original.item for original in self.facts.originals if original.place.may_have_record]
+
     def _is_needed(self, original: Entry) -> bool:
         return self.zones.pair.needs(original.item)
 
@@ -96,23 +101,28 @@ class NamePair:
 
     def find_related(self, key: RecordSetKey) -> list[Entry]:
         """Return the leader's items that have, or may soon get, the clients of a record set."""
-        related = []
+        return [new for new in self._answering if new.item.type == key.type or key.cname_excludes(set_key(new.item))]
+
+    @cached_property
+    def _answering(self) -> list[Entry]:
+        """The leader's items that have clients or may soon get some, in the form of their copies."""
+        answering = []
         for original in self.facts.originals:
-            if not original.place.may_have_record or not self._is_needed(original) or original in self.superseded:
-                continue
-            copied = self._as_copied(original)
-            if copied.item.type == key.type or key.cname_excludes(set_key(copied.item)):
-                related.append(copied)
-        return related
+            if original.place.may_have_record and self._is_needed(original) and original not in self.superseded:
+                answering.append(self._as_copied(original))
+        return answering
 
     def find_overrides(self, original: RecordSetItem) -> list[Entry]:
         """Return the follower's own items that rightly stand in the place of an original's copy."""
-        overrides = []
+        overrides: list[Entry] = []
+        if not self.own_entries:
+            return overrides
+        copy = self._as_copy(original)
+        namespaces = original.key.namespace, self.follower.namespace
         for entry in self.own_entries:
-            is_rightful = may_override(entry.item.key.namespace, original.key.namespace, self.follower.namespace)
-            if not is_rightful or entry.ends:
+            if entry.ends or not may_override(entry.item.record_set_namespace, *namespaces):
                 continue
-            if conflict(self._as_copy(original), [ItemOwner(entry.item)], self.zones.rules):
+            if conflict(copy, [ItemOwner(entry.item)], self.zones.rules):
                 overrides.append(entry)
         return overrides
 

@@ -183,8 +183,7 @@ def _build_spec(name: NamePair, item: RecordSetItem, copy: RecordSet | None) -> 
     """Return the spec that an item's copy should have, or why the follower cannot have it."""
     if name.is_behind_cname(set_key(item)):
         return BEHIND_CNAME
-    at_name = [original.item for original in name.facts.originals if original.place.may_have_record]
-    spec = name.zones.pair.copy_of(item, at_name)
+    spec = name.zones.pair.copy_of(item, name.possible_records)
     if isinstance(spec, NotCopied):
         return spec
     if copy is not None and is_same(spec, copy.spec):
