@@ -184,6 +184,15 @@ class NameGroup:
         return self._claims_by_key.get(key)
 
     @cached_property
+    def has_several_namespaces(self) -> bool:
+        """True if the items are of several namespaces, or go to another. Each member of a routing group asks."""
+        namespaces = set[str]()
+        for place in self.items:
+            if place.item is not None:
+                namespaces |= {place.item.key.namespace, place.item.successor_namespace}
+        return len(namespaces) > 1
+
+    @cached_property
     def _claims_by_key(self) -> Mapping[ObjectKey | None, ClaimFacts]:
         return {facts.claim.key: facts for facts in self.claims}
 

@@ -5,6 +5,7 @@ from collections.abc import Callable
 import pytest
 from pydantic import JsonValue
 
+from core_controller.zoneunit.plan.ownership.addresses import shared_name_advice
 from core_controller.zoneunit.plan.passes import plan
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -68,3 +69,11 @@ async def test_a_pass_grows_no_faster_than_the_rivals(crowd: str) -> None:
 async def test_each_deleted_member_adds_little_for_a_rival() -> None:
     snapshot = await gather(members(20, "a", "old"), members(20, "b", "new"), deletes=True)
     assert count_lines(lambda: plan(snapshot)) < 700 * 20 * 20
+
+
+async def test_a_member_does_not_search_its_own_group_for_another_namespace() -> None:
+    async def count(size: int) -> int:
+        (group,) = (await gather(members(size, "a", "m"), [], deletes=False)).groups
+        return count_lines(lambda: [[*shared_name_advice(facts, group, "www")] for facts in group.claims])
+
+    assert await count(30) < MOST_GROWTH * await count(3)
