@@ -9,6 +9,7 @@ from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.shared.plans.changes import PlannedChange, PlanVerdict
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.dns._other_types import is_removable_type
+from libdnsapi.dns._unmanaged_names import Answer
 
 _WOULD_HIDE = "This CNAME would hide it. Turn on the proxy, or use an IP address or another name."
 
@@ -19,9 +20,10 @@ def judge_name(
     """Return the changes at one name with their verdicts. `owned` are the ledger items that have a record there."""
     coming = [change for change in changes if change.verdict is PlanVerdict.ACCEPTED and not change.is_answered]
     managed = [item.to_json() for item in owned]
+    adopted = {_read_set_key(change) for change in coming if change.adoption}
     unmanaged = []
     for existing in at_name:
-        if any(change.adoption and _asks_for(change, existing) for change in coming):
+        if (existing.record.type, existing.record.set_identifier) in adopted:
             managed.append(existing.spec)
         else:
             unmanaged.append(existing)
@@ -29,24 +31,38 @@ def judge_name(
     group_types = {existing.record.type for existing in unmanaged if existing.record.set_identifier}
     managed += [change.after for change in coming if change.after and change.after.get("type") in group_types]
 
+    coming_keys = {change.key for change in coming}
+    # Most members of a group give the same kind of answer, so they share one look at the name.
+    obstacles = dict[tuple[str, Answer], tuple[list[Unmanaged], list[RecordSetItem]]]()
     judged = []
     for change in changes:
         spec = change.after or {}
         namespace = change.key.namespace
-        if change not in coming or not unmanaged_names.is_team(namespace, terms.zone):
+        if change.key not in coming_keys or not unmanaged_names.is_team(namespace, terms.zone):
             judged.append(change)
-        elif harmed := unmanaged_names.list_harmed(spec, unmanaged, managed):
+            continue
+
+        view = namespace, unmanaged_names.describe_answer(spec)
+        if view not in obstacles:
+            harmed = unmanaged_names.list_harmed(spec, unmanaged, managed)
+            obstacles[view] = harmed, unmanaged_names.list_hidden(spec, namespace, owned)
+        harmed, hidden = obstacles[view]
+        if harmed:
             judged.append(_refuse(change, harmed[0], changes, terms))
-        elif hidden := unmanaged_names.list_hidden(spec, namespace, owned):
+        elif hidden:
             judged.append(change.refused(f"RecordSet {hidden[0].key} has {hidden[0].type} at this name. {_WOULD_HIDE}"))
         else:
             judged.append(change)
     return judged
 
 
-def _asks_for(change: PlannedChange, existing: Unmanaged) -> bool:
+def _read_set_key(change: PlannedChange) -> tuple[str, str]:
     spec = change.after or {}
-    return (spec.get("type"), spec.get("setIdentifier", "")) == (existing.record.type, existing.record.set_identifier)
+    return str(spec.get("type")), str(spec.get("setIdentifier", ""))
+
+
+def _asks_for(change: PlannedChange, existing: Unmanaged) -> bool:
+    return _read_set_key(change) == (existing.record.type, existing.record.set_identifier)
 
 
 def _refuse(
