@@ -19,8 +19,8 @@
   story: test_the_other_family_stays_while_ours_is_in_conflict
 - rule: Another type stays if a RecordSet wants it
   function: engine.plan.names.other_types:find_other_types
-  old: other.key.type not in wanted_types and
-  new: ''
+  old: (item.name).unwanted_types
+  new: (item.name).types
   provider: rfc2136
   story: test_another_type_that_a_record_set_wants_stays
 - rule: Another type goes only if it is A, AAAA or CNAME

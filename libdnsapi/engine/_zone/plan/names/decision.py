@@ -50,7 +50,7 @@ def decide_staying(state: RecordState, leaving: Sequence[RecordState], context: 
     if not state.survived_refusal:
         if refusal := rejected(state, context.now):
             return refusal
-    if refusal := in_the_way(state, leaving):
+    if refusal := in_the_way(state, leaving, context):
         return refusal
 
     owned = ownership(state, _predecessors(state.item, leaving))

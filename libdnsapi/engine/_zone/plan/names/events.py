@@ -26,7 +26,7 @@ def note_adoptions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork)
 def _may_have_adopted(item: Item, context: ZoneContext) -> bool:
     if item.adopts or item.facts.adoptable:
         return True
-    found = same_set(item, context.records.get(item.name, ()))
+    found = same_set(item, context.list_near(item))
     return found is not None and has_receipt(item, found, context)
 
 
@@ -40,7 +40,7 @@ def note_deletions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork)
         item = snapshot.items[key]
         if not result.deletion_completed or item.facts.deletion_completed or item.facts.mark is None:
             continue
-        seen = in_place_of(item, context.records.get(item.name, ()))
+        seen = in_place_of(item, context.list_near(item))
         there = [found for found in seen if found.foreign or found.key.set_key == item.set_key]
         if not there:
             note = f"The record set {item.name} {item.type} was deleted at {provider}."

@@ -12,6 +12,7 @@ from libdnsapi.engine._zone.model.descriptions import refused, shown, why_not_sh
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome
 from libdnsapi.engine._zone.model.record_sets import in_place_of
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
@@ -63,9 +64,9 @@ def repeated(state: RecordState, now: datetime) -> Refuse | None:
     return Refuse(Reason.PROVIDER_CONFLICT, message, repeat.retry_at)
 
 
-def in_the_way(state: RecordState, leaving: Sequence[RecordState]) -> Refuse | None:
+def in_the_way(state: RecordState, leaving: Sequence[RecordState], context: ZoneContext) -> Refuse | None:
     """Refuse an item if a record set that it cannot own occupies its name and type."""
-    for other in in_place_of(state.item, state.seen):
+    for other in in_place_of(state.item, context.list_near(state.item)):
         if other.foreign:
             return Refuse(Reason.PROVIDER_CONFLICT, routed_message(other))
         owners = (old for old in leaving if old.item.set_key == other.key.set_key)

@@ -31,6 +31,6 @@ def _is_settled(state: RecordState, context: ZoneContext) -> bool:
     # In a shared zone, a mark proves only the content that it names.
     if state.is_shared and mark.digest != item.digest:
         return False
-    is_alone = len(state.seen) == 1 or len(in_place_of(item, state.seen)) == 1
+    is_alone = len(state.seen) == 1 or len(in_place_of(item, context.list_near(item))) == 1
     has_ttl = mark.ttl == adjusted(item, observed, state.dialect)
     return is_alone and has_ttl and state.dialect.record_set_data(observed) in (None, item.facts.data)

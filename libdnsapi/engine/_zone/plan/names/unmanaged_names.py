@@ -1,6 +1,7 @@
 """Applies the rules of `libdnsapi.dns._unmanaged_names` to what the provider has at an item's name. Pure."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from itertools import chain
 
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
@@ -22,11 +23,23 @@ def list_harmed(state: RecordState, context: ZoneContext, taken: Keys = ()) -> l
     desired = state.item.desired
     if desired is None or not _is_concerned(state, context) or _is_repair(state):
         return []
-    answers = _describe_name(state, context, taken)
-    present = [*answers.values(), *_describe_missing(state, context)]
-    harmed = set(find_harmed(_describe(desired, context, is_managed=True), present))
-    found = [record_set for record_set, answer in answers.items() if answer in harmed]
+    record_sets = _group_by_answer(state, context, taken)
+    harmed = find_harmed(_describe(desired, context, is_managed=True), record_sets)
+    found = chain.from_iterable(record_sets[answer] for answer in harmed)
     return [record_set for record_set in found if not clash(desired, record_set, state.dialect)]
+
+
+def _group_by_answer(state: RecordState, context: ZoneContext, taken: Keys) -> Mapping[Answer, list[RecordSet]]:
+    """Return the different answers of an item's name. A group's members all ask, and get the first one's result."""
+    # A preview is not among the name's owners, so one that owns a record has a view of its own.
+    owning_preview = state.key if state.item.preview and owns(state) else None
+    view = state.item.name, state.key.namespace, frozenset(taken), owning_preview
+    if view not in context.answers_by_view:
+        record_sets: dict[Answer, list[RecordSet]] = {answer: [] for answer in _describe_missing(state, context)}
+        for record_set, answer in _describe_name(state, context, taken).items():
+            record_sets.setdefault(answer, []).append(record_set)
+        context.answers_by_view[view] = record_sets
+    return context.answers_by_view[view]
 
 
 def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[RecordSet]:
@@ -51,7 +64,7 @@ def list_rival_addresses(state: RecordState, context: ZoneContext) -> list[Recor
 def _is_concerned(state: RecordState, context: ZoneContext) -> bool:
     """Return True for a team's item at a name that has another type."""
     item = state.item
-    if not context.adoption.tenancy.hides_from(item) or all(found.key.type == item.type for found in state.seen):
+    if not context.adoption.tenancy.hides_from(item) or not context.index_records(item.name).has_other_type(item.type):
         return False
     # ACME records have their own rules, which look at a name's whole change. Beside other items, these rules apply.
     return not (item.acme_tokens and all(other.acme_tokens for other in context.items.get(item.name, ())))

@@ -40,11 +40,11 @@ def _gets_name_soon(
     harmed: Sequence[RecordSet], held_up: Sequence[RecordState], draft: NameDraft, context: ZoneContext
 ) -> bool:
     """Return True if another item is joining the group of these records, or its takeover is on its way."""
-    coming_types = {state.item.type for state in held_up if state.evidence.contents}
-    for new in draft.creates.values():
-        if blocked_by(new, draft.remaining, context.dialect) is None:
-            coming_types.add(new.key.type)
-    return any(other.key.type in coming_types for other in harmed)
+    types = {other.key.type for other in harmed}
+    if any(state.item.type in types and state.evidence.contents for state in held_up):
+        return True
+    joining = [new for new in draft.creates.values() if new.key.type in types]
+    return any(blocked_by(new, draft.remaining, context.dialect) is None for new in joining)
 
 
 def _would_write(state: RecordState, draft: NameDraft) -> bool:

@@ -12,13 +12,18 @@ from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.record_sets import is_flattened, same_set
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine.adapter import RecordSet
 
 
-def cname_warnings(item: Item, snapshot: ZoneSnapshot, seen: Sequence[RecordSet]) -> tuple[StatusWarning, ...]:
-    """Return the warning for a record that a CNAME hides, or for that CNAME. `seen` is all that the name has."""
-    own = same_set(item, seen)
-    if own is None:
+def cname_warnings(item: Item, snapshot: ZoneSnapshot, context: ZoneContext) -> tuple[StatusWarning, ...]:
+    """Return the warning for a record that a CNAME hides, or for that CNAME."""
+    seen = context.records.get(item.name, ())
+    if len(seen) <= 1:
+        return ()
+    index = context.index_records(item.name)
+    own = same_set(item, context.list_near(item))
+    if own is None or "CNAME" not in index.types or not index.has_other_type("CNAME"):
         return ()
     hidden = _list_hidden(seen, snapshot)
     if own in hidden:
