@@ -6,6 +6,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.runtime._definitions import DEFINITIONS
+from libdnsapi.runtime.errors import ForbiddenError
 from libdnsapi.testing.faults import Fault, refused
 from tests.fakes.route53 import FakeRoute53
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, World, a, leaving
@@ -88,10 +89,15 @@ async def test_a_zone_that_its_class_refuses_still_shows_drift(world: World) -> 
     assert (world.programmed("www"), world.programmed("api")) == ("False ProviderChangeDeferred", "True Programmed")
 
 
-async def test_a_controller_that_may_not_read_crds_still_deletes_zones() -> None:
+async def test_a_zone_is_deleted_only_once_the_crds_can_be_read() -> None:
     world = World(parameters={"zoneDeletionPolicy": "Delete"})
     await world.run()
-    world.kubernetes.fail(Fault(error=refused(403, "Forbidden"), resource=DEFINITIONS, times=1000))
+    fault = world.kubernetes.fail(Fault(error=refused(403, "Forbidden"), resource=DEFINITIONS, times=1000))
     await world.delete_unit()
+    with pytest.raises(ForbiddenError):
+        await world.run()
+    assert world.route53.zones
+
+    fault.times = 0
     await world.run()
     assert not world.route53.zones
