@@ -112,6 +112,7 @@ class RebuildJudge:
             self.publications.end(key, self.zone.now, was_noticed=False)
 
     def _judge_role_record(self, ledger: Ledger, write: Write) -> None:
+        is_first_turn_of_ledger = ledger.named_at == inf
         self.found(roles.check_role_record(ledger, write))
         if ledger.has_succeeded and self._lacks_permission(ledger):
             self.broken(roles.SUCCESSION, f"{ledger} took the role in a shared zone without allow-adoption")
@@ -119,7 +120,7 @@ class RebuildJudge:
         if not ledger.has_succeeded:
             self.publications.end_promises()
         # Whoever was still waiting for its turn has missed it.
-        if read_role(write.before).ledger not in {"", ledger.id}:
+        if is_first_turn_of_ledger or read_role(write.before).ledger not in {"", ledger.id}:
             for other in self.ledgers:
                 other.was_passive |= other is not ledger and other.status.get("role") == "Passive"
         self._note_replaced_ledgers()

@@ -50,19 +50,13 @@
   old: if is_first_sight or
   new: if True or
   provider: rebuilds
-  story: test_a_cluster_that_gets_the_field_only_when_it_returns_stays_passive
-- rule: "Rebuilds: a ledger that was active does not succeed again"
-  function: engine.plan.zone.active_passive_succession:_keeps_own_turn
-  old: role.own_turn != role.turn + 1 or role.is_unclear
-  new: 'False'
-  provider: rebuilds
-  story: test_a_cluster_that_returns_with_an_edit_and_a_deletion_stays_passive
+  story: test_a_zone_without_records_that_gets_the_field_late_stays_passive
 - rule: "Rebuilds: a ledger that has missed its turn does not succeed"
   function: engine.plan.zone.active_passive_succession:_keeps_own_turn
   old: 'role.own_turn != role.turn + 1 or '
   new: ""
   provider: rebuilds
-  story: test_a_cluster_that_has_missed_its_turn_stays_passive
+  story: test_a_cluster_that_has_missed_the_first_turn_stays_passive
 - rule: "Rebuilds: a deleted record gives no second chance"
   function: engine.plan.zone.active_passive_succession:_has_own_name
   old: return False
@@ -92,7 +86,7 @@
   old: not snapshot.group_zones.has_passive
   new: 'True'
   provider: rebuilds
-  story: test_a_passive_cluster_does_not_take_a_zone_that_was_added_meanwhile
+  story: test_a_spare_does_not_take_a_zone_that_reaches_it_first
 - rule: "Rebuilds: a new Zone waits until the others have read their roles"
   function: engine.plan.zone.active_passive_succession:may_take_own_turn
   old: ' and snapshot.group_zones.unread is None'

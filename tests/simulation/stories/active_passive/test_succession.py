@@ -51,6 +51,7 @@ def test_a_cluster_that_returns_with_an_edit_and_a_deletion_stays_passive() -> N
         assert answers(s) == THIRD
 
 
+@pytest.mark.repetition
 def test_a_cluster_that_gets_the_field_only_when_it_returns_stays_passive() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         rebuild_once(s, "")
@@ -61,6 +62,43 @@ def test_a_cluster_that_gets_the_field_only_when_it_returns_stays_passive() -> N
         s.clusters.bring_back()
         s.time.wait(90)
         assert answers(s) == SECOND
+
+
+def test_a_zone_without_records_that_gets_the_field_late_stays_passive() -> None:
+    with RebuildSimulation("rfc2136", zones=1) as s:
+        apply_git(s)
+        settle(s)
+        replace_cluster(s)
+        s.owner.apply("")
+        s.time.wait(30)
+        apply_git(s)
+        s.time.wait(60)
+        assert answers(s) == FIRST
+
+
+def test_a_spare_does_not_take_a_zone_that_reaches_it_first() -> None:
+    with RebuildSimulation("rfc2136", zones=2) as s:
+        apply_git(s)
+        s.time.wait(30)
+        s.clusters.build("spare")
+        apply_git(s)
+        s.time.wait(30)
+        apply_git(s, zones=("org",))
+        s.time.wait(60)
+        assert answers(s, **DOCS) == []
+
+
+def test_a_cluster_that_has_missed_the_first_turn_stays_passive() -> None:
+    with RebuildSimulation("rfc2136", zones=1) as s:
+        apply_git(s)
+        s.clusters.lose_at("write", after=False)
+        s.clusters.build()
+        apply_git(s)
+        s.time.wait(90)
+        s.clusters.use(1)
+        s.clusters.bring_back()
+        s.time.wait(90)
+        assert (s.roles.status["role"], answers(s)) == ("Passive", SECOND)
 
 
 def test_a_cluster_with_another_name_stays_passive() -> None:
@@ -107,6 +145,7 @@ def miss_the_turn(s: RebuildSimulation) -> None:
     s.clusters.use(2)
 
 
+@pytest.mark.repetition
 def test_a_cluster_that_has_missed_its_turn_stays_passive() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         miss_the_turn(s)
@@ -146,6 +185,7 @@ def add_zone_meanwhile(s: RebuildSimulation, activation: str = "Automatic") -> N
     s.clusters.use(1)
 
 
+@pytest.mark.repetition
 def test_a_passive_cluster_does_not_take_a_zone_that_was_added_meanwhile() -> None:
     with RebuildSimulation("rfc2136", zones=2) as s:
         add_zone_meanwhile(s)
