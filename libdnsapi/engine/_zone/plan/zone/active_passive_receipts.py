@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.engine._zone.model.actions import ChangeReceiptPages
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_items import is_per_cluster
@@ -98,7 +97,7 @@ def remove_pages(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWor
 def work_on_receipts(snapshot: ZoneSnapshot, observation: Observation, work: ZoneWork, *, serving: bool) -> None:
     """Survey the receipts if that is due, and plan the next call. The records must have been planned."""
     role = snapshot.role
-    if role is None or role.effective is not Role.ACTIVE:
+    if role is None or not snapshot.is_active:
         return
     # A part of the ledger or of the zone is not known, so receipts would be dropped for records that still exist.
     if snapshot.foreign or work.unowned is None:
