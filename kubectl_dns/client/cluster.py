@@ -2,14 +2,13 @@
 
 import contextlib
 import re
-import socket
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from email.utils import parsedate_to_datetime
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException, HTTPResponse
+from http.client import HTTPException, HTTPResponse
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -17,6 +16,7 @@ from urllib.parse import quote, urlencode
 
 import orjson
 
+from kubectl_dns.client.connections import UnixConnection
 from kubectl_dns.client.proxy import proxy
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ConnectionLostError, RequestError
 from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
@@ -32,6 +32,8 @@ KIND_SECONDS = 20
 """The time for a kind of another project. With a dead conversion webhook, the server asks for retries for minutes."""
 SIGN_IN_SECONDS = 600
 """The time for a command's first request. kubectl signs in during it, which may need a person."""
+MOST_READ_AHEAD = 32
+"""Each early request needs a socket, and macOS allows a process only 256 open files."""
 _SHORTEST_WAIT = 0.1
 """A socket with the timeout 0 would not wait at all."""
 _WARNING = re.compile(r'299 \S+ "((?:[^"\\]|\\.)*)"')
@@ -58,10 +60,12 @@ class Cluster:
     def __init__(self, path: Path, first_timeout: float = ANSWER_SECONDS) -> None:
         """Connect at the first request, which may take `first_timeout` seconds."""
         self.path = path
-        self._connection = _UnixConnection(path, first_timeout)
+        self._connection = UnixConnection(path, first_timeout)
         self._may_sign_in = first_timeout > ANSWER_SECONDS
         self._date: tuple[str, float] | None = None
         """The Date header of the last response, and the monotonic time at which it arrived."""
+        self._early: dict[str, UnixConnection] = {}
+        """By path, the requests of `read_ahead` whose answers were not taken yet."""
 
     def now(self) -> datetime:
         """Return the API server's time. Compare the cluster's timestamps with it: this machine's clock may be wrong.
@@ -78,7 +82,7 @@ class Cluster:
 
     def get(self, resource: str, name: str, namespace: str = "", group: str = DNS) -> Document:
         """Return one object; raises RequestError, with status 404 if it does not exist."""
-        return self.request("GET", f"{collection(resource, namespace, group)}/{quote(name, safe='')}").document
+        return self.request("GET", object_path(resource, name, namespace, group)).document
 
     def find(self, resource: str, key: tuple[str, str], group: str = DNS) -> Document | None:
         """Return the object of a namespace and name, None if it does not exist."""
@@ -103,15 +107,15 @@ class Cluster:
 
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         """Yield the server's answers to a list, each read only when it is needed."""
-        query = {"limit": str(PAGE)} if exact else {"resourceVersion": "0"}
-        query |= {"labelSelector": selector} if selector else {}
+        first_page = list_path(resource, namespace, group, selector, exact=exact)
+        path = first_page
         while True:
-            answer = self._page(resource, f"{collection(resource, namespace, group)}?{urlencode(query)}")
+            answer = self._page(resource, path)
             yield answer
             token = answer["metadata"].get("continue")
             if not token:
                 return
-            query["continue"] = token
+            path = f"{first_page}&{urlencode({'continue': token})}"
 
     def _page(self, resource: str, path: str) -> Document:
         try:
@@ -129,6 +133,38 @@ class Cluster:
         answer = _answer(*self._exchange(method, path, body, content_type))
         self.has_answered = True
         return answer
+
+    @contextlib.contextmanager
+    def read_ahead(self, *paths: str) -> Iterator[None]:
+        """Send these GETs now, so that they travel together. `list_path` and `object_path` make the paths.
+
+        The code in the block reads as it does without it. Its first GET of such a path takes the early answer, and
+        only then do errors, time limits and retries apply. So a wrong path wastes a request, and changes no result.
+        """
+        new_paths = [path for path in dict.fromkeys(paths) if path not in self._early]
+        for path in new_paths[: MOST_READ_AHEAD - len(self._early)]:
+            self._send_early(path)
+        try:
+            yield
+        finally:
+            for path in new_paths:
+                if path in self._early:
+                    self._early.pop(path).abandon()
+
+    def drop_early_answers(self) -> None:
+        """Forget what was read ahead, because a write or a pause has made it stale."""
+        while self._early:
+            _, connection = self._early.popitem()
+            connection.abandon()
+
+    def _send_early(self, path: str) -> None:
+        connection = UnixConnection(self.path, ANSWER_SECONDS)
+        try:
+            connection.request("GET", path, None, _make_headers("application/json"))
+        except OSError:
+            connection.close()  # the request is sent again when it is needed, and then reports its failure
+        else:
+            self._early[path] = connection
 
     @contextlib.contextmanager
     def limit_time(self, seconds: float) -> Iterator[None]:
@@ -156,11 +192,14 @@ class Cluster:
 
     def _exchange(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
         """Send a request, and again while a busy server asks for that. `kubectl proxy` repeats nothing."""
+        if _may_change_objects(method, path):
+            self.drop_early_answers()
         for _ in range(MOST_RETRIES):
             response, content = self._send(method, path, body, content_type)
             pause = read_retry_pause(method, response.status, response.headers.get("Retry-After", ""))
             if pause is None or pause > self._count_seconds_left():
                 return response, content
+            self.drop_early_answers()
             time.sleep(pause)
         return self._send(method, path, body, content_type)
 
@@ -170,15 +209,20 @@ class Cluster:
         return max(self._deadline - time.monotonic(), _SHORTEST_WAIT)
 
     def _send(self, method: str, path: str, body: object, content_type: str) -> tuple[HTTPResponse, bytes]:
-        headers = {"Host": "localhost", "Accept": "application/json", "Content-Type": content_type}
-        headers["User-Agent"] = FIELD_MANAGER  # the API server's default for the field manager
+        was_sent_early = method == "GET" and path in self._early
+        if was_sent_early:
+            self._switch_to(self._early.pop(path))
         if self._deadline is not None:
             self._connection.limit(self._count_seconds_left())
         try:
-            self._connection.request(method, path, None if body is None else orjson.dumps(body), headers)
+            if not was_sent_early:
+                content = None if body is None else orjson.dumps(body)
+                self._connection.request(method, path, content, _make_headers(content_type))
             response = self._connection.getresponse()
             self._may_sign_in = False
-            self._date = response.headers.get("Date", ""), time.monotonic()
+            # An early answer may have waited for us, so its date would set the clock back.
+            if not was_sent_early or self._date is None:
+                self._date = response.headers.get("Date", ""), time.monotonic()
             self._connection.limit(self._count_seconds_left())
             return response, response.read()
         except (OSError, HTTPException) as error:
@@ -188,6 +232,12 @@ class Cluster:
             raise ConnectionLostError("the connection to the cluster was lost", str(error)) from error
         finally:
             self._connection.limit(ANSWER_SECONDS)
+
+    def _switch_to(self, connection: UnixConnection) -> None:
+        """Go on with another connection. It inherits the time limit, which is long during the sign-in."""
+        connection.limit(self._connection.seconds)
+        self._connection.close()
+        self._connection = connection
 
     def close(self) -> None:
         """Close the connection."""
@@ -211,20 +261,31 @@ def collection(resource: str, namespace: str, group: str = DNS) -> str:
     return f"{root}/namespaces/{quote(namespace)}/{resource}" if namespace else f"{root}/{resource}"
 
 
-class _UnixConnection(HTTPConnection):
-    def __init__(self, path: Path, timeout: float) -> None:
-        super().__init__("localhost", timeout=timeout)
-        self._path = path
+def object_path(resource: str, name: str, namespace: str = "", group: str = DNS) -> str:
+    """Return the path that `Cluster.get` requests."""
+    return f"{collection(resource, namespace, group)}/{quote(name, safe='')}"
 
-    def limit(self, seconds: float) -> None:
-        self.timeout = seconds
-        if self.sock is not None:
-            self.sock.settimeout(seconds)
 
-    def connect(self) -> None:
-        self.sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-        self.sock.settimeout(self.timeout)
-        self.sock.connect(str(self._path))
+def list_path(resource: str, namespace: str = "", group: str = DNS, selector: str = "", *, exact: bool = True) -> str:
+    """Return the path that `Cluster.list` requests first."""
+    query = {"limit": str(PAGE)} if exact else {"resourceVersion": "0"}
+    if selector:
+        query["labelSelector"] = selector
+    return f"{collection(resource, namespace, group)}?{urlencode(query)}"
+
+
+def _make_headers(content_type: str) -> dict[str, str]:
+    return {
+        "Host": "localhost",
+        "Accept": "application/json",
+        "Content-Type": content_type,
+        "User-Agent": FIELD_MANAGER,  # the API server's default for the field manager
+    }
+
+
+def _may_change_objects(method: str, path: str) -> bool:
+    only_asks = "dryRun=All" in path or "/selfsubject" in path
+    return method != "GET" and not only_asks
 
 
 def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:

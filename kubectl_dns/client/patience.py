@@ -53,6 +53,14 @@ class PatientCluster(Cluster):
         """Return a response without decoding it."""
         return self._cluster.text(path)
 
+    def read_ahead(self, *paths: str) -> contextlib.AbstractContextManager[None]:
+        """Send these GETs now. Each answer is judged when it is taken."""
+        return self._cluster.read_ahead(*paths)
+
+    def drop_early_answers(self) -> None:
+        """Forget what was read ahead."""
+        self._cluster.drop_early_answers()
+
     def close(self) -> None:
         """Close the connection."""
         self._cluster.close()
@@ -90,6 +98,7 @@ class PatientCluster(Cluster):
                     self._reported.add(error.message)
                     output.say(f"A request failed, and is repeated until the timeout: {error.message}")
                 self.repetitions += 1
+                self.drop_early_answers()
                 time.sleep(min(PAUSE_SECONDS, seconds_left))
 
     def _attempt(self, method: str, path: str, body: object, content_type: str) -> ClusterAnswer:

@@ -7,7 +7,7 @@ so the checks go on in the same way, but name the true cause. The last findings 
 import re
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
@@ -56,6 +56,14 @@ class LimitedCluster(Cluster):
         """Return a response without decoding it. Raises RequestError if there is no answer in time."""
         with self._cluster.limit_time(OPTIONAL_SECONDS):
             return self._cluster.text(path)
+
+    def read_ahead(self, *paths: str) -> AbstractContextManager[None]:
+        """Send these GETs now. The time limit of each begins when its answer is needed."""
+        return self._cluster.read_ahead(*paths)
+
+    def drop_early_answers(self) -> None:
+        """Forget what was read ahead."""
+        self._cluster.drop_early_answers()
 
     def close(self) -> None:
         """Close the connection."""

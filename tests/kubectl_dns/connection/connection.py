@@ -9,7 +9,7 @@ Give it rights, faults, admission and controllers as arguments or attributes. Do
 
 import contextlib
 import threading
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -60,6 +60,14 @@ class Connection(Cluster):
         """Plays the controllers after each write."""
         self.paths: list[str] = []
         """The path and query of each request."""
+        self.rounds = 0
+        """How often the command had to wait for the network. Requests that were read ahead together count once."""
+        self.wasted: list[str] = []
+        """The paths that were read ahead, and never asked for."""
+        self.objects_read = 0
+        """How many objects all GETs have returned."""
+        self._early: dict[str, int] = {}
+        """For each path that was read ahead, the round in which its answer arrives."""
         self.writes: list[str] = []
         """Each stored write, such as `PATCH dns/public`."""
         self.path = Path()
@@ -75,10 +83,26 @@ class Connection(Cluster):
     ) -> ClusterAnswer:
         with self._lock:
             self.paths.append(path)
+            self.rounds = max(self.rounds, self._early.pop(path, self.rounds + 1))
             for fault in self.faults:
                 fault.check(path)
             answer = self._answer(read_request(method, path, body, content_type))
+            if method == "GET":
+                self.objects_read += len(answer.document.get("items", [answer.document]))
             return ClusterAnswer(copy_json(answer.document), answer.warnings)
+
+    @contextlib.contextmanager
+    def read_ahead(self, *paths: str) -> Iterator[None]:
+        """Only count rounds. Each answer is made when it is asked for."""
+        new_paths = [path for path in dict.fromkeys(paths) if path not in self._early]
+        self._early.update(dict.fromkeys(new_paths, self.rounds + 1))
+        try:
+            yield
+        finally:
+            self.wasted += [path for path in new_paths if self._early.pop(path, None)]
+
+    def drop_early_answers(self) -> None:
+        self._early.clear()
 
     def text(self, path: str) -> str:
         assert path.startswith("/openapi/"), path

@@ -4,7 +4,7 @@ import json
 import time
 from collections.abc import Callable
 from contextlib import nullcontext
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from email.message import Message
 from email.utils import format_datetime
 from pathlib import Path
@@ -68,10 +68,13 @@ class Relay:
     stopwatch: Stopwatch
     spoiled: dict[str, str] = field(default_factory=dict)
     sent: set[str] = field(default_factory=set)
-    timeout: float = client.ANSWER_SECONDS
+    seconds: float = client.ANSWER_SECONDS
 
     def limit(self, seconds: float) -> None:
-        self.timeout = seconds
+        self.seconds = seconds
+
+    def abandon(self) -> None:
+        """The request is only answered when its answer is taken."""
 
     def close(self) -> None:
         """There is no socket."""
@@ -87,7 +90,7 @@ class Relay:
         headers["Date"] = format_datetime(self.server.now())
         match self.spoiled.get(subject):
             case "hangs":
-                self.stopwatch.sleep(self.timeout)
+                self.stopwatch.sleep(self.seconds)
                 raise TimeoutError
             case "is busy":
                 headers["Retry-After"] = "4"
@@ -150,7 +153,7 @@ def check(recording: Recording, webhook: Webhook) -> Check:
 
         relay = Relay(Server(installed, OWNER, "dns", webhook), stopwatch, spoiled)
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr(client, "_UnixConnection", lambda *_: relay)
+            patch.setattr(client, "UnixConnection", lambda _, seconds: replace(relay, seconds=seconds))
             patch.setattr(ConnectionOptions, "open", lambda _: nullcontext(Cluster(Path())))
             patch.setattr(Cluster, "now", lambda _: recording.now)
             # The resolver finds name servers, but a firewall drops the queries to them.

@@ -74,6 +74,7 @@ def connect_to(server: Server, folder: Path) -> Iterator[None]:
         mock.patch.object(ConnectionOptions, "open", return_value=nullcontext(Cluster(Path()))),
         # `plan` and the console open connections of their own.
         mock.patch.multiple(Cluster, request=server.request, now=lambda _: server.now(), text=server.text),
+        mock.patch.multiple(Cluster, read_ahead=server.read_ahead, drop_early_answers=server.drop_early_answers),
         mock.patch.multiple("time", sleep=stopwatch.sleep, monotonic=lambda: stopwatch.seconds),
         mock.patch("subprocess.run", run_program),
         mock.patch("shutil.which", return_value=None),

@@ -23,7 +23,7 @@ class Socket:
         self._seconds = seconds
         self._retry_after = retry_after
         self._timeout = 0.0
-        monkeypatch.setattr(client, "_UnixConnection", self._open)
+        monkeypatch.setattr(client, "UnixConnection", self._open)
         monkeypatch.setattr(time, "sleep", self.stopwatch.sleep)
         monkeypatch.setattr(time, "monotonic", lambda: self.stopwatch.seconds)
 
