@@ -86,7 +86,7 @@ def _builder(subject: x509.Name, issuer: x509.Name, public_key: ec.EllipticCurve
         .issuer_name(issuer)
         .public_key(public_key)
         .serial_number(x509.random_serial_number())
-        .not_valid_before(now - timedelta(hours=1))  # clocks of container hosts may differ
+        .not_valid_before(now - timedelta(days=1))  # clocks may differ, or be set back for a test
         .not_valid_after(now + VALIDITY)
     )
 
