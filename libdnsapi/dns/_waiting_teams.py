@@ -4,6 +4,9 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 
+SUSPENDED_WAITS = frozenset({WaitCause.POLICY, WaitCause.DUPLICATE})
+"""What the entry of a suspended item says. It is a duplicate if a deleted record of its name and type still waits."""
+
 
 def yields_to_zone_owner(item: RecordSetItem, entry: RecordSetItemStatus | None, zone_namespace: str) -> bool:
     """Return True if a team's item has no record, and gets none unless the Zone's owner allows it.
@@ -14,5 +17,5 @@ def yields_to_zone_owner(item: RecordSetItem, entry: RecordSetItemStatus | None,
         return False
     if entry is None or entry.waits_for is None or has_mark(entry):
         return False
-    is_refused = entry.waits_for.cause == WaitCause.POLICY and not item.is_allowed
+    is_refused = entry.waits_for.cause in SUSPENDED_WAITS and not item.is_allowed
     return is_refused or entry.waits_for.cause == WaitCause.UNMANAGED_NAME

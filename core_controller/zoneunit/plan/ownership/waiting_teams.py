@@ -14,14 +14,16 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import has_item, newest_places, subject
 from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.returns import returns_to
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api._acme import is_wildcard_copy
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
+from libdnsapi.dns._waiting_teams import SUSPENDED_WAITS
 
 _LOOK_AGAIN = timedelta(minutes=1)
 """After another edit of the ledger, the provider's answer changes no entry at this name, so nothing else wakes it."""
@@ -89,21 +91,29 @@ def _list_waiting(name: NameState) -> list[tuple[PlacedItem, RecordSetItem]]:
         place = newest_places(facts.own_places).get(facts.claim.key)
         if place is None or place.item is None or facts.claim.metadata.deleting:
             continue
-        if place.yields_to(name.snapshot.key.namespace):
+        if place.yields_to(name.snapshot.key.namespace) or _is_being_stopped(name, place, place.item):
             waiting.append((place, place.item))
     return waiting
+
+
+def _is_being_stopped(name: NameState, place: PlacedItem, item: RecordSetItem) -> bool:
+    """Return True for a team's suspended item without a record. Its entry may show another wait for a moment."""
+    is_teams = item.key.namespace != name.snapshot.key.namespace and not place.foreign
+    return is_teams and state_of(item) is ItemState.SUSPENDED and not place.is_marked and not place.has_answer
 
 
 def _is_stopped(place: PlacedItem) -> bool:
     """Return True if the provider's controller has seen that an item is suspended, and has no write of it open."""
     is_suspended = place.item is not None and not place.item.is_allowed
-    return is_suspended and place.has_answer and place.cause == WaitCause.POLICY
+    return is_suspended and place.has_answer and place.cause in SUSPENDED_WAITS
 
 
 def _is_owners_newcomer(name: NameState, facts: ClaimFacts) -> bool:
     """Return True for a valid RecordSet of the Zone's namespace that is to publish a record, and has no item yet."""
     claim = facts.claim
-    if claim.key.namespace != name.snapshot.key.namespace or claim.metadata.deleting or has_item(facts):
+    if claim.key.namespace != name.snapshot.key.namespace or claim.metadata.deleting:
+        return False
+    if has_item(facts) and returns_to(facts) is None:
         return False
     # The copies in that namespace are not the owner's wish.
     if claim.has_copy_key or is_wildcard_copy(claim.metadata.labels):
