@@ -1,10 +1,13 @@
 """What a cluster remembers of its replacement, and which Zones that binds. This world's Zone is a team's."""
 
+from dataclasses import replace
+
 import pytest
 
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine._zone.model.active_passive import hash_ledger
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.items import CLASS, UNIT, a
@@ -120,3 +123,18 @@ async def test_the_annotation_is_set_before_the_role_is_stored() -> None:
 
     await old.work(SETTLED)
     assert (old.status.role, read_annotations(old)) == ("Passive", {OWN})
+
+
+@pytest.mark.parametrize("renamed", ["old", "new"])
+async def test_a_displacement_is_reported_until_the_names_differ(renamed: str) -> None:
+    site = RebuiltSite()
+    clusters = {uid: await site.build(uid, a("www", BLUE)) for uid in ("old", "new")}
+    old, new = clusters.values()
+    await old.work(SETTLED)
+    assert (old.status.displaced.ledger, old.status.displaced.by) == (hash_ledger("old"), hash_ledger("new"))
+
+    clusters[renamed].settings = replace(clusters[renamed].settings, cluster_name="other")
+    clusters[renamed].start()
+    for cluster in (new, old):
+        await cluster.work(SETTLED)
+    assert (old.status.role, old.status.displaced, old.zone_condition()) == ("Passive", None, "True Programmed")
