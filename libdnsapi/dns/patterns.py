@@ -33,6 +33,14 @@ def pattern_problem(pattern: str) -> str | None:
     return None
 
 
+def count_instructions(pattern: str) -> int | None:
+    """Return the size of a pattern's program, or None if it does not compile."""
+    try:
+        return _compiled(pattern).programsize
+    except PatternError:
+        return None
+
+
 def matches_fully(pattern: str, text: str) -> bool:
     """Return True if the pattern matches the whole text. A pattern that does not compile matches nothing."""
     try:

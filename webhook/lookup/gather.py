@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
+from functools import cache
 
 from pydantic import ValidationError
 
@@ -242,6 +243,9 @@ def zone_key(review: Review) -> ObjectKey:
 
 
 def cpu_deadline(cpu: Callable[[], float] = CPU_TIME.seconds) -> Deadline:
-    """Return a function that is True after the time limit for rules. `cpu` returns the CPU seconds of this thread."""
-    end = cpu() + RULES_LIMIT
-    return lambda: cpu() > end
+    """Return a function that is True after the time limit for rules. `cpu` returns the CPU seconds of this thread.
+
+    The time begins with the first call. Reading and checking a large object must not use it up for a cheap rule.
+    """
+    find_start = cache(cpu)
+    return lambda: find_start() + RULES_LIMIT < cpu()

@@ -22,9 +22,19 @@ def test_rules_use_up_the_limit_and_a_garbage_collection_does_not(monkeypatch: p
     spent: list[float] = []
     monkeypatch.setattr(CPU_TIME, "_total", lambda: sum(spent))
     is_over = cpu_deadline()
+    assert not is_over()
     _SlowGarbage(spent)
     gc.collect()
     assert spent
+    assert not is_over()
+    spent.append(2 * RULES_LIMIT)
+    assert is_over()
+
+
+def test_the_work_before_the_first_rule_does_not_count() -> None:
+    spent: list[float] = []
+    is_over = cpu_deadline(lambda: sum(spent))
+    spent.append(2 * RULES_LIMIT)
     assert not is_over()
     spent.append(2 * RULES_LIMIT)
     assert is_over()

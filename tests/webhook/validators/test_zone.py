@@ -197,13 +197,22 @@ def test_a_zone_has_a_bounded_number_of_patterns(snapshot: Snapshot) -> None:
     ]
 
 
-def test_patterns_that_take_too_long_are_refused(snapshot: Snapshot) -> None:
+@pytest.mark.parametrize("form", [r"([a-z0-9-]+\.)*team-N", r"[a-z0-9-]{1,63}\.team-N", r"(.{1,63}\.)?team-N"])
+def test_a_thousand_usual_patterns_are_accepted_however_slow_the_machine_is(snapshot: Snapshot, form: str) -> None:
     late = replace(snapshot, deadline=lambda: True)
-    problems = rules.validate_spec(creation(_with_patterns("a")), late).problems
-    assert [str(problem) for problem in problems][:1] == [
-        "spec.allowedRecordSets[0].records[0].name.pattern: cannot be checked in time: the patterns of this Zone are "
-        "too costly"
-    ]
+    patterns = [form.replace("N", str(number)) for number in range(1000)]
+    assert rules.validate_spec(creation(_with_patterns(*patterns)), late).allowed
+
+
+@pytest.mark.parametrize("form", [".{1,253}N", r"\pL{20}N", r"\pL{0}" * 100 + "N"], ids=["long", "letters", "empty"])
+def test_costly_patterns_are_refused_once_unless_they_are_stored(snapshot: Snapshot, form: str) -> None:
+    patterns = [form.replace("N", str(number)) for number in range(50)]
+    costly = _with_patterns(*patterns)
+    (problem,) = rules.validate_spec(creation(costly), snapshot).problems
+    assert problem.path.endswith(".name.pattern")
+    assert "too costly" in str(problem)
+    assert rules.validate_spec(creation(_with_patterns(patterns[0])), snapshot).allowed
+    assert rules.validate_spec(update(costly, _with_patterns(*patterns, "www")), snapshot).allowed
 
 
 @pytest.mark.parametrize(
