@@ -28,7 +28,7 @@ from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
 from libdnsapi.contract import nesting
-from libdnsapi.contract._specs import payloads, zones
+from libdnsapi.contract._specs import pattern_budget, payloads, zones
 from libdnsapi.contract.admission import MAX_WORDS
 from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
@@ -134,6 +134,12 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         Limit("compiled RE2 patterns in the cache", f"{patterns.CACHED_PATTERNS:,}", "others are compiled again"),
         Limit("one RE2 pattern, compiled", _mebibytes(patterns.MAX_MEMORY), "refused: not a valid expression"),
         Limit(
+            "RE2 instructions in a Zone's new patterns and its exceptions; a pattern with more than "
+            f"{pattern_budget.LARGE:,} counts {pattern_budget.LARGE_WEIGHT} times",
+            f"{pattern_budget.MOST_INSTRUCTIONS:,}",
+            "refused; a usual pattern has fewer than 300",
+        ),
+        Limit(
             "RecordSets that the warning of an edited Zone counts",
             f"{previews.EXAMINED:,}",
             "the warning says “at least”",
@@ -162,6 +168,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             f"{budget.LIMIT:,} steps, no value longer than {budget.MAX_LENGTH:,}",
             "the rule counts as failed; a conversion fails (`ProviderConversionFailed`)",
         ),
+        Limit("CPU time of its rules for one object, at admission", f"{RULES_LIMIT} s", "the rule counts as failed"),
         Limit("an answer of a conversion webhook", _mebibytes(ANSWER_LIMIT), "counts as no answer"),
     ),
     "Ledgers": (

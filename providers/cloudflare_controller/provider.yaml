@@ -165,6 +165,7 @@ spec:
                   type: array
                   minItems: 1
                   maxItems: 400
+                  x-kubernetes-list-type: set
                   description: >-
                     IDs of all records of this name and type at Cloudflare. Equal records with other IDs are not taken
                     over. Omitted means any IDs.
@@ -221,10 +222,6 @@ spec:
             message: spec.options.tags must be name or name:value; a name has only letters, digits, - and _
           - rule: "!has(self.spec.adoption) || has(self.spec.adoption.enabled) || has(self.spec.adoption.recordIDs)"
             message: spec.adoption needs enabled or recordIDs
-          - rule: >-
-              !has(self.spec.adoption) || !has(self.spec.adoption.recordIDs) || self.spec.adoption.recordIDs.all(one,
-              self.spec.adoption.recordIDs.exists_one(other, other == one))
-            message: spec.adoption.recordIDs must not name a record twice
       zoneUnit:
         disableValidations:
           - name: forbid-cname-coexistence

@@ -91,7 +91,8 @@ def test_the_provider_passes_its_own_admission(document: JsonObject) -> None:
         ({"spec__adoption": {"enabled": "yes"}}, "spec.adoption.enabled"),
         ({"spec__adoption": {"recordIDs": [ID]}}, ""),
         ({"spec__adoption": {"recordIDs": []}}, "spec.adoption.recordIDs"),
-        ({"spec__adoption": {"recordIDs": [ID, ID]}}, "must not name a record twice"),
+        ({"spec__adoption": {"recordIDs": [ID, ID]}}, "spec.adoption.recordIDs: the value has non-unique elements"),
+        ({"spec__adoption": {"recordIDs": [f"{number:032x}" for number in range(400)]}}, ""),
         ({"spec__adoption": {"recordIDs": [ID.upper()]}}, "spec.adoption.recordIDs[0]"),
         (
             {"spec__type": "MX", "spec__a": None, "spec__mx": {"records": [{"preference": 0, "exchange": "."}]}},
