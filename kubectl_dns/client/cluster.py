@@ -107,7 +107,10 @@ class Cluster:
 
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         """Yield the server's answers to a list, each read only when it is needed."""
-        first_page = list_path(resource, namespace, group, selector, exact=exact)
+        return self.read_pages(resource, list_path(resource, namespace, group, selector, exact=exact))
+
+    def read_pages(self, resource: str, first_page: str) -> Iterator[Document]:
+        """Yield the pages of the list at a path, which must have a query."""
         path = first_page
         while True:
             answer = self._page(resource, path)

@@ -3,13 +3,13 @@
 import contextlib
 import time
 from collections.abc import Callable, Iterator
-from datetime import datetime
 from functools import partial
 from http import HTTPStatus
 from typing import TypeVar
 from urllib.parse import unquote
 
 from kubectl_dns.client.cluster import ANSWER_SECONDS, KIND_SECONDS, MERGE, Cluster, ClusterAnswer
+from kubectl_dns.client.forwarding import ForwardingCluster
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, ConnectionLostError, RequestError
 
@@ -24,7 +24,7 @@ class PassingError(RequestError):
     """A request failed, and may succeed later. Its status is never 403 or 404, which readers take for an answer."""
 
 
-class PatientCluster(Cluster):
+class PatientCluster(ForwardingCluster):
     """Repeats a failed request until the monotonic clock has reached `until`. Then it raises the last failure.
 
     A starting API server sends 403 and 404 for a moment. Readers go on after these, so repeating only the polls that
@@ -33,9 +33,7 @@ class PatientCluster(Cluster):
 
     def __init__(self, cluster: Cluster, until: float) -> None:
         """Send all requests through this connection. A command may move `until` when it sees progress."""
-        self._cluster = cluster
-        self.path = cluster.path
-        self.has_answered = cluster.has_answered
+        super().__init__(cluster)
         self.until = until
         self.repetitions = 0
         """How often something was repeated."""
@@ -44,26 +42,6 @@ class PatientCluster(Cluster):
         self._recovered_at = 0.0
         self._is_limited = False
         self._reported: set[str] = set()
-
-    def now(self) -> datetime:
-        """Return the API server's time."""
-        return self._cluster.now()
-
-    def text(self, path: str) -> str:
-        """Return a response without decoding it."""
-        return self._cluster.text(path)
-
-    def read_ahead(self, *paths: str) -> contextlib.AbstractContextManager[None]:
-        """Send these GETs now. Each answer is judged when it is taken."""
-        return self._cluster.read_ahead(*paths)
-
-    def drop_early_answers(self) -> None:
-        """Forget what was read ahead."""
-        self._cluster.drop_early_answers()
-
-    def close(self) -> None:
-        """Close the connection."""
-        self._cluster.close()
 
     @contextlib.contextmanager
     def limit_time(self, seconds: float) -> Iterator[None]:

@@ -7,10 +7,10 @@ so the checks go on in the same way, but name the true cause. The last findings 
 import re
 import time
 from collections.abc import Iterator
-from contextlib import AbstractContextManager, contextmanager
-from datetime import datetime
+from contextlib import contextmanager
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
+from kubectl_dns.client.forwarding import ForwardingCluster
 from kubectl_dns.client.gaps import UnansweredError
 from kubectl_dns.commands.check import solver
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
@@ -31,12 +31,12 @@ _FIRST_REQUESTS = frozenset({"/version", f"/apis/{API_VERSION}"})
 _OBJECTS = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<resource>[^/?]+)")
 
 
-class LimitedCluster(Cluster):
+class LimitedCluster(ForwardingCluster):
     """The connection for one round of checks. It limits each request, and remembers what was not read."""
 
     def __init__(self, cluster: Cluster) -> None:
         """Send all requests through this connection."""
-        self._cluster = cluster
+        super().__init__(cluster)
         self._lost_seconds = 0.0
         self._forbidden: set[str] = set()
         self.unanswered: dict[str, str] = {}
@@ -48,26 +48,10 @@ class LimitedCluster(Cluster):
         del seconds
         yield
 
-    def now(self) -> datetime:
-        """Return the API server's time."""
-        return self._cluster.now()
-
     def text(self, path: str) -> str:
         """Return a response without decoding it. Raises RequestError if there is no answer in time."""
         with self._cluster.limit_time(OPTIONAL_SECONDS):
             return self._cluster.text(path)
-
-    def read_ahead(self, *paths: str) -> AbstractContextManager[None]:
-        """Send these GETs now. The time limit of each begins when its answer is needed."""
-        return self._cluster.read_ahead(*paths)
-
-    def drop_early_answers(self) -> None:
-        """Forget what was read ahead."""
-        self._cluster.drop_early_answers()
-
-    def close(self) -> None:
-        """Close the connection."""
-        self._cluster.close()
 
     def request(
         self, method: str, path: str, body: object = None, content_type: str = "application/json"
