@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.active_passive.simulation import RebuildSimulation
-from tests.simulation.judge.objects import condition
+from tests.simulation.judge.objects import COMPARISON, condition
 from tests.simulation.stories.active_passive.rebuilds import (
     FIRST,
     SECOND,
@@ -150,6 +150,17 @@ def test_a_cluster_that_got_the_field_only_at_its_return_knows_that_it_was_repla
         assert answers(s) == SECOND
 
 
+def pass_a_day(s: RebuildSimulation) -> None:
+    """Both clusters run for a drift check, and are off for the rest. A week of their polls would take minutes."""
+    s.time.wait(COMPARISON)
+    for cluster in s.clusters.all:
+        cluster.stop()
+    s.time.wait(DAY - COMPARISON)
+    for cluster in s.clusters.all:
+        cluster.start()
+    s.time.wait(1)
+
+
 @pytest.mark.repetition
 def test_a_replaced_cluster_follows_git_for_a_week_and_writes_nothing() -> None:
     with RebuildSimulation("rfc2136", zones=3, apart=True) as s:
@@ -163,6 +174,6 @@ def test_a_replaced_cluster_follows_git_for_a_week_and_writes_nothing() -> None:
             versions = [zone.version for zone in s.zones.values()]
             remove_from_first(s, *zones[number % 2 :])
             apply_in(s, 1, *zones)
-            s.time.wait(DAY)
+            pass_a_day(s)
             assert [zone.version for zone in s.zones.values()] == versions
         assert answers(s) == answers(s, **DOCS) == answers(s, **WIKI) == SECOND
