@@ -4,7 +4,7 @@
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
 .PHONY: bench-failover-flood bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
 .PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
-.PHONY: bench-large-namespace
+.PHONY: bench-large-namespace bench-plugin
 
 N ?= 10000
 ZONES ?= 200
@@ -103,6 +103,9 @@ bench-large-namespace: $(VENV) ## 20,000 small and 100 large Ingresses in one na
 
 bench-console: $(VENV) ## CPU and memory of `kubectl dns ui` with N record sets, and its refusal of too many; JSON lines
 	@$(PY) -m benchmarks.console --records $(N) $(BENCH_ARGS)
+
+bench-plugin: $(VENV) ## every command of `kubectl dns` beside kubectl, near and 80 ms away; RUNS=1 BESIDE=COMMIT; JSON lines
+	@$(PY) -m benchmarks.plugin $(call given,RUNS,runs) $(call given,BESIDE,beside) $(BENCH_ARGS)
 
 bench-namespaces: $(VENV) ## CPU and requests of `records --problems`, `zones` and the console with 100 and 1,000 namespaces; JSON lines
 	@$(PY) -m benchmarks.namespaces $(call given,RUNS,runs) $(BENCH_ARGS)

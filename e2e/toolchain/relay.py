@@ -1,4 +1,4 @@
-"""A TCP relay to one address, in a thread of its own: connections through it can be cut, refused or held back."""
+"""A TCP relay to one address, in a thread of its own: connections through it can be cut, refused, held or delayed."""
 
 import asyncio
 import threading
@@ -10,6 +10,8 @@ from typing import Any, Self, TypeVar
 
 R = TypeVar("R")
 CHUNK = 65536
+MOST_UNDER_WAY = 256
+"""Pieces in one direction. With more, the sender has to wait, as it does in a network."""
 START_SECONDS = 10.0
 
 
@@ -26,8 +28,9 @@ class Passage(Enum):
 class Relay:
     """Listens on `port` of the loopback address while it is entered, and passes everything on to `host`:`target`."""
 
-    def __init__(self, host: str, target: int) -> None:
-        """Prepare; nothing listens before it is entered."""
+    def __init__(self, host: str, target: int, round_trip_seconds: float = 0.0) -> None:
+        """Prepare; nothing listens before it is entered. A round trip stands for a distance, and limits no rate."""
+        self._round_trip_seconds = round_trip_seconds
         self.host = host
         self.target = target
         self.port = 0
@@ -97,6 +100,7 @@ class Relay:
         if self._passage is Passage.REFUSED:
             writer.close()
             return
+        await asyncio.sleep(self._round_trip_seconds)  # the handshake of TCP
         try:
             there, back = await asyncio.open_connection(self.host, self.target)
         except OSError:
@@ -108,10 +112,24 @@ class Relay:
 
     async def _pump(self, source: asyncio.StreamReader, sink: asyncio.StreamWriter) -> None:
         """Pass on until one side ends; then the other one ends too."""
+        under_way: asyncio.Queue[tuple[float, bytes]] = asyncio.Queue(MOST_UNDER_WAY)
+        receiving = asyncio.create_task(self._receive(source, under_way))
         with suppress(OSError):
-            while data := await source.read(CHUNK):
+            while True:
+                arrival, data = await under_way.get()
+                if not data:
+                    break
+                await asyncio.sleep(arrival - self._loop.time())
                 self._held += not self._open.is_set()
                 await self._open.wait()
                 sink.write(data)
                 await sink.drain()
+        receiving.cancel()
         sink.close()
+
+    async def _receive(self, source: asyncio.StreamReader, under_way: asyncio.Queue[tuple[float, bytes]]) -> None:
+        """Queue each piece with the time at which it reaches the other side. An empty piece is the end."""
+        with suppress(OSError):
+            while data := await source.read(CHUNK):
+                await under_way.put((self._loop.time() + self._round_trip_seconds / 2, data))
+        await under_way.put((0.0, b""))

@@ -43,6 +43,7 @@ WITH_SERVERS = {
     "bench-libraries": "BENCH_ARGS='--runs 1'",
     "bench-pace": "N=110 BENCH_ARGS='--each 1'",
     "bench-peer": f"N=10 {PEER}",
+    "bench-plugin": "RUNS=1 BESIDE=HEAD BENCH_ARGS='--records 20 --distances 80 --commands help records'",
     "bench-rebuild": "NAMES=8 RUNS=1",
     "bench-servers": "SERVER=bind BENCH_ARGS='--records 30'",
     "bench-slices": "BENCH_ARGS='--sizes 200 400 --runs 1'",

@@ -1,0 +1,128 @@
+"""The cluster in which the commands are timed: one Zone that many teams share, published by the controllers.
+
+The team `shop` has 20 of its records, and one of them comes from an Ingress. Other teams have 100 each.
+"""
+
+import asyncio
+import json
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+
+import yaml
+
+from benchmarks.plugin.cases import OWNER, TEAM
+from benchmarks.rig import client_of, in_parallel, until
+from benchmarks.zone import LIMIT, Watcher
+from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
+from e2e.claims import DNS
+from e2e.kube import Document
+from e2e.stack import sources
+from e2e.stack.stack import Stack
+from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.runtime.informer import Informer
+
+DOMAIN = "example.com"
+SHOP = "shop"
+OF_SHOP = 20
+PER_TEAM = 100
+RBAC = "rbac.authorization.k8s.io"
+TEAM_ROLES = ("system:aggregate-to-view", "system:aggregate-to-edit", "dnsapi-tenant-view", "dnsapi-tenant-edit")
+"""What a cluster aggregates into the role `edit`."""
+TEAM_LABELS = {"publishes": "yes"}
+
+
+def set_up(found: Stack) -> None:
+    """Create the Zones and their pipeline, and the team with its rights and its Ingress."""
+    *account, zone = platform(DOMAIN, DOMAIN)
+    names = {"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}
+    rule = {"namespaces": {"selector": {"matchLabels": TEAM_LABELS}}, "records": [names]}
+    shared: Document = zone
+    shared["spec"]["allowedRecordSets"] = [rule]
+    spare: Document = zone_of("spare.example", "spare.example")
+    spare["spec"]["activePassive"] = {"group": "prod"}
+    pipeline = {"zones": {"refs": [{"namespace": NAMESPACE, "name": DOMAIN}]}, "takeOver": {"txtOwnerId": "old"}}
+    ingress = document("networking.k8s.io/v1", "Ingress", SHOP, "web", {"rules": [{"host": f"web.{DOMAIN}"}]})
+
+    with closing(found.kube()) as kube:
+        kube.apply_all([*account, shared, spare, _make_namespace(SHOP), _make_namespace("team-0")])
+        kube.apply(_make_object(EXTERNAL_DNS, "ClusterDNSProvider", "pipeline") | {"spec": pipeline})
+        kube.apply(_make_object("v1", "ServiceAccount", TEAM, namespace=SHOP))
+        kube.apply_all(map(_make_binding, TEAM_ROLES))
+        Implementer(kube).implement(kube.apply(ingress))
+    sources.start_from_values(found)
+
+
+async def grow(found: Stack, records: int) -> None:
+    """Add RecordSets until the Zone has so many, and wait until all are live. Delete those that commands created."""
+    with closing(found.kube()) as kube:
+        present = {claim["metadata"]["name"] for claim in kube.list(DNS, "RecordSet")}
+        for name in present:
+            if name.startswith("new-"):
+                kube.delete(DNS, "RecordSet", SHOP, name)
+        missing = [index for index in range(1, records) if f"r{index}" not in present]  # the Ingress has record 0
+        kube.apply_all(map(_make_namespace, {_find_team(index) for index in missing}))
+
+    client, watcher = await client_of(found), Watcher()
+    informer = Informer(client, RECORD_SETS, RecordSet)
+    informer.add_listener(watcher.note)
+    following = asyncio.create_task(informer.run())
+    try:
+        await in_parallel(
+            partial(client.create, RECORD_SETS, _find_team(index), _make_record(f"r{index}", index))
+            for index in missing
+        )
+        await until(lambda: len(watcher.programmed) == records, LIMIT)
+    finally:
+        following.cancel()
+        await client.close()
+
+
+def write_kubeconfig(found: Stack, user: str, server: str, path: Path) -> Path:
+    """Write the kubeconfig of the owner, who administers the cluster, or of the team. Its namespace is the team's."""
+    plane = found.control_plane
+    original = plane.kubeconfig if user == OWNER else plane.kubeconfig_for(SHOP, TEAM, path)
+    config = yaml.safe_load(original.read_text())
+    config["clusters"][0]["cluster"]["server"] = server
+    config["contexts"][0]["context"]["namespace"] = SHOP
+    path.write_text(yaml.safe_dump(config))
+    return path
+
+
+def write_inputs(folder: Path, run: int) -> None:
+    """Write the files that the commands of one run read."""
+    (folder / f"new-{run}.json").write_text(json.dumps(_make_record(f"new-{run}", 1)))
+    (folder / f"{DOMAIN}.zone").write_text(f"$ORIGIN {DOMAIN}.\nimported 300 IN A 192.0.2.7\n")
+
+    arguments = ["--provider=aws", "--source=ingress", "--domain-filter=example.org", "--txt-owner-id=old"]
+    container = {"name": "external-dns", "image": "registry.k8s.io/external-dns/external-dns:v0.19.0"}
+    deployment = _make_object("apps/v1", "Deployment", "external-dns", namespace=NAMESPACE)
+    deployment["spec"] = {"template": {"spec": {"containers": [container | {"args": arguments}]}}}
+    (folder / "external-dns.json").write_text(json.dumps(deployment))
+
+
+def _find_team(index: int) -> str:
+    return SHOP if index < OF_SHOP else f"team-{index // PER_TEAM}"
+
+
+def _make_record(name: str, index: int) -> Document:
+    claim: Document = record(index)
+    claim["metadata"] = {"namespace": _find_team(index), "name": name}
+    claim["spec"] |= {"name": name, "zoneRef": {"namespace": NAMESPACE, "name": DOMAIN}}
+    return claim
+
+
+def _make_object(api_version: str, kind: str, name: str, **metadata: object) -> Document:
+    return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, **metadata}}
+
+
+def _make_namespace(name: str) -> Document:
+    return _make_object("v1", "Namespace", name, labels=TEAM_LABELS)
+
+
+def _make_binding(role: str) -> Document:
+    return _make_object(f"{RBAC}/v1", "RoleBinding", role, namespace=SHOP) | {
+        "roleRef": {"apiGroup": RBAC, "kind": "ClusterRole", "name": role},
+        "subjects": [{"kind": "ServiceAccount", "namespace": SHOP, "name": TEAM}],
+    }
