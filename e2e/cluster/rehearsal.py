@@ -65,7 +65,8 @@ def install_plugin(layout: Layout) -> None:
     (wheel,) = dist.DIST.glob("*.whl")
     folder = find_plugin(layout)
     variables = {"UV_TOOL_DIR": str(folder / "tools"), "UV_TOOL_BIN_DIR": str(folder)}
-    uv = [str(ROOT / ".venv/bin/uv"), "tool", "install", f"--python={ROOT / '.venv/bin/python'}", f"{wheel}[cli]"]
+    options = ["--compile-bytecode", f"--python={ROOT / '.venv/bin/python'}"]
+    uv = [str(ROOT / ".venv/bin/uv"), "tool", "install", *options, f"{wheel}[cli]"]
     _run(uv, variables, lambda _: None)
 
 
