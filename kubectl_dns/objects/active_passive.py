@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, list_path
 from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal import output
@@ -18,6 +18,11 @@ def read_zones(cluster: Cluster, namespace: str) -> dict[ObjectKey, Zone]:
     """Return the Zones that may be read, and what a namespace's ZoneGrants tell of the others."""
     granted = [grants.as_zone(grant) for grant in grants.read_granted(cluster, namespace)]
     return reading.index_by_key([*granted, *reading.list_visible(cluster, Zone, namespace)])
+
+
+def list_zone_paths(namespace: str) -> list[str]:
+    """Return what to read ahead for a namespace's ZoneGrants and the Zones that may be read, as in `read_zones`."""
+    return [list_path("zonegrants", namespace), list_path("zones"), list_path("zones", namespace)]
 
 
 def sum_up_role(zone: Zone) -> str:

@@ -20,6 +20,8 @@ from libdnsapi.api.states import State, summarise
 from libdnsapi.dns import _shown_values
 from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
+FIRST_PAUSE_SECONDS = 0.02
+"""Core usually accepts a RecordSet at once. The pause doubles until it has its full length."""
 PAUSE_SECONDS = 0.25
 LONG_PAUSE_SECONDS = 1.0
 """The pause while a published record does not work yet. Each look at that lists all RecordSets."""
@@ -46,17 +48,21 @@ def follow(  # noqa: PLR0913 — the last three are keywords
     until = time.monotonic() + options.patience
     cluster = PatientCluster(cluster, until)
     stored = written
-    while True:
-        if not (has_edit and has_edit(stored)):
-            _check_same(stored, written, writer)
-        if is_new:
-            _check_domain(stored, name)
-        _check_state(cluster, stored, name, is_new=is_new)
-        outlook = _find_outlook(cluster, stored)
-        if _is_done(cluster, stored, outlook, wait=options.wait) or time.monotonic() >= until:
-            return stored, outlook
-        time.sleep(PAUSE_SECONDS if outlook is None else LONG_PAUSE_SECONDS)
-        stored = reading.get_object(cluster, RecordSet, written.key)
+    pause = FIRST_PAUSE_SECONDS
+    zone_paths = [] if options.wait else active_passive.list_zone_paths(written.metadata.namespace)
+    with cluster.read_ahead(*zone_paths):  # for `_is_done`
+        while True:
+            if not (has_edit and has_edit(stored)):
+                _check_same(stored, written, writer)
+            if is_new:
+                _check_domain(stored, name)
+            _check_state(cluster, stored, name, is_new=is_new)
+            outlook = _find_outlook(cluster, stored)
+            if _is_done(cluster, stored, outlook, wait=options.wait) or time.monotonic() >= until:
+                return stored, outlook
+            time.sleep(pause if outlook is None else LONG_PAUSE_SECONDS)
+            pause = min(2 * pause, PAUSE_SECONDS)
+            stored = reading.get_object(cluster, RecordSet, written.key)
 
 
 def _find_outlook(cluster: PatientCluster, stored: RecordSet) -> Outlook | None:

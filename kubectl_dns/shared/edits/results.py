@@ -12,7 +12,7 @@ from kubectl_dns.inputs.options import seconds
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.outlooks import Outlook
 from kubectl_dns.shared.edits.consent import Consent
-from kubectl_dns.terminal import output, yaml_output
+from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import GROUP
@@ -85,6 +85,8 @@ def show(claim: RecordSet, shape: str | None, result: str) -> None:
     metadata = {field: value for field, value in claim.document["metadata"].items() if field != "managedFields"}
     shown = claim.document | {"metadata": metadata}
     if shape == "yaml":
+        from kubectl_dns.terminal import yaml_output  # noqa: PLC0415 — a slow import that other formats do not need
+
         yaml_output.write([shown])
     elif shape == "json":
         click.echo(json.dumps(shown, indent=2))

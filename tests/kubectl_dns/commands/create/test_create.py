@@ -14,6 +14,7 @@ from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.dns import _quoting, _rdata
 from tests.kubectl_dns.calls import Ended, called
+from tests.kubectl_dns.connection.rights import ADMIN, Right, make_team_rights
 from tests.kubectl_dns.exported import LIVE
 from tests.kubectl_dns.memory_cluster import PRIVATE, PUBLIC, MemoryCluster, claim, member, zone
 
@@ -273,3 +274,14 @@ def test_a_relative_name_with_a_dot_is_told_the_domains(monkeypatch: pytest.Monk
     hint = create("x.web A 192.0.2.1").err.splitlines()[1]
 
     assert hint == "NAME is a full name, so it ends with its Zone's domain. You can see example.com."
+
+
+@pytest.mark.parametrize("rights", [ADMIN, make_team_rights("team-a")], ids=["owner", "team"])
+def test_a_record_takes_four_round_trips(monkeypatch: pytest.MonkeyPatch, rights: list[Right]) -> None:
+    """They are the reads, the dry run, the write, and one look at the result."""
+    cluster = MemoryCluster(monkeypatch, PUBLIC, claim("www"), rights=rights)
+    report_status(cluster, {"conditions": [one for one in LIVE if one["type"] == "Accepted"]})
+
+    done = create("api.example.com A 192.0.2.1")
+
+    assert (done.status, cluster.rounds) == (0, 4), done.err
