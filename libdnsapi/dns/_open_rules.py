@@ -8,7 +8,8 @@ import re
 from collections.abc import Collection, Iterator
 
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern, ZoneSpec
-from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ORDINARY_NAMES, ClusterDNSProviderSpec
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ClusterDNSProviderSpec
+from libdnsapi.api.externaldns.names import ORDINARY_NAMES
 from libdnsapi.dns._exceptions import is_excepted
 from libdnsapi.dns._team_names import NAME_LABEL
 from libdnsapi.dns.patterns import matches_fully
