@@ -12,11 +12,7 @@ def run() -> int:
     if not for_shell and (text := _help(sys.argv[1:] or ["--help"])):
         (sys.stdout if sys.argv[1:] else sys.stderr).write(text)
         return 0 if sys.argv[1:] else 2  # no command is wrong usage
-    import gc  # noqa: PLC0415 — help and completion need none of these imports
-    from importlib.util import find_spec  # noqa: PLC0415
-
-    from libdnsapi.api import _model_options  # noqa: PLC0415
-    from libdnsapi.runtime.imports import imports  # noqa: PLC0415
+    from importlib.util import find_spec  # noqa: PLC0415 — help and completion need none of the later imports
 
     arguments = sys.argv[1:]
     first = arguments[0] if arguments else ""
@@ -29,6 +25,24 @@ def run() -> int:
             signal.SIGPIPE, signal.SIG_DFL
         )  # a reader that goes away, such as `head`, ends it as it ends `cat`
         return main(arguments, called())
+    from kubectl_dns.start.command_line import needs_cluster, normalise, read_connection  # noqa: PLC0415
+
+    arguments = normalise(arguments)
+    if for_shell or not needs_cluster(arguments):
+        return _run_command(for_shell=for_shell)
+    from kubectl_dns.client.head_start import head_start  # noqa: PLC0415
+
+    with head_start(*read_connection(arguments)):
+        return _run_command(for_shell=False)
+
+
+def _run_command(*, for_shell: bool) -> int:
+    """Import click and a command, and run it."""
+    import gc  # noqa: PLC0415 — kubectl starts before these imports
+
+    from libdnsapi.api import _model_options  # noqa: PLC0415
+    from libdnsapi.runtime.imports import imports  # noqa: PLC0415
+
     # A command uses few of the models that it imports. A service builds all at its start, so that no change waits.
     _model_options.is_deferred = True
     with imports(extra="cli", descriptions=False):
@@ -37,7 +51,9 @@ def run() -> int:
         else:
             from kubectl_dns.start.main import run as run_command  # noqa: PLC0415 — the extra may be missing
     gc.disable()  # a command is over before garbage matters, and looking for it in long lists takes a third of the time
-    return run_command()
+    status = run_command()
+    gc.freeze()  # else Python looks for garbage once more at its exit
+    return status
 
 
 def _help(arguments: list[str]) -> str:

@@ -11,7 +11,7 @@ from e2e.judge.installation import TENANT
 from e2e.judge.world import TEAM
 from e2e.kube import Document
 from e2e.plugin import called
-from kubectl_dns.client.proxy import proxy
+from kubectl_dns.client.proxy import Proxy
 from kubectl_dns.commands.ui import snapshot
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.terminal.commands import repeat_connection
@@ -54,5 +54,5 @@ def sign_in(kubeconfig: Path, *, is_owner: bool) -> Iterator[User]:
     flags = [f"--kubeconfig={kubeconfig}"]
     if not is_owner:
         flags.append(f"--as={TENANT}")
-    with proxy(flags) as socket:
+    with Proxy(flags) as socket:
         yield User(is_owner, flags, socket)

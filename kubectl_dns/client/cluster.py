@@ -17,7 +17,7 @@ from urllib.parse import quote, urlencode
 import orjson
 
 from kubectl_dns.client.connections import UnixConnection
-from kubectl_dns.client.proxy import proxy
+from kubectl_dns.client.head_start import take_proxy
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ConnectionLostError, RequestError
 from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
 
@@ -250,7 +250,7 @@ class Cluster:
 @contextlib.contextmanager
 def connect(flags: Sequence[str]) -> Iterator[Cluster]:
     """Connect as kubectl does with these flags."""
-    with proxy(flags) as path:
+    with take_proxy(flags) as path:
         cluster = Cluster(path, SIGN_IN_SECONDS)
         try:
             yield cluster

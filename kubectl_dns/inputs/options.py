@@ -13,6 +13,7 @@ from typing import Any, TypeVar
 import click
 
 from kubectl_dns.client.cluster import Cluster, connect
+from kubectl_dns.client.head_start import NAMESPACE_LOOKUP, take_namespace
 from kubectl_dns.start.program import KUBECTL
 from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
@@ -135,9 +136,10 @@ def namespace_of(connection: ConnectionOptions, *, everywhere: bool = False) -> 
         return ""
     if connection.namespace:
         return connection.namespace
+    if (looked_up := take_namespace(connection.flags)) is not None:
+        return looked_up or "default"
 
-    command = ["kubectl", "config", "view", "--minify", "-o=jsonpath={.contexts[].context.namespace}"]
-    command += connection.flags
+    command = [*NAMESPACE_LOOKUP, *connection.flags]
     try:
         found = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — the user's kubectl
     except OSError as error:

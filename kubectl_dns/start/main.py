@@ -7,11 +7,11 @@ import os
 import re
 import sys
 from collections.abc import Sequence
-from itertools import pairwise
 
 import click
 
-from kubectl_dns.start.program import COMMANDS, HANDED_OVER, PRINTING, SECTIONS, called, command_in
+from kubectl_dns.start.command_line import normalise, read_connection
+from kubectl_dns.start.program import COMMANDS, PRINTING, SECTIONS, called
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import repeat_connection, spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -64,24 +64,11 @@ def program() -> None:
     """Publish and inspect DNS records with dnsapi, and find out why a name does not work."""
 
 
-def ordered(arguments: Sequence[str]) -> list[str]:
-    """Move connection options from before the command to after it, as in `dnsapi --context prod records`."""
-    before, left = list[str](), list(arguments)
-    while left and left[0].startswith("-") and left[0] not in {"-h", "--help", "--version"}:
-        before.append(left.pop(0))
-        if left and before[-1] in HANDED_OVER:
-            before.append(left.pop(0))
-    length = len(command_in(left).split())
-    return [*left[:length], *before, *left[length:]]
-
-
 def run() -> int:
     """Run a command and return its exit code. All exit codes are decided here."""
     if isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(errors="backslashreplace")  # a locale may lack characters that users wrote
-    end = [*sys.argv, "--"].index("--")  # only values follow it
-    given = [re.sub(r"^(-[a-zA-Z])=", r"\1", word) for word in sys.argv[1:end]]  # kubectl takes -o=json, click -ojson
-    arguments = ordered([word for word in given if word != "--debug"]) + sys.argv[end:]
+    arguments = normalise(sys.argv[1:])
     try:
         result = program.main(arguments, prog_name=called(), standalone_mode=False)
     except CommandError as error:
@@ -96,7 +83,7 @@ def run() -> int:
     except (click.Abort, KeyboardInterrupt):
         return 130
     except Exception as error:
-        if "--debug" in given:
+        if "--debug" in sys.argv:
             raise
         return _failed(arguments, CommandError(f"unexpected {type(error).__name__}: {error}", "--debug shows where."))
     return int(result or 0)
@@ -106,25 +93,13 @@ def _advice(arguments: Sequence[str], error: click.ClickException) -> list[str]:
     """Return the next step for a common mistake in a command line."""
     command = arguments[0]
     if command in {"delete", "remove", "rm"}:
-        with repeat_connection(*_read_connection(arguments)) as caller:
+        with repeat_connection(*read_connection(arguments)) as caller:
             find = f"To delete a record, find its RecordSet in the column OWNER of: {spell_dns('records')}"
             delete = spell_kubectl("delete", "rset", "OBJECT", "--namespace", caller.namespace or "NAMESPACE")
         return [find, f"Then run: {delete}"]
     if command in {"create", "set"} and isinstance(error, click.NoSuchOption) and error.option_name[:2] != "--":
         return ["If that is a part of a value, put the whole value in quotes: TXT 'v=spf1 mx -all'"]
     return []
-
-
-def _read_connection(arguments: Sequence[str]) -> tuple[list[str], str]:
-    """Return the connection flags and the namespace of a command that click does not know."""
-    flags, namespace = list[str](), ""
-    for word, following in pairwise([*arguments, ""]):
-        name, _, value = re.sub(r"^-n", "--namespace=", word).partition("=")
-        if name == "--namespace":
-            namespace = value or following
-        elif name in HANDED_OVER:
-            flags.append(f"{name}={value or following}")
-    return flags, namespace
 
 
 def _failed(arguments: Sequence[str], error: CommandError) -> int:

@@ -72,8 +72,8 @@ def test_records_can_be_found_by_what_they_point_to_and_by_their_problems(dns: P
 
 CONNECTED = """
 import sys, time
-from kubectl_dns.client.proxy import proxy
-with proxy(sys.argv[1:]) as socket:
+from kubectl_dns.client.proxy import Proxy
+with Proxy(sys.argv[1:]) as socket:
     print(socket, flush=True)
     time.sleep(600)
 """

@@ -15,7 +15,7 @@ import pytest
 from e2e.polling import eventually
 from e2e.toolchain.daemons import start_time
 from kubectl_dns.client.cluster import connect
-from kubectl_dns.client.proxy import proxy
+from kubectl_dns.client.proxy import Proxy
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.terminal.errors import CommandError
 from tests.apiserver.program import Program, needs_kubectl
@@ -106,7 +106,7 @@ def test_a_wrapper_of_kubectl_is_heard_and_leaves_no_process(
     script(tmp_path / "kubectl", f"echo using 1.32; {started}; wait")
     monkeypatch.setenv("PATH", f"{tmp_path}{os.pathsep}{os.environ['PATH']}")
 
-    with proxy([f"--kubeconfig={gateway.kubeconfig(tmp_path)}"]) as socket:
+    with Proxy([f"--kubeconfig={gateway.kubeconfig(tmp_path)}"]) as socket:
         assert socket.is_socket()
 
     assert capsys.readouterr().err == "using 1.32\n"

@@ -9,6 +9,7 @@ import pytest
 from kubectl_dns.shared.plans import evaluation
 from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.start import main
+from kubectl_dns.start.command_line import ordered
 from tests.kubectl_dns.commands.import_.files import BIND
 
 
@@ -40,7 +41,7 @@ def test_wrong_usage_is_one_line_and_the_help_that_fits(
 )
 def test_options_can_stand_before_the_command(typed: list[str], meant: list[str]) -> None:
     """kubectl wants them behind a plugin's name; the same program is also called `dnsapi`."""
-    assert main.ordered(typed) == meant
+    assert ordered(typed) == meant
 
 
 def test_without_a_command_there_is_help(monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]) -> None:

@@ -7,7 +7,7 @@ import tempfile
 
 import pytest
 
-from kubectl_dns.client.proxy import proxy
+from kubectl_dns.client.proxy import Proxy
 from kubectl_dns.start.help_requests import subject
 from kubectl_dns.start.program import COMMANDS, PRINTING
 from kubectl_dns.terminal.errors import CommandError
@@ -92,7 +92,7 @@ def test_without_a_folder_for_temporary_files_it_says_where_to_mount_one(monkeyp
     monkeypatch.setattr(tempfile, "tempdir", "/proc/absent")
     monkeypatch.setattr(shutil, "which", lambda _: "/bin/kubectl")
 
-    with pytest.raises(CommandError) as told, proxy([]):
+    with pytest.raises(CommandError) as told, Proxy([]):
         pass
 
     assert told.value.hints == ("In a container, mount one at /tmp.",)
