@@ -5,27 +5,21 @@ from collections import Counter
 from collections.abc import AsyncIterator, Callable
 from concurrent import futures
 from contextlib import asynccontextmanager
-from datetime import timedelta
 from typing import TypeVar
 
-from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.workers import worker_released
 
 T = TypeVar("T")
 
 SLICE_SECONDS = 0.02
 """How long the thread computes alone before the event loop has its next turn."""
-REST_SECONDS = 0.5
-"""The pause between two evaluations. While the thread computes, the loop has too few turns to keep up with a watch."""
 
 
 class LongWork:
     """The evaluations of large objects, and the objects that wait behind them. Used from one event loop."""
 
-    def __init__(self, clock: Clock) -> None:
+    def __init__(self) -> None:
         """Start without work."""
-        self._clock = clock
-        self._rests_until = 0.0
         self._lines: dict[str, asyncio.Lock] = {}
         self._lengths: Counter[str] = Counter()
         self._computing = asyncio.Lock()
@@ -60,13 +54,10 @@ class LongWork:
         """Call `prepare` on the event loop, and the function that it returns in a thread. That must read no cache."""
         # One at a time, because each needs much memory, and Python runs only one thread at a time anyway.
         async with self._computing:
-            if (rest := self._rests_until - self._clock.monotonic()) > 0:
-                await self._clock.sleep(timedelta(seconds=rest))
             executor = futures.ThreadPoolExecutor(max_workers=1, thread_name_prefix="sources-large")
             result = executor.submit(prepare())
             executor.shutdown(wait=False)
             # Waiting in slices ties the thread's progress to the turns of the loop, also under a clock that tests move.
             while not futures.wait([result], SLICE_SECONDS).done:  # noqa: ASYNC110 — each round waits for the thread
                 await asyncio.sleep(0)
-            self._rests_until = self._clock.monotonic() + REST_SECONDS
             return result.result()

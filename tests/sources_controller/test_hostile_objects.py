@@ -98,7 +98,7 @@ async def test_an_object_that_meets_a_fault_of_ours_holds_its_own_records_and_no
             evaluate=lambda _: None,
             clock=clock,
         ),
-        long_work=LongWork(clock),
+        long_work=LongWork(),
         remarks=Remarks(events, PipelineTable, LabelSelector(), evaluations),
         published=lambda _: {},
         enqueue=lambda _source, _host, _delay: None,
