@@ -16,7 +16,7 @@ from benchmarks.cluster import digested
 from benchmarks.machine import facts
 from benchmarks.plugin import scene
 from benchmarks.plugin.cases import BOTH, CASES, Case
-from benchmarks.plugin.programs import Shell, UnexpectedStatusError, install
+from benchmarks.plugin.programs import CommandFailedError, Shell, install
 from benchmarks.rig import emit, progress, stack
 from benchmarks.runs import summary
 from e2e.releases import unpack
@@ -51,7 +51,7 @@ class Bench:
         try:
             for _, version in product(range(self._runs), samples):
                 samples[version].append(self._time(CASES[name], version, self._kubeconfigs[user, distance]))
-        except UnexpectedStatusError as error:
+        except CommandFailedError as error:
             progress(f"error: {name}, {user}: {error}")
             self.has_failed = True
             return
@@ -74,7 +74,7 @@ class Bench:
             shell.time_kubectl(case.before)
         if version == KUBECTL:
             return shell.time_kubectl(case.nearest.format(run=run))
-        return shell.time_kubectl(case.ours.format(run=run), case.status)
+        return shell.time_kubectl(case.ours.format(run=run))
 
 
 @contextmanager

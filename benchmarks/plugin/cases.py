@@ -19,8 +19,6 @@ class Case:
     users: tuple[str, ...] = BOTH
     before: str = ""
     """A command of kubectl that gives each run something to do. It is not timed."""
-    status: int = 0
-    """The exit status of our command."""
 
 
 _ZONE = "zone example.com -n bench"
@@ -49,7 +47,7 @@ CASES = {
     "zones-all": Case("dns zones -A", "get zones -A", (OWNER,)),
     "plan": Case("dns plan -f new-{run}.json", "apply --dry-run=server -f new-{run}.json"),
     "history": Case("dns history r1.example.com", "events --for recordset/r1"),
-    "undo": Case("dns undo r1.example.com", "get recordset r1 -o yaml"),
+    "undo": Case("dns undo r3.example.com", "get recordset r3 -o yaml"),
     "ui": Case("dns ui --no-open --no-dns", "get zones,recordsets"),
     "import": Case("dns import example.com.zone --zone bench/example.com", _GET_ZONE, (OWNER,)),
     "export": Case("dns export bench/example.com", _GET_ALL, (OWNER,)),
@@ -61,8 +59,8 @@ CASES = {
     "restore": Case("dns restore --in-cluster --dry-run", _GET_ALL, (OWNER,)),
     "release": Case("dns release -A --dry-run", _GET_ALL, (OWNER,)),
     "migrate-external-dns": Case(f"dns migrate external-dns -f external-dns.json {_ACCOUNT}", "get zones -A", (OWNER,)),
-    "migrate-status": Case("dns migrate status pipeline", _GET_ALL, (OWNER,)),
-    "migrate-remove-markers": Case("dns migrate remove-markers pipeline --dry-run", _GET_ALL, (OWNER,)),
+    "migrate-status": Case("dns migrate status old.example", _GET_ALL, (OWNER,)),
+    "migrate-remove-markers": Case("dns migrate remove-markers old.example --dry-run", _GET_ALL, (OWNER,)),
     # These write. They come last, so that the controllers are at rest while the others run.
     "pause": Case("dns pause bench/spare.example", _PAUSE, (OWNER,), before=_RESUME),
     "resume": Case("dns resume bench/spare.example", _RESUME, (OWNER,), before=_PAUSE),

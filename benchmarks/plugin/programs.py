@@ -31,7 +31,7 @@ import libdnsapi.runtime.imports
 """Makes Python compile the plugin, and those modules of its libraries that it uses."""
 
 
-class UnexpectedStatusError(Exception):
+class CommandFailedError(Exception):
     """A command did not do what the benchmark means to time."""
 
 
@@ -53,11 +53,8 @@ class Shell:
     kubeconfig: Path
     programs: Path
 
-    def time_kubectl(self, line: str, status: int = 0) -> JsonObject:
-        """Return the figures of `kubectl LINE`. The peak is that of its largest process.
-
-        Raises UnexpectedStatusError.
-        """
+    def time_kubectl(self, line: str) -> JsonObject:
+        """Return the figures of `kubectl LINE`. The peak is that of its largest process. Raises CommandFailedError."""
         if line.startswith("dns ui "):
             return self._time_first_page(line)
         environment = os.environ | {
@@ -74,9 +71,9 @@ class Shell:
             text=True,
             check=True,
         )
-        actual, seconds, cpu_seconds, peak_kib = map(float, done.stdout.split())
-        if actual != status:
-            raise UnexpectedStatusError(f"kubectl {line} ended with {actual:.0f}: {done.stderr[-300:]}")
+        status, seconds, cpu_seconds, peak_kib = map(float, done.stdout.split())
+        if status:
+            raise CommandFailedError(f"kubectl {line} ended with {status:.0f}: {done.stderr[-300:]}")
         return {"ms": round(1000 * seconds), "cpu_ms": round(1000 * cpu_seconds), "peak_mib": round(peak_kib / 1024)}
 
     def _time_first_page(self, line: str) -> JsonObject:

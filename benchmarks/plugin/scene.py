@@ -1,6 +1,7 @@
 """The cluster in which the commands are timed: one Zone that many teams share, published by the controllers.
 
-The team `shop` has 20 of its records, and one of them comes from an Ingress. Other teams have 100 each.
+The team `shop` has 20 records, and two of them come from Ingresses. Other teams have 100 each. Two more Zones
+are for the commands that pause, switch and migrate.
 """
 
 import asyncio
@@ -21,11 +22,15 @@ from e2e.stack import sources
 from e2e.stack.stack import Stack
 from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_RETAIN_ANNOTATION
 from libdnsapi.runtime.informer import Informer
 
 DOMAIN = "example.com"
 SHOP = "shop"
-OF_SHOP = 20
+INGRESSES = {"web": f"web.{DOMAIN}", "old": "web.old.example"}
+OF_SHOP = 20 - len(INGRESSES)
+"""The RecordSets that the team writes itself."""
 PER_TEAM = 100
 RBAC = "rbac.authorization.k8s.io"
 TEAM_ROLES = ("system:aggregate-to-view", "system:aggregate-to-edit", "dnsapi-tenant-view", "dnsapi-tenant-edit")
@@ -34,34 +39,31 @@ TEAM_LABELS = {"publishes": "yes"}
 
 
 def set_up(found: Stack) -> None:
-    """Create the Zones and their pipeline, and the team with its rights and its Ingress."""
-    *account, zone = platform(DOMAIN, DOMAIN)
-    names = {"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}
-    rule = {"namespaces": {"selector": {"matchLabels": TEAM_LABELS}}, "records": [names]}
-    shared: Document = zone
-    shared["spec"]["allowedRecordSets"] = [rule]
-    spare: Document = zone_of("spare.example", "spare.example")
-    spare["spec"]["activePassive"] = {"group": "prod"}
-    pipeline = {"zones": {"refs": [{"namespace": NAMESPACE, "name": DOMAIN}]}, "takeOver": {"txtOwnerId": "old"}}
-    ingress = document("networking.k8s.io/v1", "Ingress", SHOP, "web", {"rules": [{"host": f"web.{DOMAIN}"}]})
-
+    """Create the Zones and their pipelines, and the team with its rights and its Ingresses."""
+    *account, _ = platform()
     with closing(found.kube()) as kube:
-        kube.apply_all([*account, shared, spare, _make_namespace(SHOP), _make_namespace("team-0")])
-        kube.apply(_make_object(EXTERNAL_DNS, "ClusterDNSProvider", "pipeline") | {"spec": pipeline})
+        kube.apply_all([*account, _make_namespace(SHOP), _make_namespace("team-0")])
+        kube.apply(_make_zone(DOMAIN))
+        kube.apply(_make_pipeline(DOMAIN))
+        kube.apply(_make_zone("spare.example", activePassive={"group": "prod"}))
+        kube.apply(_make_zone("old.example"))
+        kube.apply(_make_pipeline("old.example", takeOver={"txtOwnerId": "old"}))
         kube.apply(_make_object("v1", "ServiceAccount", TEAM, namespace=SHOP))
         kube.apply_all(map(_make_binding, TEAM_ROLES))
-        Implementer(kube).implement(kube.apply(ingress))
+        for name, host in INGRESSES.items():
+            ingress = document("networking.k8s.io/v1", "Ingress", SHOP, name, {"rules": [{"host": host}]})
+            Implementer(kube).implement(kube.apply(ingress))
     sources.start_from_values(found)
 
 
 async def grow(found: Stack, records: int) -> None:
-    """Add RecordSets until the Zone has so many, and wait until all are live. Delete those that commands created."""
+    """Add RecordSets until the cluster has so many, and wait until all are live. Delete those that commands created."""
     with closing(found.kube()) as kube:
         present = {claim["metadata"]["name"] for claim in kube.list(DNS, "RecordSet")}
         for name in present:
             if name.startswith("new-"):
                 kube.delete(DNS, "RecordSet", SHOP, name)
-        missing = [index for index in range(1, records) if f"r{index}" not in present]  # the Ingress has record 0
+        missing = [index for index in range(records - len(INGRESSES)) if f"r{index}" not in present]
         kube.apply_all(map(_make_namespace, {_find_team(index) for index in missing}))
 
     client, watcher = await client_of(found), Watcher()
@@ -74,6 +76,7 @@ async def grow(found: Stack, records: int) -> None:
             for index in missing
         )
         await until(lambda: len(watcher.programmed) == records, LIMIT)
+        await client.merge_patch(RECORD_SETS, ObjectKey(SHOP, "r3"), {"spec": {"ttl": 600}})  # for `undo`
     finally:
         following.cancel()
         await client.close()
@@ -104,6 +107,20 @@ def write_inputs(folder: Path, run: int) -> None:
 
 def _find_team(index: int) -> str:
     return SHOP if index < OF_SHOP else f"team-{index // PER_TEAM}"
+
+
+def _make_zone(domain: str, **more: object) -> Document:
+    names = {"name": {"pattern": ".*"}, "types": ["A", "AAAA", "CNAME"]}
+    rule = {"namespaces": {"selector": {"matchLabels": TEAM_LABELS}}, "records": [names]}
+    zone: Document = zone_of(domain, domain)
+    zone["metadata"]["annotations"] = {ALLOW_RETAIN_ANNOTATION: "true", ALLOW_ADOPTION_ANNOTATION: "true"}  # for `move`
+    zone["spec"] |= {"allowedRecordSets": [rule], **more}
+    return zone
+
+
+def _make_pipeline(domain: str, **more: object) -> Document:
+    spec = {"type": "dns-api", "zones": {"refs": [{"namespace": NAMESPACE, "name": domain}]}, **more}
+    return _make_object(EXTERNAL_DNS, "ClusterDNSProvider", domain) | {"spec": spec}
 
 
 def _make_record(name: str, index: int) -> Document:
