@@ -1,6 +1,7 @@
 """Lets the Lease and other teams through while a large object is evaluated, which can take seconds."""
 
 import asyncio
+import sys
 from collections import Counter
 from collections.abc import AsyncIterator, Callable
 from concurrent import futures
@@ -13,6 +14,9 @@ T = TypeVar("T")
 
 SLICE_SECONDS = 0.02
 """How long the thread computes alone before the event loop has its next turn."""
+SWITCH_SECONDS = 0.0002
+"""Each system call of the loop gives the interpreter to the thread for this long. By default that is 5 ms, so that one
+busy turn of the loop could outlast the Lease."""
 
 
 class LongWork:
@@ -20,6 +24,7 @@ class LongWork:
 
     def __init__(self) -> None:
         """Start without work."""
+        sys.setswitchinterval(SWITCH_SECONDS)
         self._lines: dict[str, asyncio.Lock] = {}
         self._lengths: Counter[str] = Counter()
         self._computing = asyncio.Lock()
