@@ -5,10 +5,12 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from benchmarks.arrivals import Arrivals
-from benchmarks.rig import Usage, counts, progress, usage
+from benchmarks.machine import describe_machine
+from benchmarks.rig import Usage, counts, emit, progress, usage
 from benchmarks.routes import set_address
+from benchmarks.runs import summary
 from benchmarks.traffic import FIGURES, traffic
-from e2e.emulators.route53.profiles import AWS, PROFILES
+from e2e.emulators.route53.profiles import AWS
 from e2e.kube import Kube
 from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
@@ -34,11 +36,28 @@ def divide_cpu(seconds_by_process: Mapping[str, float]) -> JsonObject:
     }
 
 
+class Rows:
+    """The figures of all runs, by program and version."""
+
+    def __init__(self) -> None:
+        """Start without figures."""
+        self._runs: dict[tuple[str, str | None], list[JsonObject]] = {}
+
+    def add(self, program: str, version: str | None, figures: JsonObject) -> None:
+        """Keep the figures of one run. They are shown at once, in case the benchmark is ended early."""
+        self._runs.setdefault((program, version), []).append(figures)
+        progress(f"{program} {version or ''}: {figures}")
+
+    def emit(self, heading: JsonObject) -> None:
+        """Print the medians of each program and version."""
+        for (program, version), runs in self._runs.items():
+            emit(heading | {"program": program, "version": version, "machine": describe_machine()} | summary(runs))
+
+
 @dataclass(frozen=True)
 class Program:
     """dnsapi or ExternalDNS. `settle` returns when its statuses are final."""
 
-    name: str
     processes: Sequence[str]
     settle: Callable[[], object]
 
@@ -68,8 +87,13 @@ class Failover:
         return round(max(arrivals.of((host, address) for host in self.hosts)) - started, 2)
 
     def measure(self, program: Program) -> JsonObject:
-        """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled."""
+        """Fail over. Calls count until Route 53 has the last change; writes and CPU until all has settled.
+
+        Route 53 has its limits only until that change.
+        """
         emulator = self.found.emulator
+        quick = emulator.settings()
+        emulator.profile(AWS)
         address, arrivals = next(self._addresses), Arrivals(emulator)
         writes, earlier, before = object_writes(self.kube), traffic(self.kube), self.usages(program.processes)
         emulator.reset_counters()
@@ -82,7 +106,7 @@ class Failover:
         last = max(arrivals.of((host, address) for host in self.hosts))
         calls, throttled = emulator.calls(), emulator.throttled()
         (other,) = arrivals.of([(OTHER_HOST, address)])
-        time.sleep(PROFILES[AWS].insync_delay_seconds)  # which also refills the budgets for the next run
+        emulator.settings(**quick.model_dump(mode="json", by_alias=True))  # which ends the pending changes
         program.settle()
 
         after, written = self.usages(program.processes), object_writes(self.kube) - writes

@@ -21,7 +21,7 @@ from e2e.bulk_objects import NAMESPACE
 from e2e.controlplane.binaries import current_etcd
 from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.stack.bringup import await_service, up
-from e2e.stack.services import ROUTE53, SERVICES, Service
+from e2e.stack.services import ROUTE53, SERVICES, Runner, Service
 from e2e.stack.stack import EMULATOR, Stack
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import JsonObject, ResourceType
@@ -92,18 +92,26 @@ def stack(settings: JsonObject | None = None) -> Iterator[Stack]:
 
 def with_defaults(found: Stack) -> Stack:
     """Start the Route 53 controller again without the pace that the local stack gives it for a quick emulator."""
-    quicker = "--change-poll-initial"
-    given = found.runner.chart_arguments[ROUTE53.name]
-    return _restarted(found, [argument for argument in given if not argument.startswith(quicker)])
+    return _restarted(found, with_default_pace(found.runner))
+
+
+def with_default_pace(runner: Runner) -> Runner:
+    """Return a runner whose Route 53 controller polls as it does in a real account."""
+    given = runner.chart_arguments[ROUTE53.name]
+    return _with_arguments(runner, [argument for argument in given if not argument.startswith("--change-poll-initial")])
 
 
 def without_rate_limit(found: Stack) -> Stack:
     """Start the Route 53 controller again with its highest request rate, to prepare many zones quickly."""
-    return _restarted(found, [*found.runner.chart_arguments[ROUTE53.name], "--requests-per-second=1000"])
+    arguments = [*found.runner.chart_arguments[ROUTE53.name], "--requests-per-second=1000"]
+    return _restarted(found, _with_arguments(found.runner, arguments))
 
 
-def _restarted(found: Stack, arguments: list[str]) -> Stack:
-    runner = replace(found.runner, chart_arguments={**found.runner.chart_arguments, ROUTE53.name: arguments})
+def _with_arguments(runner: Runner, arguments: list[str]) -> Runner:
+    return replace(runner, chart_arguments={**runner.chart_arguments, ROUTE53.name: arguments})
+
+
+def _restarted(found: Stack, runner: Runner) -> Stack:
     daemons.stop_recorded(ROUTE53.name, found.layout.pids)
     runner.start(ROUTE53)
     await_service(runner, ROUTE53)

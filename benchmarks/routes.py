@@ -53,6 +53,11 @@ def add_route(kube: Kube, name: str, parent: str, host: str) -> None:
     _set_status(kube, "HTTPRoute", name, accepted_by(parent))
 
 
+def get_address(kube: Kube, name: str) -> str:
+    """Return the address in a Gateway's status."""
+    return str(kube.get(f"{GROUP}/v1", "Gateway", NAMESPACE, name)["status"]["addresses"][0]["value"])
+
+
 def set_address(kube: Kube, name: str, address: str | None) -> None:
     """Write a Gateway's address into its status, or remove it."""
     _set_status(kube, "Gateway", name, {"addresses": [{"type": "IPAddress", "value": address}] if address else []})

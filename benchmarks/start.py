@@ -6,13 +6,12 @@ lines. Unlike `benchmarks.cluster`, it does not wait until every zone was compar
 
 import argparse
 import asyncio
-import subprocess
-import sys
 import time
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import count
 
+from benchmarks.beside import TODAY, runner_of
 from benchmarks.cluster import SERVICES, Cluster
 from benchmarks.etcd import etcd_of
 from benchmarks.machine import facts
@@ -20,7 +19,6 @@ from benchmarks.rig import client_of, emit, stack, until, usages
 from benchmarks.runs import summary
 from e2e.bulk_objects import NAMESPACE
 from e2e.emulators.route53.profiles import AWS, QUICK
-from e2e.releases import unpack
 from e2e.stack.services import Runner, Service
 from e2e.toolchain import daemons
 from e2e.toolchain.endings import make_orderly
@@ -84,22 +82,10 @@ async def _edit(cluster: Cluster) -> float:
     return round(time.monotonic() - began, 1)
 
 
-def runner_of(today: Runner, commit: str) -> Runner:
-    """Return a runner for the controllers of a commit, with those of today's flags that they know."""
-    source = today.layout.directory / commit
-    unpack(commit, source)
-    arguments = {}
-    for service in SERVICES:
-        command = [sys.executable, "-m", service.module, "--help"]
-        known = subprocess.check_output(command, cwd=source, text=True)  # noqa: S603 — our own programs
-        arguments[service.name] = [one for one in today.chart_arguments[service.name] if one.split("=")[0] in known]
-    return replace(today, source=source, chart_arguments=arguments)
-
-
 async def measure(cluster: Cluster, options: argparse.Namespace) -> None:
     """Measure each version at each size, and the standbys at the last size."""
     today, template = cluster.found.runner, await cluster.first()
-    runners = {"today": today} | {commit: runner_of(today, commit) for commit in options.beside}
+    runners = {version: runner_of(today, version) for version in (TODAY, *options.beside)}
     for records in options.records:
         cluster.found.emulator.profile(QUICK)
         await cluster.grow(template, records // cluster.per_zone)
