@@ -9,9 +9,9 @@ from libdnsapi.api.conditions import ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._pacing_limits import (
     A_CHANGE,
+    COLLECTED_END,
     COLLECTING,
     COLLECTING_EDITS,
-    COLLECTING_EDITS_END,
     COLLECTING_END,
     COLLECTING_SHIFT,
     COLLECTING_TOKENS,
@@ -66,12 +66,17 @@ def collected_until(
     If more than ten changes arrive per second, they are collected until no new one has come for a second, and for at
     most five seconds. Both times are shorter if one is an edit. The namespace with the fewest changes decides, so a
     small change does not wait for a large one. `sizes` is from `count_changes`.
+
+    Core has already collected edits and bulks of new records, so they wait only for the other slices of its pass.
     """
     if sent_at is None or not groups:
         return None
     waiting = Counter(affected.namespace for group in groups for affected in group.affected)
     fewest = min(sizes[namespace] for namespace in waiting)
-    longest, end = (COLLECTING_EDITS, COLLECTING_EDITS_END) if _has_edit(groups) else (COLLECTING, COLLECTING_END)
+    has_edit = _has_edit(groups)
+    is_new_bulk = fewest > SMALL and not any(group.before for group in groups)
+    longest = COLLECTING_EDITS if has_edit else COLLECTING
+    end = COLLECTED_END if has_edit or is_new_bulk else COLLECTING_END
     until = sent_at + min(fewest * A_CHANGE, longest)
     return until if arrived_at is None else min(until, arrived_at + end)
 

@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.engine._pacing_limits import BETWEEN_EDITS, COLLECTING_EDITS_END, OVERDUE, SMALL
+from libdnsapi.engine._pacing_limits import BETWEEN_EDITS, COLLECTED_END, OVERDUE, SMALL
 from libdnsapi.engine._zone.memory.ledger_cache import LedgerCache
 from libdnsapi.engine._zone.observe.polling import pause_after
 from libdnsapi.engine.errors import Failure
@@ -86,9 +86,23 @@ async def test_the_last_edits_of_a_bulk_are_sent_a_moment_after_they_arrive() ->
         await world.set_items(*items, resource=ZONE_UNIT_SLICES, key=SLICE)
         await world.step()
     assert world.values("n1.example.com") == ("192.0.2.1",)
-    world.clock.jump(COLLECTING_EDITS_END)
+    world.clock.jump(COLLECTED_END)
     await world.step()
     assert world.values("n1.example.com") == ("192.0.2.2",)
+
+
+@pytest.mark.parametrize(("count", "sizes"), [(SMALL + 1, [1, SMALL + 1]), (SMALL, [1])])
+async def test_only_a_bulk_of_new_records_is_sent_a_moment_after_it_arrives(count: int, sizes: list[int]) -> None:
+    world = await with_slice(a("www"))
+    world.route53.auto_insync = False
+    await world.step()
+    await world.set_items(a("www"), *ITEMS[:count], resource=ZONE_UNIT_SLICES, key=SLICE)
+    await world.step()
+    assert len(world.route53.batches) == 1
+
+    world.clock.jump(COLLECTED_END)
+    await world.step()
+    assert [len(changes) for _, changes in world.route53.batches] == sizes
 
 
 async def test_fewer_record_sets_are_no_bulk() -> None:
