@@ -43,6 +43,8 @@ INSTANCE_LENGTH = 128
 SERIES_END = timedelta(minutes=6)
 PATIENCE = timedelta(seconds=10)
 """How long an object may be missing before that is reported. Objects that are applied together arrive one by one."""
+LONG_WAIT = timedelta(seconds=1)
+"""An Event that has waited this long is behind many others, which often have the same cause and end together."""
 LIFETIME = timedelta(hours=1)
 """By default, the API server deletes an Event after this time."""
 ATTEMPTS = 4
@@ -66,7 +68,7 @@ class Event:
     action: str
     related: ObjectReference | None = None
     applies: Callable[[], bool] | None = field(default=None, compare=False, repr=False)
-    """Says whether the Event is still true. It is asked only if the Event has waited in the queue for `PATIENCE`."""
+    """Says whether the Event is still true. It is asked only if the Event has waited in the queue for `LONG_WAIT`."""
     is_paced: bool = field(default=False, compare=False, repr=False, kw_only=True)
     """True if its sender limits how often it comes. The limit for each object then does not apply."""
 
@@ -197,7 +199,7 @@ class EventRecorder:
 
     def _is_outdated(self, event: Event, moment: datetime) -> bool:
         """Return True if an Event has ended while it waited. It would mislead, and hold up those that are true."""
-        if event.applies is None or self._clock.now() - moment < PATIENCE:
+        if event.applies is None or self._clock.now() - moment < LONG_WAIT:
             return False
         return not _still_stands(event, event.applies)
 

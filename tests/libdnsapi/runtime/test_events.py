@@ -348,7 +348,7 @@ async def test_normal_events_do_not_use_up_the_limit_for_warnings(scene: Scene) 
 
 
 async def test_an_event_that_ended_during_a_long_wait_is_not_written() -> None:
-    scene = Scene(EventLimits(burst=1, rate=1 / 6))
+    scene = Scene(EventLimits(burst=1, rate=1 / 0.6))
     for note in ("first", "second", "waited briefly", "ended", "ended too"):
         scene.recorder.emit(Event(ZONE, "Warning", "Broken", note, "Program", applies=lambda: False))
     scene.recorder.emit(Event(ZONE, "Warning", "Broken", "still true", "Program", applies=lambda: True))
