@@ -7,6 +7,7 @@ with priority 1 are shown by `kubectl get -o wide` only.
 
 from dataclasses import dataclass, field
 
+from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS, ItemState
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES, ZoneHistory
 from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES, ZoneInventory
@@ -69,6 +70,13 @@ AGE = Column("Age", ".metadata.creationTimestamp", "date")
 
 def _condition(type_: str, member: str) -> str:
     return f'.status.conditions[?(@.type=="{type_}")].{member}'
+
+
+def _first_item_in(state: ItemState) -> Column:
+    """Return a column by which the plugin finds the slices that it needs."""
+    field_name = UNCLAIMED_FIELDS[state]
+    path = f".spec.recordSets[?(@.{field_name})].recordSetName"
+    return Column(state.value, path, wide=True, description=f"The first item with {field_name}.")
 
 
 def _status(type_: str) -> Column:
@@ -212,7 +220,7 @@ KINDS = (
             Column("Values", ".status.shortValues", description="The values of the spec, shortened."),
         ),
         tenants=True,
-        selectable=(".spec.zoneRef.name", ".spec.zoneRef.namespace"),
+        selectable=(".spec.zoneRef.name", ".spec.zoneRef.namespace", ".spec.name", ".status.fqdn"),
     ),
     Kind(
         ZONE_UNITS,
@@ -228,7 +236,13 @@ KINDS = (
         ),
         ledger=True,
     ),
-    Kind(ZONE_UNIT_SLICES, ZoneUnitSlice, ("zus",), (Column("Unit", ".spec.zoneUnitRef.name"), AGE), ledger=True),
+    Kind(
+        ZONE_UNIT_SLICES,
+        ZoneUnitSlice,
+        ("zus",),
+        (Column("Unit", ".spec.zoneUnitRef.name"), AGE, *map(_first_item_in, UNCLAIMED_FIELDS)),
+        ledger=True,
+    ),
     Kind(
         ZONE_GRANTS,
         ZoneGrant,

@@ -27,6 +27,8 @@ FIELD_MANAGER = "dnsapi"
 """Our field manager. Its name must not begin with "kubectl", because Flux removes the fields of such managers."""
 MERGE = "application/merge-patch+json"
 PAGE = 1000
+AS_TABLE = "includeObject=None"
+"""In the query of a list, it asks for the table that `kubectl get` prints, without the objects."""
 ANSWER_SECONDS = 60
 KIND_SECONDS = 20
 """The time for a kind of another project. With a dead conversion webhook, the server asks for retries for minutes."""
@@ -36,6 +38,7 @@ MOST_READ_AHEAD = 32
 """Each early request needs a socket, and macOS allows a process only 256 open files."""
 _SHORTEST_WAIT = 0.1
 """A socket with the timeout 0 would not wait at all."""
+_TABLE_OR_JSON = "application/json;as=Table;g=meta.k8s.io;v=v1, application/json"
 _WARNING = re.compile(r'299 \S+ "((?:[^"\\]|\\.)*)"')
 
 
@@ -163,7 +166,7 @@ class Cluster:
     def _send_early(self, path: str) -> None:
         connection = UnixConnection(self.path, ANSWER_SECONDS)
         try:
-            connection.request("GET", path, None, _make_headers("application/json"))
+            connection.request("GET", path, None, _make_headers(path, "application/json"))
         except OSError:
             connection.close()  # the request is sent again when it is needed, and then reports its failure
         else:
@@ -220,7 +223,7 @@ class Cluster:
         try:
             if not was_sent_early:
                 content = None if body is None else orjson.dumps(body)
-                self._connection.request(method, path, content, _make_headers(content_type))
+                self._connection.request(method, path, content, _make_headers(path, content_type))
             response = self._connection.getresponse()
             self._may_sign_in = False
             # An early answer may have waited for us, so its date would set the clock back.
@@ -277,10 +280,10 @@ def list_path(resource: str, namespace: str = "", group: str = DNS, selector: st
     return f"{collection(resource, namespace, group)}?{urlencode(query)}"
 
 
-def _make_headers(content_type: str) -> dict[str, str]:
+def _make_headers(path: str, content_type: str) -> dict[str, str]:
     return {
         "Host": "localhost",
-        "Accept": "application/json",
+        "Accept": _TABLE_OR_JSON if AS_TABLE in path else "application/json",
         "Content-Type": content_type,
         "User-Agent": FIELD_MANAGER,  # the API server's default for the field manager
     }

@@ -83,26 +83,27 @@ class KindReader:
 
     @cached_property
     def _by_key(self) -> dict[ObjectKey, Document]:
-        return {_read_key(document): document for document in self._all or ()}
+        return {read_key(document): document for document in self._all or ()}
 
     @cached_property
     def _by_namespace(self) -> dict[str, list[Document]]:
         by_namespace: dict[str, list[Document]] = {}
         for document in self._all or ():
-            by_namespace.setdefault(_read_key(document).namespace, []).append(document)
+            by_namespace.setdefault(read_key(document).namespace, []).append(document)
         return by_namespace
 
     @cached_property
     def _by_label(self) -> dict[tuple[str, str, str], list[Document]]:
         by_label: dict[tuple[str, str, str], list[Document]] = {}
         for document in self._all or ():
-            namespace = _read_key(document).namespace
+            namespace = read_key(document).namespace
             for label, value in (document["metadata"].get("labels") or {}).items():
                 by_label.setdefault((namespace, label, value), []).append(document)
         return by_label
 
 
-def _read_key(document: Document) -> ObjectKey:
+def read_key(document: Document) -> ObjectKey:
+    """Return the key of an object in JSON."""
     metadata = document["metadata"]
     return ObjectKey(metadata.get("namespace", ""), metadata["name"])
 

@@ -4,7 +4,8 @@ An object's own name comes first, so a script keeps its meaning. A name that fit
 with the choice. A name that fits none is returned as an object's name, and the caller's request reports it.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
+from contextlib import suppress
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
@@ -12,6 +13,7 @@ from kubectl_dns.objects import claims, grants, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.names import canonical
+from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
 
@@ -89,11 +91,11 @@ def record_set(cluster: Cluster, text: str, namespace: str) -> ObjectKey:
 
 
 def record_sets(
-    cluster: Cluster, text: str, namespace: str, listing: Callable[[str], list[ClaimedRecord]] | None = None
+    cluster: Cluster, text: str, namespace: str, finder: "RecordFinder | None" = None
 ) -> tuple[ObjectKey, list[ClaimedRecord]]:
     """Parse an argument as a RecordSet's key. If none has that key, also return the RecordSets with that DNS name.
 
-    Only one namespace is searched. `listing` replaces `records_in`, so that several names can share one list.
+    Only one namespace is searched. Several names can share a `finder`.
     """
     if found := _existing(cluster, "recordsets", text, namespace):
         return found, []
@@ -101,15 +103,49 @@ def record_sets(
     key = _key(rest, namespace)
     if rest != text or "." not in key.name:
         return key, []
-    records = listing(key.namespace) if listing else records_in(cluster, key.namespace)
-    return key, select_by_dns_name(records, key.name)
+    return key, (finder or RecordFinder(cluster)).find(key.namespace, key.name)
 
 
-def select_by_dns_name(records: Sequence[ClaimedRecord], text: str) -> list[ClaimedRecord]:
-    """Return the RecordSets with a full DNS name. A follower's copies count only if there are no others."""
-    wanted = dns_name(text)
-    fitting = [record for record in records if record.name == wanted]
-    return [record for record in fitting if not record.is_copy] or fitting
+class RecordFinder:
+    """Finds the RecordSets of a namespace by their full DNS name."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        """Read nothing yet."""
+        self._cluster = cluster
+        self._readers: dict[str, RecordSetReader] = {}
+        self._records: dict[str, list[ClaimedRecord]] = {}
+        self.record_sets: dict[ObjectKey, RecordSet] = {}
+        """The RecordSets that were read on the way."""
+
+    def find(self, namespace: str, text: str) -> list[ClaimedRecord]:
+        """Return the RecordSets with a name, none if they may not be listed. Copies count only without others."""
+        wanted = dns_name(text)
+        fitting = [record for record in self._list_records(namespace, wanted) if record.name == wanted]
+        return [record for record in fitting if not record.is_copy] or fitting
+
+    def _list_records(self, namespace: str, name: str) -> list[ClaimedRecord]:
+        """Return the records of a namespace that were fetched, including all of this name."""
+        if namespace not in self._readers:
+            self._readers[namespace] = self._open(namespace)
+        reader = self._readers[namespace]
+        reader.fetch_at([name])
+        if len(self._records.setdefault(namespace, [])) != len(reader.documents):
+            listed = [reading.read_listed(self._cluster, RecordSet, document) for document in reader.documents]
+            self.record_sets |= reading.index_by_key(listed)
+            zones = claims.read_zones_of(self._cluster, (claim for claim in listed if claim.status.fqdn is None))
+            domains = claims.read_domains(self._cluster, zones.values(), listed)
+            self._records[namespace] = claims.describe_records(listed, domains)
+        return self._records[namespace]
+
+    def _open(self, namespace: str) -> RecordSetReader:
+        reader = RecordSetReader(self._cluster, namespace)
+        try:
+            reader.fetch_first_page()
+        except RequestError as error:
+            if error.status != FORBIDDEN:
+                raise
+            return RecordSetReader(self._cluster, namespace, complete=[])
+        return reader
 
 
 def outside_followers(cluster: Cluster, fitting: list[ClaimedRecord]) -> list[ClaimedRecord]:
@@ -120,13 +156,6 @@ def outside_followers(cluster: Cluster, fitting: list[ClaimedRecord]) -> list[Cl
     zones = filter(None, (reading.find_readable(cluster, Zone, key) for key in keys))
     leaders = claims.read_leaders(cluster, zones, fitting[0].owner.namespace)
     return [record for record in fitting if record.zone not in leaders and not record.is_copy] or fitting
-
-
-def records_in(cluster: Cluster, namespace: str) -> list[ClaimedRecord]:
-    """Return the RecordSets of a namespace, none if they may not be listed."""
-    listed = reading.list_readable(cluster, RecordSet, [namespace])
-    zones = claims.read_zones_of(cluster, (claim for claim in listed if claim.status.fqdn is None))
-    return claims.describe_records(listed, claims.read_domains(cluster, zones.values(), listed))
 
 
 def without_kind(resource: str, text: str) -> str:
@@ -141,6 +170,14 @@ def dns_name(text: str) -> str:
         return canonical(text)
     except ValueError as error:
         raise CommandError(f"{text} is not a domain name") from error
+
+
+def guess_dns_names(text: str) -> list[str]:
+    """Return the DNS name that an argument probably means, or none."""
+    if "." in text and "/" not in text:
+        with suppress(ValueError):
+            return [canonical(text)]
+    return []
 
 
 def _key(text: str, namespace: str) -> ObjectKey:

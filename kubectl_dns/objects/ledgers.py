@@ -5,14 +5,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple, TypeAlias
 
-from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.objects import reading
+from kubectl_dns.client.cluster import Cluster, Document, collection, list_path
+from kubectl_dns.objects import reading, unclaimed_slices
 from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.objects.models import RecordSet, ZoneUnit, ZoneUnitSlice
 from kubectl_dns.objects.times import spell_seconds, spell_time
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api._deletion_delay import object_name
-from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
+from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS, ItemState, delay_in, state_of
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, find_condition
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
@@ -127,16 +127,22 @@ def read_without_claimed_items(cluster: Cluster, namespace: str) -> list[Ledger]
     Those are few. To read the others as models would take as long as the rest of a large list.
     """
     objects: list[LedgerObject] = []
-    for document in cluster.list("zoneunits", namespace, exact=False):
-        objects.append(reading.read_stored(ZoneUnit, _drop_claimed_items(document)))
-    for document in cluster.list("zoneunitslices", namespace, exact=False):
-        objects.append(reading.read_stored(ZoneUnitSlice, _drop_claimed_items(document)))
+    with cluster.read_ahead(*list_first_paths(namespace)):
+        for document in cluster.list("zoneunits", namespace):
+            objects.append(reading.read_stored(ZoneUnit, _drop_claimed_items(document)))
+        for document in unclaimed_slices.list_slices(cluster, namespace):
+            objects.append(reading.read_stored(ZoneUnitSlice, _drop_claimed_items(document)))
     return group_objects(objects)
+
+
+def list_first_paths(namespace: str) -> list[str]:
+    """Return the paths that `read_without_claimed_items` requests first."""
+    return [list_path("zoneunits", namespace), unclaimed_slices.table_path(namespace)]
 
 
 def may_lack_record_set(item: Document) -> bool:
     """Return True if an item in JSON is Deleting, Delayed, Reserved, Kept or Orphaned."""
-    return any(item.get(field) for field in ("deletionRequested", "deletionDueAt", "reserved", "kept", "orphaned"))
+    return any(item.get(field) for field in UNCLAIMED_FIELDS.values())
 
 
 def _drop_claimed_items(document: Document) -> Document:

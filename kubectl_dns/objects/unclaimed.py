@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
-from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.cluster import Cluster, Document, list_path
 from kubectl_dns.objects import claims, grants, ledgers, waiting
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, WAITING, ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
@@ -64,6 +64,14 @@ def read_visible(cluster: Cluster, namespace: str, home: str = "") -> Visible:
     return Visible(
         found, has_ledgers=False, has_grants=listed.has_grants, omitted=omitted, hidden_kept=listed.hidden_kept
     )
+
+
+def list_first_paths(namespace: str) -> list[str]:
+    """Return the paths that `read_visible` may need. It is not known yet whether the user is an owner or a team."""
+    paths = ledgers.list_first_paths("")
+    if namespace:
+        paths += [*ledgers.list_first_paths(namespace), list_path("zonegrants", namespace)]
+    return paths
 
 
 def read_from_grants(cluster: Cluster, namespace: str) -> Visible:

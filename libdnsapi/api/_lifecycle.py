@@ -27,6 +27,16 @@ class ItemState(StrEnum):
     DELETING = "Deleting"
 
 
+UNCLAIMED_FIELDS = {
+    ItemState.ORPHANED: "orphaned",
+    ItemState.KEPT: "kept",
+    ItemState.RESERVED: "reserved",
+    ItemState.DELAYED: "deletionDueAt",
+    ItemState.DELETING: "deletionRequested",
+}
+"""The states in which an item may lack a RecordSet, each with its field in JSON. Slices have a column for each."""
+
+
 class StateRow(NamedTuple):
     """What a state means, and the states that lead to it. None stands for an item that is not in the ledger."""
 

@@ -3,15 +3,19 @@
 from collections.abc import Iterator
 from contextlib import ExitStack
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from e2e.kube import Kube
+from e2e.polling import eventually
 from kubectl_dns.client.cluster import Cluster, Document, collection, connect
+from kubectl_dns.objects import unclaimed_slices
 from kubectl_dns.terminal.errors import RequestError
+from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS
 from tests.apiserver.definitions import install
-from tests.apiserver.manifests import ABSENT, RECORD_SET, changed
+from tests.apiserver.manifests import ABSENT, ITEM, RECORD_SET, ZONE_UNIT_SLICE, changed
 from tests.apiserver.program import TENANT, condition, needs_kubectl, tenant
 from tests.kubectl_dns.connection.connection import Connection
 from tests.kubectl_dns.connection.kinds import BUILT_IN, INSTALLED
@@ -134,6 +138,8 @@ SCENARIOS = {
         *(Step(200, "GET", f"{HERE}?labelSelector={text}") for text in ("tier+in+(db,web),!old", "tier+notin+(db)")),
         Step(400, "GET", f"{HERE}?labelSelector=tier+web"),
         Step(200, "GET", f"{HERE}?fieldSelector=metadata.name%3Db"),
+        *(Step(200, "GET", f"{HERE}?fieldSelector={text}") for text in ("status.fqdn%3D", "status.fqdn%3D*.a%5C,b")),
+        *(Step(200, "GET", f"{HERE}?fieldSelector={text}") for text in ("spec.name%3Dwww", "spec.zoneRef.name!%3Da")),
         Step(400, "GET", f"{HERE}?fieldSelector=spec.ttl%3D300"),
         Step(200, "GET", f"{HERE}?limit=2"),
         Step(200, "GET", f"{HERE}?limit=3"),
@@ -259,6 +265,23 @@ def test_pages_have_each_object_once(real: RealServer, monkeypatch: pytest.Monke
             cluster.request("POST", HERE, record_set(name))
 
         assert [stored["metadata"]["name"] for stored in cluster.list("recordsets", TEAM)] == [*"abcde"]
+
+
+def test_the_table_of_slices_shows_those_with_an_item_that_may_lack_a_record_set(real: RealServer) -> None:
+    values = dict.fromkeys(UNCLAIMED_FIELDS.values(), True) | {"deletionDueAt": "2030-01-01T00:00:00Z"}
+    items = {field.lower(): ITEM | {"recordSetName": "old", field: value} for field, value in values.items()}
+    for cluster in (real.admin, Connection(DictionaryStore())):
+        for name in ("claimed", *items):
+            both = [ITEM, items[name]] if name in items else [ITEM]
+            piece = changed(ZONE_UNIT_SLICE, metadata__namespace=TEAM, metadata__name=name, spec__recordSets=both)
+            cluster.request("POST", collection("zoneunitslices", TEAM), piece)
+
+        # The table comes from the server's cache.
+        eventually(partial(list_unclaimed_slices, cluster), sorted(items).__eq__, what="only the unclaimed slices")
+
+
+def list_unclaimed_slices(cluster: Cluster) -> list[str]:
+    return [stored["metadata"]["name"] for stored in unclaimed_slices.list_slices(cluster, TEAM)]
 
 
 def test_the_real_server_has_each_kind_that_the_fake_discovers(real: RealServer) -> None:

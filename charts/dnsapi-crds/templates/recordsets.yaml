@@ -670,5 +670,7 @@ spec:
     selectableFields:
     - jsonPath: .spec.zoneRef.name
     - jsonPath: .spec.zoneRef.namespace
+    - jsonPath: .spec.name
+    - jsonPath: .status.fqdn
     subresources:
       status: {}

@@ -6,9 +6,9 @@ from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.explain.sources.unserved import Unserved
-from kubectl_dns.commands.explain.subjects import known_part
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult
+from kubectl_dns.shared.diagnosis.record_index import known_part
 from kubectl_dns.shared.diagnosis.results import HEADLINES, Result
 from libdnsapi.api.states import State
 

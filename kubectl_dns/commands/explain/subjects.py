@@ -2,7 +2,7 @@
 
 import ipaddress
 from collections import defaultdict
-from collections.abc import Container, Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
@@ -173,7 +173,8 @@ def resolve_name(text: str, view: View) -> tuple[str, ClaimedRecord | None]:
         return ipaddress.ip_address(text).reverse_pointer, None
     rest = typed_names.without_kind("recordsets", text)
     owner = claims.parse_key(rest, view.namespace)
-    record = _find_owned(owner, view)
+    is_plain_dns_name = "." in text and "/" not in text
+    record = None if is_plain_dns_name else _find_owned(owner, view)
 
     if rest == text:
         name = typed_names.dns_name(text)
@@ -189,28 +190,17 @@ def resolve_name(text: str, view: View) -> tuple[str, ClaimedRecord | None]:
     return record.name, record
 
 
-def known_part(name: str) -> str:
-    """Return a record's name without the Zone that stands in for an unknown domain."""
-    return name.partition(".[")[0]
-
-
 def _find_owned(owner: ObjectKey, view: View) -> ClaimedRecord | None:
     owned = view.keep_chosen(view.index.find_owned(owner))
     return owned[0].record if owned else None
 
 
-def _find_at_names(names: Container[str], view: View) -> list[Pair]:
-    return view.keep_chosen(view.index.find_named(lambda name: name in names))
+def _find_at_names(names: Iterable[str], view: View) -> list[Pair]:
+    return view.keep_chosen(view.index.find_at(*names))
 
 
 def _find_possibly_at(wanted: str, view: View) -> list[Pair]:
-    """Return the records with this full name. If a record's domain is unknown, compare its relative name."""
-
-    def may_be_wanted(name: str) -> bool:
-        lacks_domain = name.endswith("]")
-        return name == wanted or (lacks_domain and wanted.startswith(f"{known_part(name)}."))
-
-    return view.keep_chosen(view.index.find_named(may_be_wanted))
+    return view.keep_chosen(view.index.find_possibly_at(wanted))
 
 
 def _keep_type(pairs: Sequence[Pair], type_: str) -> list[Pair]:

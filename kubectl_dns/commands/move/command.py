@@ -143,7 +143,7 @@ def _finish(cluster: Cluster, moves: Sequence[Move], patience: float) -> int:
             time.sleep(PAUSE_SECONDS)
         patch(cluster, "recordsets", move.new, {"spec": {"adoption": None}})
         # A move changes no record, so a problem is not its failure.
-        outlook = judge_published(claim, Surroundings(cluster, SourceReader(cluster, skips_failed_kinds=True)))
+        outlook = judge_published(claim, Surroundings(SourceReader(cluster, skips_failed_kinds=True)))
         if outlook.problem:
             output.say(f"RecordSet {move.new} owns the name, but needs attention. {outlook.message}")
         else:

@@ -45,7 +45,7 @@ class RecordList:
     """How many kept records among the namespace's names the user may not see."""
 
 
-def read_records(
+def read_records(  # noqa: PLR0913 — one argument an option
     cluster: Cluster,
     namespace: str,
     tests: Sequence[Test] = (),
@@ -53,9 +53,10 @@ def read_records(
     zone: str = "",
     owners: Sequence[str] = (),
     selector: str = "",
+    exact: bool = False,
 ) -> RecordList:
     """Return the records of a namespace ("" for all). `zone` and `owners` are names as the user typed them."""
-    found = reading.list_requested(cluster, RecordSet, namespace, selector, exact=False)
+    found = reading.list_requested(cluster, RecordSet, namespace, selector, exact=exact)
     # A record without a RecordSet has no labels, so no selector matches it.
     left = unclaimed.Visible() if selector else unclaimed.read_visible(cluster, namespace)
     for claim in waiting.drop_shown(found, left.records):

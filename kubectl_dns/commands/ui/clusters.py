@@ -1,9 +1,10 @@
 """Connections that need little memory, and that let several commands share their long lists."""
 
 from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from typing import NamedTuple
 
-from kubectl_dns.client.cluster import DNS, Document
+from kubectl_dns.client.cluster import DNS, Document, list_path
 from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.reading import SharingCluster
@@ -58,6 +59,7 @@ class CachingCluster(LiveCluster):
         super().__init__(session, known)
         self._session = session
         self.lists = dict(lists)
+        self._refusals: dict[ListKey, RequestError] = {}
         self.is_narrowed = False
         """True if other namespaces have too many RecordSets, and are treated as forbidden."""
 
@@ -71,10 +73,26 @@ class CachingCluster(LiveCluster):
         if namespace and everywhere is not None:
             return [document for document in everywhere if document["metadata"]["namespace"] == namespace]
         key = ListKey(resource, namespace)
+        if key in self._refusals:
+            raise self._refusals[key].with_traceback(None)
         if key not in self.lists:
-            found = self._record_sets(namespace) if resource == "recordsets" else super().list(resource, namespace)
-            self.lists[key] = found
+            self.lists[key] = self._read_list(key)
         return [*self.lists[key]]
+
+    @contextmanager
+    def read_ahead(self, *paths: str) -> Iterator[None]:
+        """Send those of these GETs whose answers are not known."""
+        known = {list_path(*key) for key in (*self.lists, *self._refusals)}
+        with super().read_ahead(*(path for path in paths if path not in known)):
+            yield
+
+    def _read_list(self, key: ListKey) -> _Objects:
+        try:
+            return self._record_sets(key.namespace) if key.resource == "recordsets" else super().list(*key)
+        except RequestError as error:
+            if error.status == FORBIDDEN:
+                self._refusals[key] = error
+            raise
 
     def _record_sets(self, namespace: str) -> _Objects:
         zone = self._session.zone

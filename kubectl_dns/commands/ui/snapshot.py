@@ -15,9 +15,10 @@ from kubectl_dns.commands.zones.listing import Grant, ListedZone, read_granted, 
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import ZoneUnit, ZoneUnitSlice
-from kubectl_dns.shared.diagnosis.view import View, read_view
+from kubectl_dns.shared.diagnosis.view import View, list_view_paths, read_view
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import Problem
+from kubectl_dns.shared.sources.reading import list_pipeline_paths
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
@@ -79,7 +80,8 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
     only = session.zone
     named_zone = str(only) if only else None
     known = before.view.context.listed if before else ()
-    with closing(CachingCluster(session, {}, known)) as cluster:
+    first_paths = [*list_view_paths(home), *list_pipeline_paths()]
+    with closing(CachingCluster(session, {}, known)) as cluster, cluster.read_ahead(*first_paths):
         if only and _unless_forbidden(lambda: not cluster.find("zones", only)):
             raise _no_zone(only)
         view = read_view(cluster, home, named_zone)

@@ -15,6 +15,8 @@ from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
 
+_FEW = 3
+
 
 class Need(Enum):
     """Whether a source object must ask for a name."""
@@ -36,6 +38,11 @@ class Awaited:
     record_sets: list[ObjectKey] = field(default_factory=list)
     selector: str = ""
     objects: dict[SourceName, Need] = field(default_factory=dict)
+
+    @property
+    def is_small(self) -> bool:
+        """True if a few selections of RecordSets are enough for all of it."""
+        return not self.selector and len(self.names) + len(self.record_sets) + len(self.objects) <= _FEW
 
 
 def read_names(cluster: Cluster, texts: Sequence[str], namespace: str) -> Awaited:

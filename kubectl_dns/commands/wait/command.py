@@ -17,6 +17,8 @@ from kubectl_dns.commands.wait.survey import Survey
 from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive
+from kubectl_dns.objects.remembering import RememberingCluster
+from kubectl_dns.shared.diagnosis.first_reads import list_paths_to_wait
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
@@ -101,7 +103,8 @@ def command(  # noqa: PLR0913 — one argument an option
     namespace = namespace_of(connection)
     begun = time.monotonic()
     until = begun + seconds("--timeout", timeout)
-    with connection.open() as opened:
+    first_paths = list_paths_to_wait(names[0], namespace) if names and goal != Goal.GONE else []
+    with connection.open() as opened, opened.read_ahead(*first_paths):
         cluster = PatientCluster(opened, until)
         if files:
             awaited = _read_files(cluster, files, namespace)
@@ -140,8 +143,8 @@ def _wait(
 
     def look(*, is_stalled: bool) -> tuple[Poll, list[Row]]:
         nonlocal reader
-        reader = reader.renew()
-        poll = Poll(cluster, reader, goal, servers, is_stalled=is_stalled)
+        reader = reader.renew(RememberingCluster(cluster))
+        poll = Poll(reader, goal, servers, is_stalled=is_stalled, is_narrow=awaited.is_small)
         return poll, survey.list_rows(poll)
 
     while True:
@@ -152,6 +155,7 @@ def _wait(
         is_writing = any(map(_is_being_written, rows))
         before = _list_progress(rows)
         poll, rows = cluster.repeat(partial(look, is_stalled=is_settled and not is_writing))
+        cluster.drop_early_answers()  # they were meant for the first poll
         if not rows and not awaited.selector and goal is not Goal.GONE:
             raise CommandError("no object in these files asks for a name that dnsapi publishes", *poll.notes)
         zones.update(row.record_set.zone_key for row in rows if row.record_set)

@@ -9,7 +9,7 @@ from kubectl_dns.objects import availability
 from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, SourceName
 from kubectl_dns.shared.plans import manifests
 from kubectl_dns.shared.plans.manifests import Manifests
-from kubectl_dns.shared.sources.forecasts import Forecaster
+from kubectl_dns.shared.sources.forecasts import Forecaster, index_generated
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi._sources.forecast.outcomes import RequestOutcome
@@ -55,6 +55,6 @@ def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) 
     """Return the objects whose manifests ask for a name of ours."""
     edits = {(resource.group, resource.plural): documents for resource, documents in found.inputs.items()}
     reader = SourceReader(cluster, skips_failed_kinds=True)
-    forecaster = Forecaster(reader, [], availability.PlaceReader(cluster).read, edits)
+    forecaster = Forecaster(reader, index_generated([]), availability.PlaceReader(cluster).read, edits)
     outcomes = forecaster.predict(keys).outcomes
     return {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}

@@ -1,8 +1,7 @@
 """The rows of arguments that are a RecordSet's name or a DNS name."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from functools import cache, partial
 from itertools import chain
 from typing import TYPE_CHECKING
 
@@ -21,8 +20,6 @@ from libdnsapi.api.meta import ObjectKey
 if TYPE_CHECKING:
     from kubectl_dns.commands.wait.requests import RequestJudge
 
-Listing = Callable[[str], list[ClaimedRecord]]
-
 
 class NameJudge:
     """Judges the arguments in all polls."""
@@ -39,8 +36,7 @@ class NameJudge:
 
     def judge(self, poll: Poll) -> list[Row]:
         """Return the rows of the RecordSets, and those of the source objects that ask for a DNS name."""
-        listing = cache(partial(typed_names.records_in, poll.cluster))
-        keys = {text: self._objects.get(text) or self._resolve(poll, text, listing) for text in self._texts}
+        keys = {text: self._objects.get(text) or self._resolve(poll, text) for text in self._texts}
         found = poll.find_record_sets(list(chain.from_iterable(keys.values())))
 
         hosts: dict[str, _Hosts] = {}
@@ -55,13 +51,13 @@ class NameJudge:
             rows |= {row.label: row for row in own}
         return list(rows.values())
 
-    def _resolve(self, poll: Poll, text: str, listing: Listing) -> list[ObjectKey]:
+    def _resolve(self, poll: Poll, text: str) -> list[ObjectKey]:
         key = claims.parse_key(text, self._namespace)
         fitting: list[ClaimedRecord] = []
         if text in self._dns_names:
-            fitting = typed_names.select_by_dns_name(listing(key.namespace), key.name)
+            fitting = poll.finder.find(key.namespace, key.name)
         if not fitting:
-            key, fitting = typed_names.record_sets(poll.cluster, text, self._namespace, listing)
+            key, fitting = typed_names.record_sets(poll.cluster, text, self._namespace, poll.finder)
         if poll.goal is Goal.GONE and key.name == typed_names.dns_name(key.name):
             fitting = _keep_leaving(text, fitting)
         keys = [record.owner for record in fitting]
@@ -98,9 +94,10 @@ class _Hosts:
         self._judge: RequestJudge | None = None
         self._requests: dict[str, list[Request]] = {}
         sources = []
-        for kind in KINDS:
-            if kind is not CERTIFICATE:
-                sources += poll.reader.sources(kind, namespace)
+        with poll.reader.read_sources_ahead(namespace):
+            for kind in KINDS:
+                if kind is not CERTIFICATE:
+                    sources += poll.reader.sources(kind, namespace)
         if not sources or not poll.view(namespace).context.may_list:
             return
         for request in poll.view(namespace).context.requests(sources):

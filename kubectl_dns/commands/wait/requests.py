@@ -12,8 +12,8 @@ from kubectl_dns.commands.wait.rows import Row
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
+from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
-from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
 from kubectl_dns.shared.diagnosis.view import View
@@ -35,18 +35,11 @@ class RequestJudge:
     """Judges the requests of one view in one poll."""
 
     def __init__(self, poll: Poll, view: View, record_sets: RecordSetJudge) -> None:
-        """Index the view's RecordSets."""
+        """Read nothing yet."""
         self._poll = poll
         self._view = view
         self._record_sets = record_sets
         self._check = RequestCheck(view, poll.dns)
-        self._pairs = {pair.record.owner: pair for pair in view.pairs if not pair.record.unclaimed}
-        self._made: dict[SourceName, list[ObjectKey]] = {}
-        for key, (claim, record) in self._pairs.items():
-            if record.deleted:
-                continue
-            for source in marks.contributors(claim):
-                self._made.setdefault(source, []).append(key)
 
     def judge(self, request: Request) -> list[Row]:
         """Return the rows of a request. It has none if nobody expects a record of it."""
@@ -72,16 +65,17 @@ class RequestJudge:
     def judge_made_for(self, source: SourceName) -> list[Row]:
         """Return the rows of an object's RecordSets, for one whose names we cannot work out."""
         rows = []
-        for key in self._made.get(source, ()):
-            claim, record = self._pairs[key]
+        for claim, record in self._view.index.find_made_for(source):
+            if record.deleted or record.unclaimed:
+                continue
             row = Row(ObjectKey(source.namespace, source.name), f"{source} {record.name}", None, kind=source.kind)
             # The sources may be about to delete it.
-            rows.append(replace(self._judge_record_set(row, key, claim), is_provisional=True))
+            rows.append(replace(self._judge_record_set(row, record.owner, claim), is_provisional=True))
         return rows
 
     def _judge_own(self, request: Request, outcome: Outcome, row: Row) -> list[Row]:
         """Return a row for each RecordSet of a request, unless they show an earlier version of the object."""
-        pairs = [self._pairs[stored.key] for stored in outcome.stored]
+        pairs = self._find_stored(outcome)
         if outcome.is_tls_wildcard and any(map(self._check.excuse, pairs)):
             return []
         is_assumed = self._view.context.forecaster.is_assumed
@@ -99,13 +93,16 @@ class RequestJudge:
             rows.append(replace(own, is_provisional=own.is_provisional or is_provisional))
         return rows
 
+    def _find_stored(self, outcome: Outcome) -> list[Pair]:
+        return [self._view.index.find_fetched(stored.key) for stored in outcome.stored]
+
     def _judge_record_set(self, row: Row, key: ObjectKey, claim: RecordSet) -> Row:
         own = self._record_sets.judge(self._poll, key, claim)
         return replace(own, owner=row.owner, label=row.label, kind=row.kind, more=row.more)
 
     def _is_explained_by_settings(self, request: Request, outcome: Outcome) -> bool:
         """Return True if the RecordSets differ from our forecast, although the sources have seen this version."""
-        record_sets = [self._pairs[stored.key].claim for stored in outcome.stored]
+        record_sets = [pair.claim for pair in self._find_stored(outcome)]
         return not outcome.entries and versions.is_written_after(record_sets, request.source)
 
     def _may_change_unseen(self, request: Request, outcome: Outcome) -> bool:

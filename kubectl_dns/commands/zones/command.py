@@ -6,16 +6,18 @@ from itertools import compress
 
 import click
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, list_path
 from kubectl_dns.commands.zones import listing
 from kubectl_dns.commands.zones.listing import Grant, ListedZone, Rule
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive, grants, problems
+from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.objects.zone_rules import describe_names
-from kubectl_dns.shared.diagnosis.view import read_view
+from kubectl_dns.shared.diagnosis.view import list_view_paths, read_view
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.model import ProblemList
+from kubectl_dns.shared.sources.reading import list_pipeline_paths
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -43,12 +45,13 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     object.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
-    with connection.open() as cluster:
+    with connection.open() as opened, opened.read_ahead(*_list_first_paths(namespace, shape)):
+        cluster = RememberingCluster(opened)
         listed = listing.read_zones(cluster, namespace, ask=ask)
         granted = listing.read_granted(cluster, namespace) if namespace else []
         found = ProblemList()
         if shape != "name":
-            found = _read_problems(cluster, namespace_of(connection), namespace, listed, ask=ask)
+            found = _read_problems(cluster, namespace or namespace_of(connection), namespace, listed, ask=ask)
             listed = listing.with_problems(listed, found)
     code = ExitCode.UNKNOWN if found.failures else ExitCode.DONE
     if shape == "json":
@@ -67,6 +70,15 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         _say_problems(found, listed, namespace)
     _say_counts(listed, granted, namespace)
     return code
+
+
+def _list_first_paths(namespace: str, shape: str) -> list[str]:
+    paths = [list_path("zones", namespace), list_path("recordsets")]
+    if namespace:
+        paths += [list_path("zonegrants", namespace), list_path("recordsets", namespace)]
+    if shape != "name":
+        paths += [*list_view_paths(namespace), *list_pipeline_paths()]
+    return paths
 
 
 def _say_counts(listed: Sequence[ListedZone], granted: Sequence[Grant], namespace: str) -> None:

@@ -143,7 +143,7 @@ def read_zones(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[L
     zones = sorted(reading.list_requested(cluster, Zone, namespace), key=lambda zone: zone.spec.domain_name)
     by_key = reading.index_by_key(zones)
     counts = {key: Counter[State]() for key in by_key}
-    record_sets, _ = reading.list_all_or_own_namespace(cluster, RecordSet, namespace, exact=False)
+    record_sets, _ = reading.list_all_or_own_namespace(cluster, RecordSet, namespace)
     for claim in record_sets:
         if zone := by_key.get(claim.zone_key):
             counts[zone.key][problems.summary_of(claim, zone).state] += 1

@@ -57,15 +57,19 @@ class ExplainContext:
     @cached_property
     def forecaster(self) -> "Forecaster":
         """The sources' planner for these objects."""
-        from kubectl_dns.shared.sources.forecasts import Forecaster  # noqa: PLC0415 — slow imports for source objects only
+        from kubectl_dns.shared.sources.forecasts import Forecaster, index_generated  # noqa: PLC0415 — slow imports for source objects only
 
-        return Forecaster(self.reader, self.index.listed.read_generated(), self.places)
+        listed = self.index.listed
+        if listed.reader.is_complete:
+            return Forecaster(self.reader, index_generated(listed.read_generated("")), self.places)
+        return Forecaster(self.reader, listed.read_generated, self.places)
 
     def sources(self, namespace: str, *, everywhere: bool = False) -> list[Source]:
         """Return the objects that can ask for names. With `everywhere`, those of all namespaces if that is allowed."""
         sources: list[Source] = []
-        for kind in KINDS:
-            sources += self.reader.sources(kind, namespace, everywhere=everywhere)
+        with self.reader.read_sources_ahead("" if everywhere else namespace):
+            for kind in KINDS:
+                sources += self.reader.sources(kind, namespace, everywhere=everywhere)
         return sources
 
     def requests(self, sources: Sequence[Source], name: str = "") -> list[Request]:
@@ -79,4 +83,7 @@ class ExplainContext:
                 others.append(source)
         if not others:
             return tokens
-        return [*self.forecaster.requests(others, name), *tokens]
+        namespaces = {source.key.namespace for source in others}
+        scope = namespaces.pop() if len(namespaces) == 1 else ""
+        with self.reader.read_sources_ahead(scope), self.reader.read_pipelines_ahead():
+            return [*self.forecaster.requests(others, name), *tokens]

@@ -3,11 +3,13 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from libdnsapi.api._domains import APEX, is_subdomain
+from kubectl_dns.objects.inventory import StoredInventory
+from libdnsapi.api._domains import APEX, fqdn, is_subdomain
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
@@ -53,44 +55,61 @@ class _Member(NamedTuple):
 class PublishedZone:
     """The record sets that one zone is known to have."""
 
-    def __init__(self, place: Place, records: Iterable[ClaimedRecord], index: "RecordIndex | None" = None) -> None:
-        """Use the published ones among these records, and those of `index`, which are read when a name needs them."""
+    def __init__(
+        self,
+        place: Place,
+        records: Iterable[ClaimedRecord],
+        index: "RecordIndex | None" = None,
+        unmanaged: StoredInventory | None = None,
+    ) -> None:
+        """Use the published ones among these records. Those of `index` and `unmanaged` are read when needed."""
         self.domain = place.domain
         self._place = place
         self._index = index
+        self._unmanaged = unmanaged or StoredInventory()
         self._records: dict[str, list[ClaimedRecord]] = {}
         for record in filter(self._is_published, records):
             self._records.setdefault(place.relative(record.name), []).append(record)
 
-        indexed = index.list_names_in(place.domain) if index else ()
-        self._full_names = {place.relative(name): name for name in indexed}
-        self._order = NameOrder()
-        for name in {*self._records, *self._full_names} - {APEX}:
-            self._order.add(name)
+    @cached_property
+    def _order(self) -> NameOrder:
+        """All names of the zone. The index has to fetch every RecordSet for them."""
+        indexed = self._index.list_names_in(self.domain) if self._index else ()
+        full_names = [*indexed, *self._unmanaged.entries]
+        order = NameOrder()
+        for name in {*self._records, *map(self._place.relative, full_names)} - {APEX}:
+            order.add(name)
+        return order
 
     def predict(self, name: str, type_: str = "") -> Prediction:
         """Return the answer for a full name and a type. Without a type, any address or CNAME counts."""
         relative = self._place.relative(name)
         wanted = {type_, "CNAME"} if type_ else ADDRESS_TYPES
+        self._fetch_together([relative, *ancestors(relative), *_list_wildcards(relative)])
         asked = _Member(_NOBODY, relative, RecordType(type_) if type_ in set(RecordType) else RecordType.A)
         if (cut := visibility(asked, self).hidden_by) is not None:
             return Prediction(Origin.DELEGATION, self._of_types(cut.name, {"NS"}))
         if found := self._of_types(relative, wanted):
             return Prediction(Origin.RECORD, found)
-        if relative == APEX:
+        # Only a wildcard makes it matter which other names exist.
+        has_wildcard = any(self._of_types(wildcard, wanted) for wildcard in _list_wildcards(relative))
+        if relative == APEX or not has_wildcard:
             return Prediction(Origin.NONE)
         wildcard, _ = find_wildcard(relative, self._encloses)
         if not self._exists(relative) and (found := self._of_types(wildcard, wanted)):
             return Prediction(Origin.WILDCARD, found)
         return self._find_blocker(relative, wanted)
 
+    def _fetch_together(self, names: Iterable[str]) -> None:
+        if self._index is not None:
+            self._index.listed.reader.fetch_at([fqdn(name, self.domain) for name in names])
+
     def _find_blocker(self, name: str, wanted: Iterable[str]) -> Prediction:
         """Return no answer, with the nearest wildcard of these types and the record that keeps it from answering."""
         path = (name, *ancestors(name))
-        wildcards = [*(f"*.{above}" for above in ancestors(name)), "*"]
         existing = [name] if self._exists(name) else []
         existing += filter(self._encloses, ancestors(name))
-        for top, wildcard in zip(path, wildcards, strict=True):
+        for top, wildcard in zip(path, _list_wildcards(name), strict=True):
             ended = self._of_types(wildcard, wanted)
             if ended and top in existing:
                 nearest = existing[0]
@@ -115,10 +134,12 @@ class PublishedZone:
 
     def _list_records(self, name: str) -> list[ClaimedRecord]:
         given = self._records.get(name, [])
-        if self._index is None or name not in self._full_names:
+        if self._index is None:
             return given
-        indexed = [pair.record for pair in self._index.find_at(self._full_names[name])]
-        return [*filter(self._is_published, indexed), *given]
+        full_name = fqdn(name, self.domain)
+        indexed = [pair.record for pair in self._index.find_at(full_name)]
+        unmanaged = self._unmanaged.read([full_name]).without(indexed).records
+        return [*filter(self._is_published, indexed), *given, *unmanaged]
 
     def _of_types(self, name: str, types: Iterable[str]) -> list[ClaimedRecord]:
         return [record for record in self._list_records(name) if record.type in types]
@@ -133,8 +154,9 @@ class PublishedZone:
         return filter(self._list_records, self._order.below(name))
 
     def count_below(self, name: str) -> int:
-        """Return the number of names below a name, published or not. What hides a name does not depend on it."""
-        return self._order.count_below(name)
+        """Return 0: what hides a name does not depend on it, and to count would need all RecordSets."""
+        del name
+        return 0
 
     def zone_of(self, domain: str) -> None:
         """Return None: the caller has chosen the closest Zone."""
@@ -143,6 +165,11 @@ class PublishedZone:
         """Return False, for the same reason."""
         del domain
         return False
+
+
+def _list_wildcards(name: str) -> list[str]:
+    """Return the wildcards that could answer for a relative name, the nearest first."""
+    return [*(f"*.{above}" for above in ancestors(name)), "*"]
 
 
 def _servers(delegation: ClaimedRecord) -> tuple[str, ...]:

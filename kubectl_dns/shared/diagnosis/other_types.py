@@ -8,7 +8,7 @@ from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
 def find_unmanaged_types(record: ClaimedRecord, view: View) -> set[str]:
     """Return the other types of the unmanaged records that exclude a RecordSet, as far as the user can see them."""
-    at_name = {item.record.type for item in view.inventory(record.zone).find_at(record.name)}
+    at_name = {item.record.type for item in view.unmanaged_at(record.zone, record.name)}
     return {type_ for type_ in at_name if is_excluded_by(record, type_, view)}
 
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import TYPE_CHECKING
 
-from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import availability, claims, problems, reading, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
@@ -58,28 +57,35 @@ class Outlook:
 class Surroundings:
     """Reads what decides about records, for one round of a wait. Nothing is read twice, or before it is needed."""
 
-    def __init__(self, cluster: Cluster, reader: SourceReader) -> None:
-        """Read nothing yet."""
-        self.cluster = cluster
+    def __init__(self, reader: SourceReader, *, is_narrow: bool = True) -> None:
+        """Read nothing yet. For many records, turn `is_narrow` off: one list of all RecordSets is then cheaper."""
+        self.cluster = reader.cluster
+        self._is_narrow = is_narrow
         self.reader = reader
         self._views: dict[str, View] = {}
         self._zones: dict[ObjectKey, Zone | None] = {}
-        self._zone_reader = reading.ModelReader(cluster, Zone)
-        self._places = availability.PlaceReader(cluster)
+        self._zone_reader = reading.ModelReader(self.cluster, Zone)
+        self._places = availability.PlaceReader(self.cluster)
 
     def view(self, namespace: str) -> "View":
         """Return all that decides about the names of a namespace. That is much, so RecordSets seldom ask for it."""
-        from kubectl_dns.shared.diagnosis.view import read_view  # noqa: PLC0415 — slow imports that a live RecordSet does not need
+        from kubectl_dns.shared.diagnosis.view import read_narrow_view, read_view  # noqa: PLC0415 — slow imports that a live RecordSet does not need
 
         for view in self._views.values():
             if view.namespace == namespace or (view.whole and view.context.has_all_zones):
                 return view
-        view = read_view(self.cluster, namespace, None)
-        self._views[namespace] = replace(view, context=replace(view.context, reader=self.reader))
+        if self._is_narrow:
+            self._views[namespace] = read_narrow_view(self.reader, namespace, None)
+        else:
+            view = read_view(self.cluster, namespace, None)
+            self._views[namespace] = replace(view, context=replace(view.context, reader=self.reader))
         return self._views[namespace]
 
     def zone(self, key: ObjectKey) -> Zone | None:
         """Return a Zone, or None if it does not exist or may not be read."""
+        for view in self._views.values():
+            if key in view.zones:
+                return view.zones[key]
         if key not in self._zones:
             self._zones[key] = self._zone_reader.find_readable(key)
         return self._zones[key]

@@ -68,9 +68,7 @@ def follow(  # noqa: PLR0913 — the last three are keywords
 def _find_outlook(cluster: PatientCluster, stored: RecordSet) -> Outlook | None:
     if summarise(stored.document).state is not State.LIVE:
         return None
-    return cluster.repeat(
-        lambda: judge_published(stored, Surroundings(cluster, SourceReader(cluster, skips_failed_kinds=True)))
-    )
+    return cluster.repeat(lambda: judge_published(stored, Surroundings(SourceReader(cluster, skips_failed_kinds=True))))
 
 
 def _is_done(cluster: Cluster, stored: RecordSet, outlook: Outlook | None, *, wait: bool) -> bool:

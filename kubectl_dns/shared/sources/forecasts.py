@@ -22,6 +22,9 @@ from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_AN
 
 NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this namespace may use it"
 
+Generated = Callable[[str], Sequence[RecordSet]]
+"""Returns the readable RecordSets that the sources have made for host names in a namespace, or in all for ""."""
+
 
 class Forecaster:
     """Predicts what becomes of source objects, as they are stored or after some edits."""
@@ -29,14 +32,14 @@ class Forecaster:
     def __init__(
         self,
         reader: ClusterReader,
-        record_sets: Sequence[RecordSet],
+        generated: Generated,
         places: Callable[[str], KnownPlaces],
         edits: Edits | None = None,
         *,
         after_grace: bool = False,
         declared: Sequence[PipelineObject] = (),
     ) -> None:
-        """`record_sets` are all that the user may read.
+        """Read nothing yet.
 
         `places` returns the Zones that a namespace knows, and for "" those that are known without any grant.
         `declared` are the pipelines of files, for a forecast without a cluster.
@@ -45,10 +48,7 @@ class Forecaster:
         self.pipelines = Pipelines(self.objects, self._assume_zones, declared=declared)
         self._places = cache(places)
         self._spellers = cache(self._make_speller)
-        self._made: dict[str, list[RecordSet]] = {}
-        for claim in record_sets:
-            if HOSTNAME_ANNOTATION in claim.metadata.annotations:
-                self._made.setdefault(claim.metadata.namespace, []).append(claim)
+        self._generated = cache(generated)
 
     @property
     def is_assumed(self) -> bool:
@@ -57,7 +57,7 @@ class Forecaster:
 
     def serves(self, namespace: str) -> bool:
         """Return True if the sources are known to have published something for a namespace."""
-        return namespace in self._made
+        return bool(self._generated(namespace))
 
     def reads(self, kind: str) -> bool:
         """Return True if the sources are known to have published something for a kind of object."""
@@ -66,10 +66,9 @@ class Forecaster:
     @cached_property
     def _published_kinds(self) -> set[str]:
         kinds: set[str] = set()
-        for made in self._made.values():
-            for claim in made:
-                contributors = claim.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
-                kinds.update(contributor.partition("/")[0] for contributor in contributors.split(","))
+        for claim in self._generated(""):
+            contributors = claim.metadata.annotations.get(CONTRIBUTORS_ANNOTATION, "")
+            kinds.update(contributor.partition("/")[0] for contributor in contributors.split(","))
         return kinds
 
     def predict(
@@ -83,7 +82,7 @@ class Forecaster:
         record_sets: list[RecordSet] = []
         for namespace in dict.fromkeys(source.namespace for source in sources):
             self.objects.evaluate(namespace)
-            record_sets += filter(_is_understood, self._made.get(namespace, ()))
+            record_sets += filter(_is_understood, self._generated(namespace))
         found = forecast(
             self.objects, self.pipelines, [*record_sets, *assumed], sources, assume_addresses=assume_addresses
         )
@@ -153,6 +152,16 @@ class Forecaster:
             return True
         # Without a sign that the sources run here, the object may be for another DNS controller.
         return outcome.fate is not RequestOutcome.NOT_OURS and self.serves(outcome.source.namespace)
+
+
+def index_generated(record_sets: Iterable[RecordSet]) -> Generated:
+    """Return what a Forecaster needs of a complete list."""
+    by_namespace: dict[str, list[RecordSet]] = {"": []}
+    for claim in record_sets:
+        if HOSTNAME_ANNOTATION in claim.metadata.annotations:
+            by_namespace[""].append(claim)
+            by_namespace.setdefault(claim.metadata.namespace, []).append(claim)
+    return lambda namespace: by_namespace.get(namespace, ())
 
 
 def _is_understood(claim: RecordSet) -> bool:

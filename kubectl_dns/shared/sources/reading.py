@@ -1,23 +1,25 @@
 """Reads source objects and what explains them, with the user's rights. Nothing is read twice."""
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
+from contextlib import AbstractContextManager
 from datetime import datetime
+from functools import cached_property
 from typing import TypeVar
 from urllib.parse import urlencode
 
-from kubectl_dns.client.cluster import KIND_SECONDS, Cluster, Document, collection
+from kubectl_dns.client.cluster import KIND_SECONDS, Cluster, Document, collection, list_path
 from kubectl_dns.client.gaps import UnansweredError
 from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects import claims, discovery, grants
 from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.reading import read_stored
-from kubectl_dns.objects.source_kinds import KINDS, Kind, Source, SourceName
+from kubectl_dns.objects.source_kinds import DNS_ENDPOINT, INGRESS, KINDS, SERVICE, Kind, Source, SourceName
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP, VERSION
 
@@ -28,6 +30,8 @@ _EVENTS = 500
 LEAST_SECONDS = 2
 """The time for a kind once failed kinds have used up `KIND_SECONDS`."""
 _SOURCE_KINDS = {(kind.group, kind.resource): kind for kind in KINDS}
+_PIPELINE_KINDS = ((EXTERNALDNS_GROUP, "clusterdnsproviders"), (EXTERNALDNS_GROUP, "dnsproviders"))
+_OUR_VERSION = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
 _FIXED_VERSIONS = {
     "": "v1",
     **{group: f"{group}/v1" for group in ("apps", "networking.k8s.io", "discovery.k8s.io")},
@@ -41,12 +45,14 @@ class SourceReader:
 
     def __init__(self, cluster: Cluster, *, skips_failed_kinds: bool = False) -> None:
         """With `skips_failed_kinds`, it also goes on without a source kind that fails. The caller must report that."""
-        self._cluster = cluster
+        self.cluster = cluster
         self._skips_failed_kinds = skips_failed_kinds
         self._lost_seconds = 0.0
         self._answers: dict[str, Document | int] = {}
         self._versions: dict[tuple[str, str], str] = {}
         self._kinds: dict[tuple[str, str], KindReader] = {}
+        self._announced: set[tuple[str, str]] = set()
+        """The kinds that were read ahead."""
         self._grants = grants.GrantReader(cluster)
         self._events: dict[str, list[Event]] = {}
         self._searched: set[tuple[str, str]] = set()
@@ -56,9 +62,9 @@ class SourceReader:
         self.failed: dict[Kind, RequestError] = {}
         """The kinds that were skipped, because the API server did not list them."""
 
-    def renew(self) -> "SourceReader":
+    def renew(self, cluster: Cluster) -> "SourceReader":
         """Return a reader for the next poll. It knows the kinds, because a starting API server may omit some."""
-        reader = SourceReader(self._cluster, skips_failed_kinds=self._skips_failed_kinds)
+        reader = SourceReader(cluster, skips_failed_kinds=self._skips_failed_kinds)
         reader._versions = {key: version for key, version in self._versions.items() if version}
         return reader
 
@@ -80,7 +86,7 @@ class SourceReader:
         if not name or "/" in name:
             raise CommandError(f'"{text}" is not a name', f"Write {kind.name.lower()}/NAME.")
         try:
-            return Source(kind, self._read_in_time(lambda: self._cluster.get(kind.resource, name, namespace, version)))
+            return Source(kind, self._read_in_time(lambda: self.cluster.get(kind.resource, name, namespace, version)))
         except RequestError as error:
             if error.status == FORBIDDEN:
                 hint = f"Explain its host name instead: {spell_dns('explain', 'HOST')}"
@@ -106,6 +112,35 @@ class SourceReader:
         self._searched.add((kind.name, scope))
         self._seen.update(source.key for source in found)
         return found
+
+    def read_sources_ahead(self, namespace: str) -> AbstractContextManager[None]:
+        """Request the source objects of all kinds together, for a namespace or for all ("")."""
+        return self.cluster.read_ahead(*self._list_new_paths(_SOURCE_KINDS, namespace))
+
+    def read_pipelines_ahead(self) -> AbstractContextManager[None]:
+        """Request the pipelines of all namespaces together."""
+        return self.cluster.read_ahead(*self._list_new_paths(_PIPELINE_KINDS, ""))
+
+    def _list_new_paths(self, kinds: Iterable[tuple[str, str]], namespace: str) -> list[str]:
+        """Return the paths of the kinds that were not requested yet, and those of their discovery."""
+        opened = {resource for resource, _ in self._kinds}
+        new_kinds = [(group, resource) for group, resource in kinds if resource not in opened]
+        new_kinds = [kind for kind in new_kinds if kind not in self._announced]
+        self._announced.update(new_kinds)
+        try:
+            groups = self._read_in_time(lambda: self._groups) if new_kinds else None
+        except RequestError:
+            return []  # the read that needs the discovery reports this
+
+        paths = []
+        for group, resource in new_kinds:
+            if group in _FIXED_VERSIONS:
+                paths.append(_make_list_path(resource, namespace, _FIXED_VERSIONS[group]))
+            elif groups and groups.get(group):
+                # Nearly always, the group's first version serves the kind.
+                paths.append(_make_list_path(resource, namespace, groups[group][0]))
+                paths += [f"/apis/{version}" for version in groups[group]]
+        return [path for path in paths if path not in self._answers]
 
     def is_gone(self, key: SourceName) -> bool:
         """Return True if an object was missing when its kind was listed."""
@@ -173,7 +208,7 @@ class SourceReader:
 
     def now(self) -> datetime:
         """Return the API server's time."""
-        return self._cluster.now()
+        return self.cluster.now()
 
     def _version(self, group: str, resource: str) -> str:
         """Return the apiVersion that serves a resource, or "". A list cannot tell: rights are checked first."""
@@ -183,11 +218,16 @@ class SourceReader:
             self._versions[group, resource] = self._discover_version(group, resource)
         return self._versions[group, resource]
 
-    def _discover_version(self, group: str, resource: str) -> str:
+    @cached_property
+    def _groups(self) -> dict[str, list[str]] | None:
+        """The apiVersions of each group, or None if the user may not ask."""
         served = self._get("/apis")
-        if isinstance(served, int):
+        return None if isinstance(served, int) else discovery.index_groups(served)
+
+    def _discover_version(self, group: str, resource: str) -> str:
+        if self._groups is None:
             return f"{group}/{VERSION}" if group == EXTERNALDNS_GROUP else ""
-        for version in discovery.index_groups(served).get(group, ()):
+        for version in self._groups.get(group, ()):
             found = self._get(f"/apis/{version}")
             if isinstance(found, int):
                 continue
@@ -205,7 +245,7 @@ class SourceReader:
         """Failed kinds share their time, because one webhook can serve several of them."""
         started = time.monotonic()
         try:
-            with self._cluster.limit_time(max(KIND_SECONDS - self._lost_seconds, LEAST_SECONDS)):
+            with self.cluster.limit_time(max(KIND_SECONDS - self._lost_seconds, LEAST_SECONDS)):
                 return read()
         except RequestError as error:
             if _has_failed(error):
@@ -214,19 +254,36 @@ class SourceReader:
 
     def _open_kind(self, resource: str, version: str) -> KindReader:
         if (resource, version) not in self._kinds:
-            self._kinds[resource, version] = KindReader(self._cluster, resource, version)
+            self._kinds[resource, version] = KindReader(self.cluster, resource, version)
         return self._kinds[resource, version]
 
     def _get(self, path: str) -> Document | int:
         """Return the answer, or the status if the path is forbidden or does not exist."""
         if path not in self._answers:
             try:
-                self._answers[path] = self._cluster.request("GET", path).document
+                self._answers[path] = self.cluster.request("GET", path).document
             except RequestError as error:
                 if error.status not in {FORBIDDEN, NOT_FOUND}:
                     raise
                 self._answers[path] = error.status
         return self._answers[path]
+
+
+def list_pipeline_paths() -> list[str]:
+    """Return the paths of discovery and of the pipelines. Every forecast needs them."""
+    pipelines = [_make_list_path(resource, "", _OUR_VERSION) for _, resource in _PIPELINE_KINDS]
+    return ["/apis", f"/apis/{_OUR_VERSION}", *pipelines]
+
+
+def list_source_paths(namespace: str) -> list[str]:
+    """Return the paths of those source objects of a namespace whose versions are known without discovery."""
+    paths = [_make_list_path(kind.resource, namespace, _FIXED_VERSIONS[kind.group]) for kind in (INGRESS, SERVICE)]
+    return [*paths, _make_list_path(DNS_ENDPOINT.resource, namespace, _OUR_VERSION)]
+
+
+def _make_list_path(resource: str, namespace: str, version: str) -> str:
+    """Return the path that `SourceReader.listed` requests."""
+    return list_path(resource, namespace, version, exact=bool(namespace))
 
 
 def _has_failed(error: RequestError) -> bool:

@@ -52,6 +52,8 @@ class Connection(Cluster):
         """The resources that commands are expected to write, or None for all. Another write fails the test."""
         self.now = now
         self.user = "me"
+        self.has_old_crds = False
+        """True if the CRDs lack the selectable names and the columns of slices, as those of 0.8.0 do."""
         self.schema = '"takeOver"'
         """The OpenAPI document. Commands only ask whether it has this field."""
         self.before_write: Callable[[], object] = lambda: None
@@ -125,7 +127,8 @@ class Connection(Cluster):
         check_rights(self.rights, self.user, request)
         kind = self._find_kind(request)
         if request.verb == "list":
-            return ClusterAnswer(answer_list(kind, self.store.list_objects(kind, request.namespace), request.options))
+            objects = self.store.list_objects(kind, request.namespace)
+            return ClusterAnswer(answer_list(kind, objects, request.options, has_old_crds=self.has_old_crds))
         if request.verb == "get":
             return ClusterAnswer(self._read(request, kind))
         return self._write(request, kind)

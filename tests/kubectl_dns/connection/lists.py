@@ -1,18 +1,22 @@
 """Answers a list: label selectors, field selectors and pages."""
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Document
+from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS
 from libdnsapi.api.meta import ResourceType
 from tests.kubectl_dns.connection.kinds import BUILT_IN
 from tests.kubectl_dns.connection.requests import refuse
 
-_TERMS = re.compile(r"(?:\([^)]*\)|[^,])+")
-_TERM = re.compile(r"\s*(!?)([\w./-]+)\s*(?:(==?|!=)\s*([\w./-]*)|\s(in|notin)\s*\(([^()]*)\))?\s*")
+_TERMS = re.compile(r"(?:\([^)]*\)|\\.|[^,])+")
+_TERM = re.compile(r"\s*(!?)([\w./-]+)\s*(?:(==?|!=)\s*((?:[^\s\\]|\\.)*)|\s(in|notin)\s*\(([^()]*)\))?\s*")
 _FIELDS = {"metadata.name", "metadata.namespace"}
 _EVENT_FIELDS = {"reason", "reportingComponent", "type"}
 _EVENT_FIELDS |= {f"involvedObject.{name}" for name in ("apiVersion", "kind", "name", "namespace", "uid")}
+_NAME_FIELDS = {"spec.name", "status.fqdn"}
+_MORE_FIELDS = {"events": _EVENT_FIELDS, "recordsets": {"spec.zoneRef.name", "spec.zoneRef.namespace", *_NAME_FIELDS}}
 
 
 @dataclass(frozen=True)
@@ -28,10 +32,16 @@ class _Term:
         return is_found != self.is_negated
 
 
-def answer_list(kind: ResourceType, objects: list[Document], options: dict[str, str]) -> Document:
+def answer_list(
+    kind: ResourceType, objects: list[Document], options: dict[str, str], *, has_old_crds: bool = False
+) -> Document:
+    if "includeObject" in options:
+        return _answer_table_of_slices(objects, {} if has_old_crds else UNCLAIMED_FIELDS)
     labels = _read_selector(options.get("labelSelector", ""))
     fields = _read_selector(options.get("fieldSelector", ""))
-    selectable = _FIELDS | _EVENT_FIELDS if kind.plural == "events" else _FIELDS
+    selectable = _FIELDS | _MORE_FIELDS.get(kind.plural, set())
+    if has_old_crds:
+        selectable -= _NAME_FIELDS
     for term in fields:
         if term.name not in selectable:
             raise refuse(400, f"field label not supported: {term.name}")
@@ -46,6 +56,18 @@ def answer_list(kind: ResourceType, objects: list[Document], options: dict[str, 
     return {"apiVersion": kind.api_version, "kind": f"{kind.kind}List", "items": items, "metadata": metadata}
 
 
+def _answer_table_of_slices(slices: list[Document], columns: Mapping[str, str]) -> Document:
+    """Return the name and the columns about items. Commands ask for no other table."""
+    rows = []
+    for stored in sorted(slices, key=_read_position):
+        items = stored["spec"].get("recordSets", ())
+        cells = [stored["metadata"]["name"]]
+        for field in columns.values():
+            cells.append(next((item["recordSetName"] for item in items if field in item), None))
+        rows.append({"cells": cells})
+    return {"kind": "Table", "columnDefinitions": [{"name": name} for name in ("Name", *columns)], "rows": rows}
+
+
 def _read_selector(selector: str) -> list[_Term]:
     terms = []
     for text in _TERMS.findall(selector):
@@ -54,7 +76,7 @@ def _read_selector(selector: str) -> list[_Term]:
             raise refuse(400, f"unable to parse requirement: {text}")
         negation, name, comparison, value, set_operator, members = parts.groups()
         if comparison:
-            terms.append(_Term(name, [value], comparison == "!="))
+            terms.append(_Term(name, [re.sub(r"\\(.)", r"\1", value)], comparison == "!="))
         elif set_operator:
             terms.append(_Term(name, re.split(r"\s*,\s*", members.strip()), set_operator == "notin"))
         else:

@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from kubectl_dns.objects import record_set_reader
 from kubectl_dns.start.program import COMMANDS, GROUPS
 from tests.kubectl_dns.recorded.server import HOMES, Recording, Server, Webhook
 from tests.kubectl_dns.recorded.transcribing import HERE, read_cases, transcribe_commands, transcribe_pages
@@ -41,6 +42,30 @@ def test_the_transcript_is_unchanged(
             expected.splitlines(), actual.splitlines(), str(file), str(folder / file.name), lineterm=""
         )
         pytest.fail("\n".join(list(lines)[:MOST_LINES]), pytrace=False)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_old_crds", [False, True], ids=["selecting", "old-crds"])
+@pytest.mark.parametrize("user", HOMES)
+@pytest.mark.parametrize("name", ["explain", "wait"])
+def test_a_cluster_that_is_too_large_for_one_page_gives_the_same_transcript(  # noqa: PLR0913 — cases and fixtures
+    *,
+    name: str,
+    user: str,
+    has_old_crds: bool,
+    recording: Recording,
+    webhook: Webhook,
+    folder: Path,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(record_set_reader, "FIRST_PAGE", 1)
+    transcripts = []
+    for case in CASES[name]:
+        server = Server(recording, user, HOMES[user], webhook)
+        server.has_old_crds = has_old_crds
+        transcripts.append(transcribe_commands(server, case, folder))
+
+    assert "\n".join(transcripts) == (HERE / "transcripts" / f"{name}.{user}.txt").read_text("utf-8")
 
 
 def test_every_command_has_a_transcript() -> None:

@@ -53,7 +53,7 @@ def is_answered_by_wildcard(pair: Pair, view: View, servers: Sequence[str] | Non
 
 def _list_working_records(view: View, place: Place, wildcard: str) -> list[Document]:
     """Return the specs of a wildcard's address records. There are none if one of them does not work."""
-    specs = [item.spec for item in view.inventory(place.zone).find_at(wildcard) if item.record.type in ADDRESS_TYPES]
+    specs = [item.spec for item in view.unmanaged_at(place.zone, wildcard) if item.record.type in ADDRESS_TYPES]
     for claim, record in view.at_name(place.zone, wildcard):
         if record.type not in ADDRESS_TYPES or not record.is_published:
             continue

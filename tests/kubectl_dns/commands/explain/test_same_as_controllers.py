@@ -1,13 +1,15 @@
 """The rules that `explain` repeats give the results of core and the engine."""
 
 from dataclasses import dataclass
+from pathlib import Path
 
 import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from kubectl_dns.client.cluster import Document
+from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects.availability import Place
+from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.shared.diagnosis.groups import Group
 from kubectl_dns.shared.diagnosis.lookup import PublishedZone
 from kubectl_dns.shared.diagnosis.record_index import RecordIndex, RecordSetList
@@ -28,7 +30,7 @@ RECORDS = st.lists(st.tuples(NAMES, st.sampled_from(["A", "TXT", "CNAME"]), st.b
 
 
 def build_index(documents: list[Document]) -> RecordIndex:
-    return RecordIndex(RecordSetList(documents), (), {}, {})
+    return RecordIndex(RecordSetList(RecordSetReader(Cluster(Path()), "", documents)), (), {}, {})
 
 
 def build_claim(name: str, type_: str, is_published: bool) -> Document:
