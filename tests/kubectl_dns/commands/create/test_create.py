@@ -277,11 +277,12 @@ def test_a_relative_name_with_a_dot_is_told_the_domains(monkeypatch: pytest.Monk
 
 
 @pytest.mark.parametrize("rights", [ADMIN, make_team_rights("team-a")], ids=["owner", "team"])
-def test_a_record_takes_four_round_trips(monkeypatch: pytest.MonkeyPatch, rights: list[Right]) -> None:
+@pytest.mark.parametrize("option", ["", "--zone dns/public"])
+def test_a_record_takes_four_round_trips(monkeypatch: pytest.MonkeyPatch, rights: list[Right], option: str) -> None:
     """They are the reads, the dry run, the write, and one look at the result."""
     cluster = MemoryCluster(monkeypatch, PUBLIC, claim("www"), rights=rights)
     report_status(cluster, {"conditions": [one for one in LIVE if one["type"] == "Accepted"]})
 
-    done = create("api.example.com A 192.0.2.1")
+    done = create(f"api.example.com A 192.0.2.1 {option}")
 
     assert (done.status, cluster.rounds) == (0, 4), done.err
