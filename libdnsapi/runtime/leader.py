@@ -36,6 +36,8 @@ from libdnsapi.runtime.metrics import Metrics
 LEASES = ResourceType("coordination.k8s.io", "v1", "Lease", "leases")
 JITTER = 1.2
 RELEASED_SECONDS = 1
+_LOOKS_PER_PERIOD = 4
+"""How often a standby reads a held lease in one `retry_period`. Nothing is published until it sees the release."""
 
 log = structlog.get_logger(__name__)
 
@@ -188,7 +190,9 @@ class LeaderElector:
         """Try until this process has the lease."""
         self._answered_at = self._clock.monotonic()
         while not await self._try(self._times.renew_deadline):
-            await self._clock.sleep(self._times.retry_period * (1 + JITTER * self._random()))
+            has_failed = self._lease is None
+            pause = self._times.retry_period if has_failed else self._times.retry_period / _LOOKS_PER_PERIOD
+            await self._clock.sleep(pause * (1 + JITTER * self._random()))
 
     async def _keep(self, work: "asyncio.Future[None]") -> None:
         """Renew the lease until the work is done. Raise LeadershipLostError if renewals fail for too long."""

@@ -109,7 +109,7 @@ class RuntimeSettings(BaseSettings):
     lease_renew_deadline: Duration = timedelta(seconds=10)
     """How long the leader may fail to renew before it stops."""
     lease_retry_period: Duration = Field(timedelta(seconds=2), gt=timedelta())
-    """Time between two attempts to acquire or renew the lease."""
+    """Time between two attempts to acquire or renew the lease. A standby reads a held lease four times as often."""
 
     shutdown_grace: Duration = Field(timedelta(seconds=20), ge=timedelta())
     """How long running reconciles may take to finish at shutdown."""

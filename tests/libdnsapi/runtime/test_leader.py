@@ -275,3 +275,19 @@ async def test_a_slow_server_has_a_leader(
     first.end.set()
     await wait(clock, 10)
     await first.task
+
+
+@pytest.mark.parametrize(("is_failing", "reads"), [(False, 20), (True, 5)])
+async def test_a_standby_reads_a_held_lease_often_but_spares_a_failing_server(
+    server: Hanging, clock: FakeClock, is_failing: bool, reads: int
+) -> None:
+    held: JsonObject = {"holderIdentity": "other", "leaseDurationSeconds": 15}
+    server.seed(LEASES, {"metadata": LEASE._asdict(), "spec": held})
+    if is_failing:
+        server.fail(Fault(UnavailableError(503, "X", "x"), resource=LEASES, times=100))
+    standby = Process(server, clock, "a")
+
+    await wait(clock, 9.5)
+
+    assert len(server.requests) == reads
+    standby.task.cancel()
