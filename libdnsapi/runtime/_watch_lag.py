@@ -49,9 +49,15 @@ class WatchLag:
             scope: Scope = {**self.scope, "metadata_only": True}
             found = await complete_list(self.client, self.resource, _drop_content, scope, page)
             needed = max((item.version for item in found.items if cached_version(item.key) < item.version), default=0)
-        deadline = self.clock.monotonic() + _LAG_LIMIT.total_seconds()
+        return await self.wait_for_version(needed, _LAG_LIMIT)
+
+    async def wait_for_version(
+        self, needed: int, limit: timedelta, gives_up: Callable[[], bool] = lambda: False
+    ) -> bool:
+        """Return True when the watch has reached a version. Return False after `limit`, or when `gives_up` says so."""
+        deadline = self.clock.monotonic() + limit.total_seconds()
         while self.watched_version() < needed:
-            if self.clock.monotonic() >= deadline:
+            if self.clock.monotonic() >= deadline or gives_up():
                 return False
             await self.clock.sleep(_LAG_POLL)
         return True

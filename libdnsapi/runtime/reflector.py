@@ -52,6 +52,8 @@ OUTAGE = 2
 """After this number of failures in a row, a server that does not answer may come back from a backup."""
 BROKEN_WATCHES = 6
 """After this number of watches that failed without progress, the next step is a list."""
+_LATE_EVENTS_LIMIT = timedelta(seconds=5)
+"""How long a new leader waits for the watch of a large kind before it lists that kind again."""
 PAUSES = Backoff(timedelta(seconds=0.8), timedelta(seconds=30), jitter=1.0)
 
 log = structlog.get_logger(__name__)
@@ -239,10 +241,19 @@ class Reflector:
                 return
 
     async def is_current(self) -> bool:
-        """Return True if the watch has provably delivered everything that existed at the time of this call."""
+        """Return True once the watch has provably delivered everything that existed at the time of this call.
+
+        In a busy cluster, the last changes are usually still on their way. A watch that fails is not waited for,
+        because the server may come back from a backup.
+        """
         last_change = await self._lag.find_last_change()
-        is_healthy = self.state is not State.EMPTY and not self._failures
-        return is_healthy and last_change is not None and number(self._version) >= last_change
+        if last_change is None:
+            return False
+        has_arrived = await self._lag.wait_for_version(last_change, _LATE_EVENTS_LIMIT, self._is_failing)
+        return has_arrived and not self._is_failing()
+
+    def _is_failing(self) -> bool:
+        return self.state is State.EMPTY or self._failures > 0
 
     async def _await_existing(self, cached_version: Callable[[ObjectKey], int], *, is_large: bool) -> None:
         """Wait until the cache has all objects that existed at the time of this call. Raises KubernetesError."""

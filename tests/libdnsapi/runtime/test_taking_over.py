@@ -1,18 +1,21 @@
 """Who takes over works with nothing older than its lease, and sends nothing without it."""
 
 import asyncio
+from collections.abc import AsyncGenerator
 from contextlib import suppress
 from datetime import timedelta
 from pathlib import Path
+from typing import Any
 
 import pytest
 
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject, ResourceType
 from libdnsapi.runtime import informer
 from libdnsapi.runtime.errors import UnavailableError
+from libdnsapi.runtime.kubernetes import WatchEvent
 from libdnsapi.runtime.leader import LEASES, LeadershipLostError
 from libdnsapi.runtime.reflector import Reflector
-from libdnsapi.testing.clock import FakeClock
+from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
 from tests.libdnsapi.runtime.process import LEASE, ONE, WIDGETS, Process, leads, until
 
@@ -163,3 +166,50 @@ async def test_a_standby_lists_a_large_kind_again_unless_its_watch_is_provably_c
     assert counter.samples[0].value == (2 if trouble else 1)
     process.manager.stop()
     assert await running == 0
+
+
+@pytest.mark.parametrize(("breaks", "expected_lists"), [(False, 1), (True, 2)], ids=["late", "late and broken"])
+async def test_a_late_watch_is_waited_for_unless_it_breaks(
+    monkeypatch: pytest.MonkeyPatch, breaks: bool, expected_lists: int
+) -> None:
+    monkeypatch.setattr(informer, "_QUICK_PAGES", 0)
+    clock = FakeClock()
+    server = LateWatch(clock)
+    server.seed(WIDGETS, {"metadata": {"name": "one", "namespace": "ns"}})
+    cache = informer.Informer(server, WIDGETS, PartialObject, clock=clock)
+    running = asyncio.create_task(cache.run())
+    await settle()
+    server.seed(WIDGETS, {"metadata": {"name": "two", "namespace": "ns"}})
+    catching = asyncio.create_task(cache.catch_up(trust_watch=True))
+    await settle()
+    server.bookmark(WIDGETS)
+    await clock.advance(timedelta(seconds=2))
+    assert not catching.done()
+
+    server.breaks = breaks
+    server.goes_on.set()
+    await clock.advance(timedelta(seconds=0.2))
+
+    assert catching.done()
+    assert len(cache) == 2
+    assert lists(server) == expected_lists
+    running.cancel()
+
+
+class LateWatch(FakeKubernetes):
+    """A server whose first watch hangs until `goes_on` is set. It then breaks or goes on."""
+
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        self.goes_on = asyncio.Event()
+        self.breaks = False
+        self._is_first = True
+
+    async def watch(self, resource: ResourceType, **options: Any) -> AsyncGenerator[WatchEvent, None]:  # noqa: ANN401 — passed on
+        if self._is_first:
+            self._is_first = False
+            await self.goes_on.wait()
+            if self.breaks:
+                raise UnavailableError(503, "X", "x")
+        async for event in super().watch(resource, **options):
+            yield event

@@ -9,6 +9,7 @@ from libdnsapi.testing.faults import refused
 from tests.simulation.actors import contents
 from tests.simulation.world.admission import DENIED, Policy
 from tests.simulation.world.network import Accident, Network, Request, Route
+from tests.simulation.world.process import Standby
 from tests.simulation.world.quota import Quota
 from tests.simulation.world.world import World
 
@@ -114,6 +115,8 @@ class Machine:
 
     def __init__(self, world: World) -> None:
         self._processes, self._network = world.processes, world.network
+        self._world = world
+        self._standbys = dict[str, Standby]()
 
     def kill(self, process: str, *, down_for: float = 1) -> None:
         self._processes[process].kill(down_for)
@@ -135,6 +138,22 @@ class Machine:
             await self._die(route, LEASE)
 
         self._network.accidents.append(Accident(route, skip, False, happen))
+
+    def add_standby(self, process: str, late_kind: str) -> None:
+        """Start a replica that takes all kinds for large. Its watch of one kind hangs until `hand_over`."""
+        standby = self._standbys[process] = self._processes[process].start_standby()
+        for informer in standby.manager._informers:
+            informer._large = 0
+        standby.connection.held[late_kind] = asyncio.Event()
+        self._world.wait(1)
+
+    def hand_over(self, process: str, *, late_by: float) -> None:
+        """Stop the leader in order. Its standby leads at once, and the hanging watch goes on some seconds later."""
+        standby = self._standbys.pop(process)
+        self._world.run(self._processes[process].hand_over(standby))
+        for goes_on in standby.connection.held.values():
+            self._network.clock.loop.call_later(late_by, goes_on.set)
+        self._network.out_of_order(late_by)
 
     def fail_write(self, process: str, *, applied: bool, skip: int = 0) -> None:
         """Answer a write to the API server with an error. For the engine, also one of a history."""

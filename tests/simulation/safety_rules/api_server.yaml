@@ -35,6 +35,18 @@
   new: if False
   provider: rfc2136
   story: test_a_missing_right_does_not_count_as_the_webhook_s_answer
+- rule: A new leader waits for the changes that its watch has yet to deliver
+  function: runtime._watch_lag:WatchLag.wait_for_version
+  old: self.watched_version() < needed
+  new: 'False'
+  provider: route53
+  story: test_a_new_leader_waits_for_a_late_watch
+- rule: A new leader lists a kind whose watch stays behind
+  function: runtime.reflector:Reflector.is_current
+  old: 'has_arrived and '
+  new: ''
+  provider: route53
+  story: test_a_new_leader_lists_a_kind_whose_watch_hangs
 - rule: "Dates: the time of a process does not step with its node"
   function: runtime._cluster_clock:ClusterClock.now
   old: return self._origin + elapsed

@@ -42,8 +42,8 @@
   story: test_an_unprotected_name_stays_for_a_route_whose_watch_is_behind
 - rule: The barrier waits for a watch that is behind
   function: runtime._watch_lag:WatchLag.wait_for_watch
-  old: self.watched_version() < needed
-  new: 'False'
+  old: await self.wait_for_version(needed, _LAG_LIMIT)
+  new: 'True'
   provider: rfc2136
   story: test_nothing_is_due_while_the_cache_lacks_a_record_set
 - rule: A deleted ledger waits for a RecordSet that the cache lacks

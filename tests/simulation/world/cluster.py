@@ -5,12 +5,14 @@ from collections import defaultdict
 from collections.abc import AsyncGenerator, Callable
 from copy import deepcopy
 from dataclasses import dataclass
+from datetime import timedelta
 from functools import partial
 from typing import Any
 
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.runtime._watch_lag import _PROBE_LIFETIME
 from libdnsapi.runtime.errors import GoneError, UnavailableError
 from libdnsapi.runtime.kubernetes import EventType, WatchEvent
 from libdnsapi.testing.faults import WRITES, Fault
@@ -19,6 +21,7 @@ from libdnsapi.testing.objects import listed
 from tests.simulation.world.network import Network, Route
 
 WATCH_DELAY = 0.005
+BOOKMARK_DELAY = 1
 Watcher = Callable[[str, EventType, JsonObject], None]
 """Gets the kind, what happened and the object."""
 
@@ -71,6 +74,11 @@ class ApiServer(FakeKubernetes):
         if version < self._compacted:
             raise GoneError(410, "Expired", "too old resource version")
 
+    def replay(self, resource: ResourceType, start: int) -> list[tuple[EventType, JsonObject]]:
+        """Return a kind's changes after a version, and a bookmark which says that there are no more."""
+        news = [(kind, document) for version, kind, document in self.changes[resource] if version > start]
+        return [*news, ("BOOKMARK", {"metadata": {"resourceVersion": str(self._version)}})]
+
     def drop(self, resource: ResourceType, key: ObjectKey) -> JsonObject:
         """End a deletion that began before the object had a finalizer. The caller tells the watchers."""
         self._version += 1
@@ -101,6 +109,8 @@ class Connection:
         self.server_date = server.server_date  # no request, so nothing intercepts it
         self.stalled_until: dict[str, float] = {}
         """By kind: the time before which its watch delivers nothing."""
+        self.held: dict[str, asyncio.Event] = {}
+        """By kind: the event before which its watch delivers nothing."""
         self.expires_at: dict[str, float] = {}
         """By kind: the end of a stall after which the server has forgotten the changes that wait."""
 
@@ -140,17 +150,30 @@ class Connection:
         return await (request() if dry_run or resource == ZONE_INVENTORIES else self._network.send(route, request))
 
     async def watch(
-        self, resource: ResourceType, *, resource_version: str, metadata_only: bool = False, **_: object
+        self,
+        resource: ResourceType,
+        *,
+        resource_version: str,
+        lifetime: timedelta,
+        metadata_only: bool = False,
+        **_: object,
     ) -> AsyncGenerator[WatchEvent, None]:
         if self._network.intercept:
             await self._network.intercept(f"{self._route}: watch {resource.plural}", partial(asyncio.sleep, 0))
         start, stops = int(resource_version), self._server.stops
         self._server.check_watch(start)
+        if lifetime == _PROBE_LIFETIME:  # a new stream, which the stall of an older one does not hold up
+            await asyncio.sleep(BOOKMARK_DELAY)
+            for kind, document in self._server.replay(resource, start):
+                yield WatchEvent(kind, listed(document, metadata_only=metadata_only))
+            return
         changes = self._server.changes[resource]
         position = sum(version <= start for version, _, _ in changes)
         while True:
             if position == len(changes):
                 await self._server.changed[resource].wait()
+            if resource.kind in self.held:
+                await self.held[resource.kind].wait()
             stall = self.stalled_until.get(resource.kind, 0) - self._network.clock.monotonic()
             expires = self.expires_at.get(resource.kind, 0) > self._network.clock.monotonic()
             await asyncio.sleep(round(max(WATCH_DELAY, stall), 6))

@@ -2,7 +2,8 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Iterator
-from functools import cache
+from dataclasses import dataclass
+from functools import cache, partial
 
 from core_controller.assembly import add_zoneunit
 from core_controller.settings import CoreSettings
@@ -61,6 +62,16 @@ class _Lease:
         await lead()
 
 
+@dataclass(frozen=True)
+class Standby:
+    """A second replica that waits for the lease."""
+
+    connection: Connection
+    manager: Manager
+    lease: _Lease
+    task: asyncio.Task[None]
+
+
 class Process:
     """One controller. It can be killed, and then its successor starts without any memory."""
 
@@ -91,17 +102,25 @@ class Process:
 
         The result ends the leader. The replica takes its place after the given seconds.
         """
-        connection, loop = Connection(self._server, self._network, self._route), self._network.clock.loop
+        return partial(self._replace_by, self.start_standby())
+
+    def start_standby(self) -> Standby:
+        connection = Connection(self._server, self._network, self._route)
         manager, lease = self._new_manager(connection), _Lease()
         manager._elector = lease
-        task = loop.create_task(self._supervise(manager))
+        task = self._network.clock.loop.create_task(self._supervise(manager))
+        return Standby(connection, manager, lease, task)
 
-        def take_over(after: float) -> None:
-            self._task.cancel()
-            self.connection, self._manager, self._task = connection, manager, task
-            loop.call_later(after, lease.free.set)
+    async def hand_over(self, standby: Standby) -> None:
+        """Stop in order, as after SIGTERM, and let a standby lead."""
+        self._manager.stop()
+        await self._task
+        self._replace_by(standby, 0)
 
-        return take_over
+    def _replace_by(self, standby: Standby, after: float) -> None:
+        self._task.cancel()
+        self.connection, self._manager, self._task = standby.connection, standby.manager, standby.task
+        self._network.clock.loop.call_later(after, standby.lease.free.set)
 
     def stale_objects(self) -> Iterator[str]:
         """Yield the cached objects that the API server has changed or removed since."""
