@@ -52,8 +52,9 @@ async def take_over(cluster: Cluster, runner: Runner, *, crash: bool) -> JsonObj
     await _run(replace(runner, ports=ports, chart_arguments=arguments, variables=variables), STANDBYS)
     began = time.monotonic()
     _stop(runner, SERVICES, crash=crash)
+    stopped = time.monotonic()
     await _edit(cluster)
-    return {"takeover_seconds": round(time.monotonic() - began, 1)}
+    return {"stop_seconds": round(stopped - began, 1), "takeover_seconds": round(time.monotonic() - began, 1)}
 
 
 async def _run(runner: Runner, services: Sequence[Service]) -> None:
