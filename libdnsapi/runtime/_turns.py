@@ -1,4 +1,4 @@
-"""Limits how many reconciles of a controller run at once.
+"""Limits how many reconciles of a controller run at once, and lets a long one give way to the event loop.
 
 A controller has as many turns as workers, and a reconcile runs only while it has one. Inside `worker_released` it has
 none, and a new worker takes the next key.
@@ -9,6 +9,8 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from dataclasses import dataclass
 
+from libdnsapi.runtime._time_slices import TimeSlices
+
 
 @dataclass(slots=True)
 class Turn:
@@ -16,6 +18,7 @@ class Turn:
 
     turns: asyncio.Semaphore
     add_worker: Callable[[], None]
+    slices: TimeSlices
     held: bool = False
     replaced: bool = False
     """True if a new worker was started. The worker of this reconcile must end afterwards."""
@@ -33,3 +36,12 @@ class Turn:
 
 
 CURRENT: ContextVar[Turn | None] = ContextVar("turn", default=None)
+
+
+async def interrupt_computation() -> None:
+    """Give the event loop a turn. Call it between the steps of a long computation in a reconcile."""
+    turn = CURRENT.get()
+    if turn is None:
+        await asyncio.sleep(0)
+    else:
+        await turn.slices.interrupt()

@@ -98,20 +98,27 @@ class Controller(Generic[K]):
         return self.queue.view(limit)
 
     async def _work(self, add_worker: Callable[[], None]) -> None:
-        turn = Turn(self._turns, add_worker)
+        turn = Turn(self._turns, add_worker, self._slices)
         CURRENT.set(turn)
         while not turn.replaced:
             try:
-                key = await self.queue.get()
-            except QueueShutDownError:
-                return
-            try:
+                await self.queue.await_key()
                 await turn.take()
                 await self._slices.enter()
-                await self.reconcile(key)
+                # The key is chosen last. Otherwise an urgent one would wait for a key of each other worker.
+                if len(self.queue):
+                    await self._reconcile_next()
+            except QueueShutDownError:
+                return
             finally:
                 turn.give_up()
-                self.queue.done(key)
+
+    async def _reconcile_next(self) -> None:
+        key = await self.queue.get()
+        try:
+            await self.reconcile(key)
+        finally:
+            self.queue.done(key)
 
     async def reconcile(self, key: K) -> None:
         """Reconcile a key once and handle the result according to the retry policy."""

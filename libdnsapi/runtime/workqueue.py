@@ -168,9 +168,14 @@ class WorkQueue(Generic[K]):
 
     async def get(self) -> K:
         """Wait for a key and take it. Call `done` for every key taken. Raises QueueShutDownError."""
+        await self.await_key()
+        return self._take()
+
+    async def await_key(self) -> None:
+        """Wait until a key can be taken. Raises QueueShutDownError."""
         while not self._shut_down:
             if len(self):
-                return self._take()
+                return
             waiter: asyncio.Future[None] = asyncio.get_running_loop().create_future()
             self._waiters.append(waiter)
             try:

@@ -9,6 +9,7 @@ from itertools import pairwise
 import pytest
 from structlog.testing import capture_logs
 
+from libdnsapi.runtime._turns import interrupt_computation
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -230,8 +231,56 @@ async def test_a_long_queue_of_keys_that_only_compute_leaves_time_to_renew_a_lea
     while queue.pending:
         await clock.advance(timedelta(milliseconds=20))
     controller.stop()
+    await clock.advance(timedelta(milliseconds=20))  # a worker may be in the pause after the last key
     await running
     other.cancel()
 
     assert script.keys == keys
     assert max(later - earlier for earlier, later in pairwise(turns)) < seconds + 0.2
+
+
+@pytest.mark.parametrize("is_stopped", [False, True], ids=["a change", "a stop"])
+async def test_nothing_waits_for_a_key_of_each_worker_during_the_first_pass(is_stopped: bool) -> None:
+    clock = FakeClock()
+
+    def compute(_: str) -> Result:
+        clock.jump(timedelta(seconds=0.5))
+        return Result()
+
+    script, queue = Script(compute), WorkQueue[str]("c", clock, changes_first=True)
+    controller = Controller("c", script, queue, clock, workers=16)
+    for number in range(50):
+        queue.add(f"zone-{number}")
+    running = asyncio.create_task(controller.run())
+    await settle()
+    assert script.keys == ["zone-49"]
+
+    queue.add("zone-7")
+    if is_stopped:
+        controller.stop()
+    await clock.advance(timedelta(milliseconds=20))
+
+    assert script.keys[1:] == ([] if is_stopped else ["zone-7"])
+    running.cancel()
+
+
+@pytest.mark.parametrize(("steps", "expected"), [(3, "aaabbb"), (6, "aaaaababbbbb")], ids=["short", "long"])
+async def test_a_reconcile_lets_the_computation_of_another_end_unless_that_is_long(steps: int, expected: str) -> None:
+    clock, computed = FakeClock(), list[str]()
+
+    class Computing:
+        async def reconcile(self, key: str) -> Result:
+            for _ in range(steps):
+                computed.append(key)
+                clock.jump(timedelta(milliseconds=30))
+                await interrupt_computation()
+            return Result()
+
+    queue = WorkQueue[str]("c", clock)
+    queue.add("a")
+    queue.add("b")
+    running = asyncio.create_task(Controller("c", Computing(), queue, clock, workers=2).run())
+    await settle()
+
+    assert "".join(computed) == expected
+    running.cancel()

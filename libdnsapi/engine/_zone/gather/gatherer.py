@@ -3,7 +3,6 @@
 Each version of a ledger object is parsed once. After a change of one slice, only its changed items are parsed again.
 """
 
-import asyncio
 from dataclasses import replace
 from datetime import UTC, datetime
 from typing import TypeVar
@@ -32,6 +31,7 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.ledger.ledgers import require_whole_ledger
+from libdnsapi.runtime._turns import interrupt_computation
 from libdnsapi.runtime.store import Store
 
 L = TypeVar("L", ZoneUnit, ZoneUnitSlice)
@@ -134,7 +134,7 @@ class Gatherer:
             if facts is not None:
                 found[key] = facts
             if not known:
-                await asyncio.sleep(0)
+                await interrupt_computation()
         memory.ledger_cache.keep_only(found)
         return found
 

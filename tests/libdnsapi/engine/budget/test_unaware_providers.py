@@ -8,6 +8,7 @@ import pytest
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import Caller, DeferredError
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.runtime._time_slices import TimeSlices
 from libdnsapi.runtime._turns import CURRENT, Turn
 from libdnsapi.testing.clock import settle
 from tests.libdnsapi.engine.budget.callers import Clients
@@ -43,7 +44,7 @@ async def test_a_task_of_the_provider_waits_for_its_turn_because_other_zones_may
 
 async def test_a_task_that_outlives_its_reconcile_keeps_no_worker() -> None:
     clients, caller = await exhausted()
-    turn = Turn(asyncio.Semaphore(), lambda: None)
+    turn = Turn(asyncio.Semaphore(), lambda: None, TimeSlices(clients.clock))
 
     async def reconcile() -> None:
         CURRENT.set(turn)
