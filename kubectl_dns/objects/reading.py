@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from typing import Generic, TypeVar
 
-from kubectl_dns.client.cluster import Cluster, Document
+from kubectl_dns.client.cluster import Cluster, Document, list_path
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.client.kind_reader import KindReader
 from kubectl_dns.objects.models import Stored
@@ -77,6 +77,12 @@ def list_objects(
     resource = model.resource
     documents = cluster.list(resource.plural, namespace, resource.api_version, selector, exact=exact)
     return [read_listed(cluster, model, document) for document in documents]
+
+
+def make_list_path(model: type[Stored], namespace: str = "", selector: str = "", *, exact: bool = True) -> str:
+    """Return the path that `list_objects` requests first, for `Cluster.read_ahead`."""
+    resource = model.resource
+    return list_path(resource.plural, namespace, resource.api_version, selector, exact=exact)
 
 
 def list_or_explain_gap(cluster: Cluster, model: type[S], selector: str = "") -> list[S] | GapCause:

@@ -9,6 +9,7 @@ from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, names
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import grants, reading
 from kubectl_dns.objects.models import Zone
+from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -38,7 +39,8 @@ def command(connection: ConnectionOptions, zone: str, shape: str, *, unmanaged: 
         importing = spell_dns("import", zone=zone, namespace=connection.namespace)
         message = f"--unmanaged needs -o bind, octodns or json. For manifests, run: {importing}"
         raise click.UsageError(message)
-    with connection.open() as cluster:
+    with connection.open() as opened:
+        cluster = RememberingCluster(opened)
         key = _find_zone(cluster, zone, connection)
         found = backup.read(cluster, key, shape, unmanaged=unmanaged, find_team=lambda: namespace_of(connection))
     if connection.namespace and connection.namespace != key.namespace:

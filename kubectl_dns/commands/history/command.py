@@ -10,6 +10,7 @@ from kubectl_dns.commands.history.timeline import Timeline, WaitingDeletion
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects.claimed_record import as_reference
+from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.shared.history import events, reading
 from kubectl_dns.shared.history.writes import Subject, Write, shown_content, shown_time, start_of
 from kubectl_dns.start.help_layout import CommandWithExamples
@@ -50,7 +51,7 @@ def command(
         subject = Subject(namespace=namespace)
     with connection.open() as cluster:
         since = start_of(start, cluster.now()) if start else None
-        found = timeline.read_timeline(cluster, subject, zone, namespace, since)
+        found = timeline.read_timeline(RememberingCluster(cluster), subject, zone, namespace, since)
 
     if shape == "json":
         output.document("History", _as_json(found))

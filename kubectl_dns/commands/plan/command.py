@@ -7,6 +7,7 @@ import click
 from kubectl_dns.commands.plan import markdown, pipelines, planning
 from kubectl_dns.inputs import options
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.shared.plans import manifests, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.start.help_layout import CommandWithExamples
@@ -91,7 +92,7 @@ def command(  # noqa: PLR0913 — one argument an option
         plan = planning.offline(new, before)
     else:
         with connection.open() as cluster:
-            plan = planning.online(cluster, new, before, prune, ask=ask)
+            plan = planning.online(RememberingCluster(cluster), new, before, prune, ask=ask)
     _print(plan, shape, name, limit)
     output.say(plan.summary)
     return _choose_exit_code([change for change in plan.changes if not change.is_indirect], exit_code=exit_code)

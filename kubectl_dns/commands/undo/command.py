@@ -4,6 +4,7 @@ import click
 
 from kubectl_dns.commands.undo import lookup, report
 from kubectl_dns.inputs.options import FULL_NAME, NAMESPACE, ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output, yaml_output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -43,7 +44,8 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     if name and deleted_from:
         raise CommandError("give either NAME or --deleted-from")
     namespace = namespace_of(connection)
-    with connection.open() as cluster:
+    with connection.open() as opened:
+        cluster = RememberingCluster(opened)
         found = lookup.find_undo(cluster, namespace, name=name, zone=zone, start=start, deleted_from=deleted_from)
     yaml_output.write(found.manifests)
     for line in report.describe_undo(found, output.find_output_file()):

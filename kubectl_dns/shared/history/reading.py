@@ -1,6 +1,6 @@
 """Finds the Zones that a question is about, and reads their histories."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from difflib import get_close_matches
@@ -8,7 +8,7 @@ from difflib import get_close_matches
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims, unclaimed
-from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.models import RecordSet, Zone, ZoneGrant
 from kubectl_dns.objects.reading import (
     find_readable,
     index_by_key,
@@ -16,6 +16,7 @@ from kubectl_dns.objects.reading import (
     list_objects,
     list_readable,
     list_requested,
+    make_list_path,
 )
 from kubectl_dns.shared.history.writes import History, Subject, ZoneHistory
 from kubectl_dns.terminal.commands import spell_dns
@@ -23,6 +24,9 @@ from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, Requ
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns._history_pages import history_selector
 from libdnsapi.api.meta import ObjectKey
+
+_ZONES_AT_ONCE = 8
+"""A history can have megabytes, which the API server holds until we have read them."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,10 +59,11 @@ def read_histories(
     Without `exact`, the API server answers from its cache. For a full history that takes a ninth of its time.
     `everywhere` adds all Zones that may be read, because a namespace can have deleted its last RecordSet in one.
     """
-    listed, is_whole = list_all_or_own_namespace(cluster, Zone, namespace)
-    zones = index_by_key(listed)
     home = _choose_home(subject, namespace)
-    found = Histories([], [], home, unclaimed.read_from_grants(cluster, home))
+    with cluster.read_ahead(make_list_path(Zone), make_list_path(Zone, namespace), make_list_path(ZoneGrant, home)):
+        listed, is_whole = list_all_or_own_namespace(cluster, Zone, namespace)
+        found = Histories([], [], home, unclaimed.read_from_grants(cluster, home))
+    zones = index_by_key(listed)
 
     if zone:
         # A tenant knows domains only from their own RecordSets.
@@ -69,8 +74,7 @@ def read_histories(
         if everywhere:
             keys.update(zones)
 
-    for key in sorted(keys):
-        pages = _read_pages(cluster, key, exact=exact)
+    for key, pages in _read_pages_of_zones(cluster, sorted(keys), exact=exact):
         if pages is None:
             found.forbidden.append(key)
             continue
@@ -114,6 +118,18 @@ def _find_candidates(
     if subject.namespace:
         return used | {key for key in zones if key.namespace == found.home}
     return (above | used) or set(zones)  # a deleted RecordSet can have been in any Zone
+
+
+def _read_pages_of_zones(
+    cluster: Cluster, keys: Sequence[ObjectKey], *, exact: bool
+) -> Iterator[tuple[ObjectKey, list[ZoneHistory] | None]]:
+    """Yield each Zone with its pages, or with None if they may not be read."""
+    for start in range(0, len(keys), _ZONES_AT_ONCE):
+        batch = keys[start : start + _ZONES_AT_ONCE]
+        paths = [make_list_path(ZoneHistory, key.namespace, history_selector(key.name), exact=exact) for key in batch]
+        with cluster.read_ahead(*paths):
+            found = {key: _read_pages(cluster, key, exact=exact) for key in batch}
+        yield from found.items()
 
 
 def _read_pages(cluster: Cluster, key: ObjectKey, *, exact: bool) -> list[ZoneHistory] | None:
