@@ -9,6 +9,7 @@ from kubectl_dns.inputs import typed_names
 from kubectl_dns.objects import claims, followers, reading
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.shared.edits import placement, submission, values
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
@@ -63,12 +64,9 @@ def read(name: str, words: Sequence[str], namespace: str, ttl: str, zone: str) -
 
 def find_record_set(cluster: Cluster, request: Request) -> tuple[RecordSet, ClaimedRecord]:
     """Return the one RecordSet that the user means, and its summary. Raises CommandError or AbsentError."""
-    if request.by_object:
-        listed = [_get_named(cluster, request)]
-    else:
-        listed = reading.list_objects(cluster, RecordSet, request.namespace)
+    listed = [_get_named(cluster, request)] if request.by_object else _list_candidates(cluster, request)
     at_name = _describe_at_name(cluster, request, listed)
-    fitting = [record for record in at_name if request.type in {"", record.type} and _is_in(record, request.zone)]
+    fitting = [record for record in at_name if _has_type_and_zone(record, request)]
     if not fitting:
         if request.mode == "add" and not request.by_object:
             raise AbsentError
@@ -95,12 +93,34 @@ def _get_named(cluster: Cluster, request: Request) -> RecordSet:
     raise _refuse(f"RecordSet {request.namespace}/{request.name} does not exist", listing)
 
 
+def _list_candidates(cluster: Cluster, request: Request) -> list[RecordSet]:
+    """Return the namespace's RecordSets. Of a long list, those at the name are enough if one of them fits."""
+    reader = RecordSetReader(cluster, request.namespace)
+    reader.fetch_first_page()
+    reader.fetch_at([request.name])
+    listed = [reading.read_stored(RecordSet, document) for document in reader.documents]
+    if reader.is_complete:
+        return listed
+
+    # The domain of a RecordSet without a status may be known only from the other RecordSets of its Zone.
+    are_all_named = all(claim.status.fqdn for claim in listed)
+    at_name = claims.describe_records([claim for claim in listed if claim.status.fqdn == request.name], {})
+    if are_all_named and any(_has_type_and_zone(record, request) for record in at_name):
+        return listed
+    # Only a whole list proves that a record is missing.
+    return reading.list_objects(cluster, RecordSet, request.namespace)
+
+
 def _describe_at_name(cluster: Cluster, request: Request, listed: Sequence[RecordSet]) -> list[ClaimedRecord]:
     """Return the records with the requested name, of any type and in any Zone."""
     unnamed = [claim for claim in listed if claim.status.fqdn is None]
     domains = claims.read_domains(cluster, claims.read_zones_of(cluster, unnamed).values(), listed)
     records = claims.describe_records(listed, domains)
     return [record for record in records if request.by_object or record.name == request.name]
+
+
+def _has_type_and_zone(record: ClaimedRecord, request: Request) -> bool:
+    return request.type in {"", record.type} and _is_in(record, request.zone)
 
 
 def _is_in(record: ClaimedRecord, zone: str) -> bool:

@@ -6,6 +6,7 @@ import shlex
 import pytest
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.record_set_reader import FIRST_PAGE
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
 from libdnsapi.dns import _rdata
 from tests.apiserver.manifests import changed
@@ -273,3 +274,30 @@ def test_create_prints_the_command_that_adds_a_value(
     added = called(*shlex.split(add.removeprefix("To add to its values: kubectl dns ")))
 
     assert (has.startswith("It has: "), added.status, cluster.objects[KEY]["spec"][type_.lower()]) == (True, 0, both)
+
+
+def make_crowd() -> list[Document]:
+    names = [f"host-{number}" for number in range(5 * FIRST_PAGE)]
+    return [claim(name, spec__name=name, status__fqdn=f"{name}.example.com") for name in names]
+
+
+def test_a_long_list_is_not_read_for_one_name(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Versioned(monkeypatch, *make_crowd(), claim("www"))
+
+    assert set_("www.example.com A --ttl 1h").status == 0
+    assert cluster.objects[KEY]["spec"]["ttl"] == 3600
+    assert cluster.objects_read < 2 * FIRST_PAGE
+
+
+def test_a_record_set_without_a_status_is_found_in_a_long_list(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Versioned(monkeypatch, *make_crowd(), claim("www") | {"status": {}})
+
+    assert "changed" in set_("www.example.com A --ttl 1h --dry-run=server").out
+    assert cluster.writes == []
+
+
+def test_rivals_are_found_in_a_long_list(monkeypatch: pytest.MonkeyPatch) -> None:
+    cluster = Versioned(monkeypatch, *make_crowd(), claim("www"), claim("www", metadata__name="www-too"))
+
+    assert "2 RecordSets have www.example.com A" in set_("www.example.com A --ttl 1h").err
+    assert cluster.writes == []
