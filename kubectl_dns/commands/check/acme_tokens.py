@@ -16,13 +16,14 @@ from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
 from libdnsapi.api.reasons import Reason
 
 PAGE = "how-to/certificates.md"
+SELECTOR = f"{ACME_CHALLENGE_LABEL}=true"
 _PERMISSION = re.compile(rf"{re.escape(REMOVE_TOKENS_ANNOTATION)}=([0-9a-f]+)$")
 
 
 def findings(cluster: Cluster) -> Iterator[Finding]:
     """Yield a warning for each Zone with blocked tokens. The line about records already reports missing rights."""
     try:
-        listed = reading.list_objects(cluster, RecordSet, selector=f"{ACME_CHALLENGE_LABEL}=true")
+        listed = reading.list_objects(cluster, RecordSet, selector=SELECTOR)
     except RequestError:
         return
     blocked: dict[ObjectKey, list[RecordSet]] = {}

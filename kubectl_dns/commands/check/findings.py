@@ -8,6 +8,7 @@ from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.commands.check import private_names
 from kubectl_dns.objects import active_passive, followers, problems, reading, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.leases import Lease
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
@@ -44,8 +45,9 @@ def findings(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator
         return
     yield _webhook(cluster, namespace)
     installed = providers.installed(cluster)
-    yield from leaders.findings(cluster, namespace, installed)
-    yield providers.accounts(cluster, installed)
+    with cluster.read_ahead(reading.make_list_path(Lease), *providers.list_account_paths(installed)):
+        yield from leaders.findings(cluster, namespace, installed)
+        yield providers.accounts(cluster, installed)
     yield zones(cluster)
     yield from signing(cluster, namespace)
     yield from following(cluster, namespace)

@@ -8,6 +8,7 @@ import re
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 
 from kubectl_dns.client.cluster import Cluster, ClusterAnswer
 from kubectl_dns.client.forwarding import ForwardingCluster
@@ -26,7 +27,7 @@ LEAST_SECONDS = 1
 """The limit once failed requests have used up the others."""
 _ESSENTIAL = frozenset({"leases", "zones", "recordsets"})
 """Most findings need these, so they get more time."""
-_FIRST_REQUESTS = frozenset({"/version", f"/apis/{API_VERSION}"})
+FIRST_REQUESTS = ("/version", f"/apis/{API_VERSION}")
 """No finding is possible without them, and kubectl may sign in meanwhile."""
 _OBJECTS = re.compile(r"/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/[^/]+)?/(?P<resource>[^/?]+)")
 
@@ -38,9 +39,16 @@ class LimitedCluster(ForwardingCluster):
         """Send all requests through this connection."""
         super().__init__(cluster)
         self._lost_seconds = 0.0
+        self._now: datetime | None = None
         self._forbidden: set[str] = set()
         self.unanswered: dict[str, str] = {}
         """The cause for each resource that could not be read."""
+
+    def now(self) -> datetime:
+        """Return the time of the first call. A round reads the Leases once, and they must not expire while it waits."""
+        if self._now is None:
+            self._now = self._cluster.now()
+        return self._now
 
     @contextmanager
     def limit_time(self, seconds: float) -> Iterator[None]:
@@ -57,7 +65,7 @@ class LimitedCluster(ForwardingCluster):
         self, method: str, path: str, body: object = None, content_type: str = "application/json"
     ) -> ClusterAnswer:
         """Send one request. Raises RequestError, also if there is no answer in time."""
-        if path in _FIRST_REQUESTS:
+        if path in FIRST_REQUESTS:
             return self._cluster.request(method, path, body, content_type)
         # The API server passes these on to our pods, so a failure is itself the finding.
         if method != "GET":

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import quote
 
-from kubectl_dns.client.cluster import Cluster
+from kubectl_dns.client.cluster import Cluster, list_path
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import reading
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
@@ -68,6 +68,16 @@ class _Account(NamedTuple):
     def is_unchecked(self) -> bool:
         """True if the instance that the identity names has not checked its current spec."""
         return self.provider.has_instances and not self.summary.reason
+
+
+def list_account_paths(providers: Sequence[InstalledProvider]) -> list[str]:
+    """Return the paths that `accounts` will probably read. For a provider of another project, only discovery tells."""
+    paths = []
+    for provider in providers:
+        if row := provider.row:
+            identities = list_path(row.identity_plural, group=row.api_version)
+            paths += [f"/apis/{row.group}", f"/apis/{row.api_version}", identities]
+    return paths
 
 
 def accounts(cluster: Cluster, providers: Sequence[InstalledProvider]) -> Finding:
