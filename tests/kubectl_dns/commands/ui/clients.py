@@ -3,7 +3,7 @@
 import json
 import shlex
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
 from email.utils import format_datetime
 from html.parser import HTMLParser
 from http.client import HTTPConnection, HTTPResponse
@@ -24,6 +24,8 @@ class Api(ThreadingUnixStreamServer):
     """Stands in for `kubectl proxy`. It passes each request on to a cluster in memory."""
 
     daemon_threads = True
+    request_queue_size = 128
+    """As kubectl's is at least. The console opens a connection for each read that it sends ahead."""
 
     def __init__(self, socket: Path, cluster: MemoryCluster) -> None:
         super().__init__(str(socket), _Call)
@@ -45,7 +47,8 @@ class _Call(BaseHTTPRequestHandler):
         for warning in answer.warnings:
             self.send_header("Warning", f"299 - {json.dumps(warning)}")
         self.end_headers()
-        self.wfile.write(json.dumps(answer.document).encode())
+        with suppress(BrokenPipeError):  # the answer was read ahead, and is not needed
+            self.wfile.write(json.dumps(answer.document).encode())
 
     do_POST = do_PUT = do_PATCH = do_DELETE = do_GET  # noqa: N815 — the names of http.server
 
