@@ -36,7 +36,7 @@ def pattern_problem(pattern: str) -> str | None:
 def count_instructions(pattern: str) -> int | None:
     """Return the size of a pattern's program, or None if it does not compile."""
     try:
-        return _compiled(pattern).programsize
+        return int(_compiled(pattern).programsize)
     except PatternError:
         return None
 
