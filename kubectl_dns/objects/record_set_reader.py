@@ -48,7 +48,9 @@ class RecordSetReader:
     def fetch_at(self, names: Collection[str]) -> None:
         """Fetch the RecordSets of these full names, and those whose status has no name yet."""
         if names and not self.is_complete:
-            self._fetch(*(_select(self._namespace, "status.fqdn", name) for name in ("", *names)))
+            # In this order, a RecordSet that gets its first status meanwhile is in at least one of the answers.
+            self._fetch(_select(self._namespace, "status.fqdn", ""))
+            self._fetch(*(_select(self._namespace, "status.fqdn", name) for name in names))
 
     def fetch_named(self, key: ObjectKey) -> None:
         """Fetch one RecordSet, if it exists and is in the reader's namespace."""

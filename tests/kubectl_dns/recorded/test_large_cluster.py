@@ -111,6 +111,14 @@ def test_after_many_selections_all_record_sets_are_listed_once(large: Recording)
     assert reader.documents == server.list("recordsets")
 
 
+def test_a_name_is_selected_only_after_the_record_sets_without_a_status(large: Recording) -> None:
+    server = Server(large, OWNER, "team-a")
+    RecordSetReader(server, "team-a").fetch_at(["a-1.example.com"])
+
+    assert [path.rpartition("status.fqdn%3D")[2] for path in server.paths] == ["", "a-1.example.com"]
+    assert server.rounds == 2
+
+
 def test_a_record_set_keeps_the_version_that_was_read_first(large: Recording) -> None:
     server = Server(large, OWNER, "team-a")
     reader = RecordSetReader(server, "team-a")
