@@ -89,8 +89,8 @@ WARNINGS: dict[str, Advice] = {
         "that record.",
     ),
     WarningReason.DISPLACED: Advice(
-        "This cluster was active, and another cluster with the same `global.clusterName` has taken over. No change "
-        "made here is published.",
+        "Another cluster with the same `global.clusterName` has taken this one's place. No change made here is "
+        "published.",
         "[Take the names back](../troubleshooting.md#dnsapiclusterdisplaced), or retire this cluster.",
     ),
     WarningReason.NOT_REBUILDABLE: Advice(

@@ -10,7 +10,7 @@ from core_controller.grants.rule_index import RuleIndex
 from libdnsapi.api._active_passive import Role
 from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._active_passive import ActivePassive
+from libdnsapi.api.dns._active_passive import ActivePassive, Displacement
 from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, ProviderRef
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
@@ -32,6 +32,7 @@ class ZoneFacts:
     name_servers: tuple[str, ...] | None = None
     record_set_limit: Limit | None = None
     passive: ActivePassive | None = None
+    displaced: Displacement | None = None
 
 
 @dataclass(frozen=True)
@@ -81,7 +82,7 @@ def offer_of(zone: Zone | None) -> Offer | None:
     servers = None if zone.status.visibility else zone.status.name_servers
     facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows, servers)
     if (status := zone.status.active_passive) and status.role == Role.PASSIVE:
-        facts = replace(facts, passive=zone.spec.active_passive)
+        facts = replace(facts, passive=zone.spec.active_passive, displaced=status.displaced)
     return Offer(facts, zone.spec.allowed_record_sets, zone.spec.quotas)
 
 
@@ -116,6 +117,7 @@ def grant_of(
         kept_record_sets=kept_count or None,
         deletions=deletions,
         passive=zone.passive,
+        displaced=zone.displaced,
     )
 
 

@@ -57,9 +57,28 @@ def explain_passive(zone: Zone | None, name: str = "") -> str:
         return ""
     if is_activating_itself(zone):
         return f"This cluster is still passive for {zone_facts.title(zone)}, and is about to become active by itself."
-    cluster = "cluster" if status.displaced is None else "another cluster named"
-    who = f"; {cluster} {status.active} publishes it" if status.active else ""
+    if is_displaced(zone):
+        return f"{describe_displacement(zone.key)}."
+    who = f"; cluster {status.active} publishes it" if status.active else ""
     return f"This cluster is passive for {zone_facts.title(zone)}{who}."
+
+
+def is_displaced(zone: Zone | None) -> bool:
+    """Return True if another cluster of the same name has taken this one's place."""
+    status = zone.status.active_passive if zone else None
+    return status is not None and status.displaced is not None
+
+
+def describe_displacement(zone: ObjectKey) -> str:
+    """Return what a displacement means for a team."""
+    return f"Another cluster with this one's name has taken over Zone {zone}, so no change made here is published"
+
+
+def name_active_cluster(status: ActivePassiveStatus) -> str:
+    """Return the words that follow "the active cluster is"."""
+    if status.displaced is not None:
+        return f"another cluster that is also named {status.active}"
+    return status.active or "not known"
 
 
 def needs_activation(zone: Zone) -> bool:
@@ -101,7 +120,7 @@ def warn_of_other_group(status: ActivePassiveStatus | None) -> str:
 
 
 def count_left_overs(zones: Iterable[Zone]) -> dict[ObjectKey, int]:
-    """Return how many record sets of a lost cluster nobody has taken over, for each Zone that has some."""
+    """Return how many record sets of an earlier cluster nobody has taken over, for each Zone that has some."""
     counts = {}
     for zone in zones:
         status = zone.status.active_passive
@@ -122,6 +141,7 @@ def describe_left_overs(counts: Mapping[ObjectKey, int]) -> str:
 def advise_on_left_overs(number: int) -> str:
     """Return what a number of left-overs means, and what ends them."""
     return (
-        f"{output.count(number, 'record set is', 'record sets are')} left over from a cluster that is gone, and may "
-        "still lead there. Apply the missing objects, or delete the records at the provider."
+        f"{output.count(number, 'record set is', 'record sets are')} left over from the cluster that published "
+        "before, and may still lead there. If that cluster should still publish, activate it again, and delete "
+        "nothing. If it is retired, apply the missing objects, or delete the records at the provider."
     )

@@ -64,7 +64,7 @@ class ClaimedRecord:
     def origin(self) -> str:
         """Whose record it is, for sentences."""
         if self.is_left_over:
-            return "unmanaged, left over from a cluster that is gone"
+            return "unmanaged, left over from the cluster that published before"
         return "unmanaged" if self.unclaimed == UNMANAGED else f"RecordSet {self.owner}"
 
     @property

@@ -73,6 +73,8 @@ def as_zone(grant: ZoneGrantSpec) -> Zone:
     if grant.passive is not None:
         spec["activePassive"] = grant.passive.to_json()
         status["activePassive"] = {"role": Role.PASSIVE.value}
+        if grant.displaced is not None:
+            status["activePassive"]["displaced"] = grant.displaced.to_json()
     return Zone.read({"metadata": grant.zone_ref.to_json(), "spec": spec, "status": status})
 
 

@@ -536,6 +536,27 @@ spec:
                 required:
                 - group
                 type: object
+              displaced:
+                description: 'The Zone''s status.activePassive.displaced: another cluster of the same name has taken
+                  this one''s place.'
+                properties:
+                  ledger:
+                    description: The hash of this cluster's ledger.
+                    maxLength: 64
+                    type: string
+                  by:
+                    description: The hash of the other cluster's ledger, as in the TXT record.
+                    maxLength: 64
+                    type: string
+                  since:
+                    description: When this cluster noticed it.
+                    format: date-time
+                    type: string
+                required:
+                - ledger
+                - by
+                - since
+                type: object
             required:
             - zoneRef
             - domainName

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from kubectl_dns.commands.activate import warnings
 from kubectl_dns.commands.activate.warnings import OpenRequest
 from kubectl_dns.objects import active_passive, claims, ledgers
+from kubectl_dns.objects.active_passive import name_active_cluster
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.takeovers import folding, lines, other_types, takeovers
@@ -64,7 +65,7 @@ def plan_switch(whole: Ledger, view: View, of_sources: list[OpenRequest], *, rep
     active = "this one"
     if role is not None and role.token is not None:
         token = role.token
-        active = role.active or "not known"
+        active = name_active_cluster(role)
     head = Note(active, str(key), f"Zone {key}: the active cluster is {active}. {lines.count_rows(offers)}")
     awaited = {item.key for item in ledger.items() if state_of(item) is ItemState.ACTIVE}
     count = len(unowned.names)

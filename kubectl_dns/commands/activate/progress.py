@@ -9,6 +9,7 @@ from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.commands.activate.comparison import find_obstacle
 from kubectl_dns.commands.activate.listing import Switch
 from kubectl_dns.objects import ledgers, reading, zone_actions
+from kubectl_dns.objects.active_passive import name_active_cluster
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.takeovers import confirming, folding, takeovers
@@ -105,7 +106,7 @@ def _advance_switch(cluster: Cluster, run: _Run, zone: Zone | None, ledger: Ledg
     switch = run.switch
     role = takeovers.zone_status(ledger).active_passive if ledger else None
     if role is not None and role.role == Role.PASSIVE and role.token != switch.token:
-        active = role.active or "not known"
+        active = name_active_cluster(role)
         return Progress(ExitCode.NO, f"was switched by somebody else. The active cluster is {active}.")
     obstacle = find_obstacle(cluster, zone, ledger)
     if obstacle or zone is None or ledger is None:

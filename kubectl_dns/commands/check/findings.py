@@ -221,6 +221,7 @@ def _held(found: Sequence[Zone]) -> Finding | None:
     """Return a warning about Zones that cannot be read, or whose changes or delegation wait for a person."""
     remarks = _warned(
         found,
+        WarningReason.DISPLACED,
         WarningReason.NOT_DELEGATED,
         WarningReason.ZONE_EXPIRES,
         WarningReason.OTHER_CLUSTER_ACTIVE,
@@ -237,9 +238,8 @@ def _held(found: Sequence[Zone]) -> Finding | None:
             remarks.append(f"{name} cannot be read at its provider")
         if _zone_summary(zone).waits_for == WaitCause.ZONE_FULL:
             remarks.append(f"{name} is full, so new records wait")
-        for reason in (WarningReason.DISPLACED, WarningReason.NOT_REBUILDABLE):
-            if problem := zone_facts.warnings(zone).get(reason):
-                remarks.append(f"{name} has the warning {reason}: {problem.removesuffix('.')}")
+        if problem := zone_facts.warnings(zone).get(WarningReason.NOT_REBUILDABLE):
+            remarks.append(f"{name} has the warning {WarningReason.NOT_REBUILDABLE}: {problem.removesuffix('.')}")
     hint = spell_dns("zones", all_namespaces=True)
     return Finding("zones", ExplanationResult.WAIT, join_first(remarks), hint=hint) if remarks else None
 
@@ -262,6 +262,9 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
         hint = spell_dns("restore", dry_run=True)
         found = Finding("records", ExplanationResult.WAIT, message, "how-to/restore.md", hint)
     yield found
+    if displaced := [problem for problem in troubles.items if problem.reason == WarningReason.DISPLACED]:
+        message = f"{join_first([str(problem.zone) for problem in displaced])}: {displaced[0].message}"
+        yield Finding("displaced", ExplanationResult.FAIL, message, manual.locate_alert("DnsapiClusterDisplaced"))
     if full := [problem for problem in troubles.items if problem.reason == Reason.QUOTA_EXCEEDED]:
         teams = join_first(sorted({problem.subject.namespace for problem in full}))
         message = f"RecordSets of {teams} wait. {full[0].subject}: {full[0].message}"

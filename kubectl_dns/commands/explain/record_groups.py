@@ -109,7 +109,7 @@ def _explain_owner(
     zone = view.zones.get(record.zone)
     steps = [
         *(finding.step for finding in of_sources),
-        *list_steps(claim, record, zone),
+        *list_steps(claim, record, zone, is_displaced=view.is_displaced(record.zone)),
         *refusal.steps,
         *relations.routing(record, [owner for _, owner in group.owners.values()]),
         *relations.child(record, view.zones),

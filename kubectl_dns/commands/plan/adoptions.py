@@ -198,8 +198,8 @@ def may_inherit(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms) ->
 def doubt_receipt(change: PlannedChange, existing: Unmanaged, advice: str) -> PlannedChange:
     """Judge a RecordSet that gets its name only if its namespace has the receipt of a left-over record."""
     doubt = (
-        f"{describe_record(existing)} It is left over from a cluster that is gone, and is taken over if this "
-        "namespace published it. Cannot tell whether it did."
+        f"{describe_record(existing)} It is left over from the cluster that published before, and is taken over if "
+        "this namespace published it. Cannot tell whether it did."
     )
     return replace(change, verdict=PlanVerdict.UNKNOWN).warned(doubt, f"If not: {advice}")
 

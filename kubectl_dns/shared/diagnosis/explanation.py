@@ -8,7 +8,7 @@ from kubectl_dns.objects import problems, unclaimed
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.results import Result
-from kubectl_dns.shared.diagnosis.waits import CONFIRM_PART, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
+from kubectl_dns.shared.diagnosis.waits import CONFIRM_PART, DISPLACED_ADVICE, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import complete_advice, omit_identity, spell_dns, spell_kubectl
 from libdnsapi.api._waits import WaitCause
@@ -220,6 +220,9 @@ class Explanation:
             return [Action(ZONE_OWNER, self._after_an_edit)]
         if stopped.id == "dnssec":
             return [Action(ZONE_OWNER, _REPAIR_CHAIN)]
+        if stopped.reason == WarningReason.DISPLACED:
+            text = fill_advice(DISPLACED_ADVICE, str(self.record.zone), self.record.owner.namespace)
+            return [Action(ZONE_OWNER, text)]
         if stopped.id not in {"deletion", "provider"}:
             return self._advise_step(stopped)
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from kubectl_dns.objects import problems, zone_facts
+from kubectl_dns.objects import active_passive, problems, zone_facts
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.times import spell_time
@@ -51,9 +51,14 @@ def is_zone_missing(claim: RecordSet, zone: Zone | None) -> bool:
     return zone is not None and zone_facts.is_gone(zone)
 
 
-def list_steps(claim: RecordSet, record: ClaimedRecord, zone: Zone | None) -> Iterator[Step]:
+def list_steps(
+    claim: RecordSet, record: ClaimedRecord, zone: Zone | None, *, is_displaced: bool = False
+) -> Iterator[Step]:
     """Yield the steps that the API knows about a RecordSet. `zone` is None if you may not read it."""
-    if zone is not None or record.summary.reason != Reason.ZONE_NOT_RESOLVED:  # else the condition tells of the Zone
+    if is_displaced and record.summary.state is State.PASSIVE:
+        message = active_passive.describe_displacement(record.zone)
+        yield Step("zone", ExplanationResult.FAIL, message, WarningReason.DISPLACED)
+    elif zone is not None or record.summary.reason != Reason.ZONE_NOT_RESOLVED:  # else the condition tells of the Zone
         yield _explain_zone(record, zone)
     ttl = "" if record.ttl is None else f", TTL {record.ttl}"
     yield Step("claim", ExplanationResult.OK, f"RecordSet {record.owner}: {record.shown}{ttl}")

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Cluster, list_path
 from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import availability, inventory, reading, unclaimed
+from kubectl_dns.objects import active_passive, availability, inventory, reading, unclaimed
 from kubectl_dns.objects.availability import KnownPlaces, Place
 from kubectl_dns.objects.inventory import Inventory, StoredInventory, Unmanaged
 from kubectl_dns.objects.models import Zone
@@ -63,6 +63,13 @@ class View:
     def at_name(self, zone: ObjectKey, name: str) -> Sequence[Pair]:
         """Return the RecordSets of a full name in one Zone."""
         return self.keep_chosen(pair for pair in self.index.find_at(name) if pair.record.zone == zone)
+
+    def is_displaced(self, key: ObjectKey) -> bool:
+        """Return True if another cluster of this one's name publishes a Zone. A team's ZoneGrant tells that too."""
+        if key in self.zones:
+            return active_passive.is_displaced(self.zones[key])
+        place = self.known.find(key)
+        return place is not None and place.grant is not None and place.grant.displaced is not None
 
     def stored_inventory(self, key: ObjectKey, *, even_if_passive: bool = False) -> StoredInventory:
         """Return a Zone's list of unmanaged records. It is read once."""

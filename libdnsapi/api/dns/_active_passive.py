@@ -61,16 +61,16 @@ class ActivePassiveStatus(WireModel):
     token: str | None = Field(default=None, max_length=64)
     """In the annotation confirm-adoptions, it makes this cluster active. It works once."""
     left_over: int | None = Field(default=None, ge=0)
-    """After a rebuild: how many record sets the lost cluster published that no RecordSet has taken over."""
+    """After a rebuild: how many record sets the earlier cluster published that no RecordSet has taken over."""
     rebuild_problem: str | None = Field(default=None, max_length=WARNING_MAX_LENGTH)
     """With Automatic: why a rebuild does not get all names back. It is also the warning NotRebuildable."""
     displaced: Displacement | None = None
-    """Set if this cluster was active, and another one of the same name is now. It is also the warning Displaced."""
+    """Set if another cluster of the same name has taken this one's place. It is also the warning Displaced."""
 
     @property
     def needs_activation(self) -> bool:
         """True if no cluster is known to publish the Zone. The Zone then has a conflict, which an activation mends."""
-        return self.role != Role.ACTIVE and self.active is None
+        return self.role != Role.ACTIVE and self.active is None and self.displaced is None
 
 
 class OtherActive(WireModel):

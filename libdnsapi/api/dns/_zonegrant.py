@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from libdnsapi.api.dns._active_passive import ActivePassive
+from libdnsapi.api.dns._active_passive import ActivePassive, Displacement
 from libdnsapi.api.dns._followers import ServerName
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
@@ -90,6 +90,8 @@ class ZoneGrantSpec(WireModel):
     """The namespace's deleted records that still wait; absent if there are none."""
     passive: ActivePassive | None = None
     """The Zone's spec.activePassive, only while this cluster is passive."""
+    displaced: Displacement | None = None
+    """The Zone's status.activePassive.displaced: another cluster of the same name has taken this one's place."""
 
 
 class ZoneGrant(KubernetesObject):

@@ -66,3 +66,33 @@ def test_a_cluster_without_automatic_activation_also_knows_that_it_was_displaced
 
         s.clusters.use(1)
         assert [problem["reason"] for problem in list_problems(s)] == ["Displaced"]
+
+
+def test_a_zone_that_is_created_again_in_a_replaced_cluster_names_the_successor() -> None:
+    with RebuildSimulation("rfc2136", zones=1) as s:
+        build_namesake(s)
+        s.time.wait(75)
+        s.owner.remove_replaced_zone()
+        apply_git(s)
+        s.time.wait(30)
+
+        (problem,) = list_problems(s)
+        assert problem["reason"] == "Displaced"
+        assert f"also named lab (ledger {s.clusters.all[1].sites['com'].ledger.id})" in problem["message"]
+        listed = Terminal(s.world).run("activate", "--dry-run")
+        assert "the active cluster is another cluster that is also named lab." in listed.out + listed.err
+        assert answers(s) == SECOND
+
+        activate_as_advised(s, problem["message"])
+        assert (answers(s), list_problems(s)) == (FIRST, [])
+
+
+def test_a_replaced_cluster_says_why_it_does_not_publish_a_zone_that_nobody_has() -> None:
+    with RebuildSimulation("rfc2136", zones=2, apart=True) as s:
+        build_namesake(s)
+        s.time.wait(75)
+        apply_git(s, zones=("org",))
+        s.time.wait(30)
+
+        messages = {problem["reason"]: problem["message"] for problem in list_problems(s)}
+        assert "another one has replaced it. Apply this Zone in that cluster." in messages["NoActiveCluster"]

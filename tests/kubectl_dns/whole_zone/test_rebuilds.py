@@ -17,6 +17,7 @@ from libdnsapi.engine._zone.gather import gatherer
 from libdnsapi.engine._zone.model.active_passive import GroupZones
 from libdnsapi.engine.settings import EngineSettings
 from tests.kubectl_dns.calls import called
+from tests.kubectl_dns.connection.rights import ADMIN, Right, make_team_rights
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
 from tests.kubectl_dns.whole_zone.running import NEW, OLD, ZONE, read_json, record_set, states, stranger
 from tests.simulation.world import process
@@ -93,19 +94,61 @@ def rebuilt(lost: Publishing, publish: Publish) -> Publishing:
     return running
 
 
+@pytest.fixture
+def displaced(lost: Publishing) -> Publishing:
+    """Return a cluster that still runs, after another one of its name has taken over."""
+    record = stranger("_dnsapi-active-main", "TXT", f'"v=1 ledger={"0" * 16} turn=2 name=lab"')
+    lost.route53.put(lost.zone_id, record)
+    lost.run(seconds=90)
+    return lost
+
+
+@pytest.mark.parametrize("rights", [ADMIN, make_team_rights("team-a")], ids=["admin", "team"])
+def test_a_team_hears_that_its_cluster_was_displaced(displaced: Publishing, rights: list[Right]) -> None:
+    displaced.rights = rights
+    taken_over = f"Another cluster with this one's name has taken over Zone {ZONE}"
+
+    (problem,) = read_json("records", "--problems", TEAM)["problems"]
+    assert problem["reason"] == "Displaced"
+    assert problem["message"].startswith(taken_over)
+
+    explained = called("explain", "www.example.com", "--no-dns", TEAM).out
+    assert f"Displaced: {taken_over}" in explained
+    assert "Who can act: owner of the Zone." in explained
+
+    waited = called("wait", "recordset/www-a", TEAM)
+    assert "Another cluster that is also named lab has taken over this Zone" in waited.out + waited.err
+
+    checked = {finding.id: finding.result for finding in findings.records(displaced, "team-a")}
+    assert checked == {"records": "wait", "displaced": "fail"}
+
+
+def test_the_advice_for_a_displaced_team_ends_the_problem(displaced: Publishing) -> None:
+    (problem,) = read_json("records", "--problems", TEAM)["problems"]
+    words = problem["message"].partition("kubectl dns ")[2].split()
+    (code,) = re.findall(r"--confirm (\S+)", called(*words, "--dry-run").err)
+
+    assert called(*words, "--confirm", code).status == 0
+
+    displaced.run()
+    displaced.rights = make_team_rights("team-a")
+    assert "No problems in team-a." in called("records", "--problems", TEAM).err
+
+
 def test_left_overs_are_marked_and_counted(rebuilt: Publishing) -> None:
     marks = {item["name"]: item.get("leftOver") for item in read_json("records", "-A", "--unmanaged")["items"]}
     assert marks == {"late.example.com": True, "vpn.example.com": None}
     table = called("records", "-A", "--unmanaged")
     assert [line.split()[0] for line in table.out.splitlines() if "left over" in line] == ["late.example.com"]
 
-    count = "1 record set is left over from a cluster that is gone"
+    count = "1 record set is left over from the cluster that published before"
     assert count in table.err
+    assert "If that cluster should still publish, activate it again, and delete nothing." in table.err
     assert count in called("records", "-A", "--problems").err.splitlines()[-1]
     assert count in called("restore", "--dry-run").err
     assert count in read_json("check", "--no-dns")["findings"][-1]["message"]
     assert "1 left over" in called("zones", "-A").out
-    assert "a cluster that is gone" in called("explain", "late.example.com", "--no-dns").err
+    assert "the cluster that published before" in called("explain", "late.example.com", "--no-dns").err
 
     rebuilt.apply(record_set("team-a", "late", "A", NEW))
     rebuilt.run(seconds=120)

@@ -82,7 +82,10 @@ def _add_field(draft: Draft, installed: Target) -> None:
     else:
         draft.spec["activePassive"] = field
 
-    price = "any new cluster with these Zones, their credentials and the same cluster name takes the names"
+    price = (
+        "any new cluster with these Zones, their credentials and the same cluster name takes the names, even while "
+        "this one runs. That includes a test copy, so give each copy its own cluster name"
+    )
     draft.note(SettingOutcome.REMARK, OPTION, price)
     if owner_id == _DEFAULT_OWNER:
         words = (

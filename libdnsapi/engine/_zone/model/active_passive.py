@@ -72,6 +72,8 @@ class StoredRole(WireModel):
     """With `Automatic`: the turn that the ledger takes, or has taken, without a person. 0: none."""
     is_replaced: bool = False
     """True if the ledger has published the zone, or was about to, and another one has taken over."""
+    follows_successor: bool = False
+    """True if only its cluster was replaced, and the record names another ledger of that cluster's name."""
 
     @property
     def awaits_own_turn(self) -> bool:
@@ -82,6 +84,10 @@ class StoredRole(WireModel):
     def effective(self) -> Role:
         """The role that the status shows."""
         return Role.UNKNOWN if self.is_unclear else self.role
+
+    def is_displaced(self, own_name: str) -> bool:
+        """Return True if another cluster of this one's name is active. In a planned switch, the names differ."""
+        return self.role is Role.PASSIVE and bool(own_name) and self.active == own_name
 
     def suspects_writes(self, old: "StoredRole") -> bool:
         """Return True if another cluster may have changed many records since the role was `old`."""

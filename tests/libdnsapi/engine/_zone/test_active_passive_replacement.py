@@ -11,8 +11,8 @@ from libdnsapi.engine._zone.model.active_passive import hash_ledger
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.items import CLASS, UNIT, a
-from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, GREEN, Cluster
-from tests.libdnsapi.engine._zone.active_passive_rebuilds import SETTLED, RebuiltSite, apply
+from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, GREEN, Cluster, Site
+from tests.libdnsapi.engine._zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
 
 WHOLE, OWN = "dns.appthrust.io/replaced", f"replaced.dns.appthrust.io/{UNIT.namespace}"
 SUCCESSOR = "v=1 ledger=0123456789abcdef turn=2 name=lab"
@@ -138,3 +138,30 @@ async def test_a_displacement_is_reported_until_the_names_differ(renamed: str) -
     for cluster in (new, old):
         await cluster.work(SETTLED)
     assert (old.status.role, old.status.displaced, old.zone_condition()) == ("Passive", None, "True Programmed")
+
+
+async def test_a_new_zone_keeps_naming_the_successor_when_the_annotation_goes() -> None:
+    """The activation of another Zone removes it. This Zone's token must stay valid meanwhile."""
+    site, new = await prepare_rebuild()
+    put_provider(new, WHOLE)
+    await apply(new, a("www", GREEN))
+    before = new.status
+    assert (before.active, before.displaced.by) == ("lab", hash_ledger("old"))
+
+    put_provider(new)
+    await new.work(SETTLED)
+    assert (new.status, await site.values("www")) == (before, [BLUE])
+
+
+async def test_a_replaced_cluster_leaves_a_new_zone_for_its_successor_to_create() -> None:
+    site = Site()
+    old = Cluster("old", site, "lab")
+    put_provider(old, WHOLE)
+    await old.edit_zone(activePassive=AUTOMATIC)
+    await apply(old, a("www", BLUE))
+    assert site.route53.zones == {}
+    assert "another cluster has replaced this one. Apply this Zone in the active cluster" in old.zone_message()
+
+    await site.add("new", a("www", GREEN), cluster_name="lab", activation="Automatic")
+    await old.work(700)
+    assert (len(site.route53.zones), old.status.displaced.by) == (1, hash_ledger("new"))

@@ -11,6 +11,7 @@ from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
+from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.items import Item, ItemFacts
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
@@ -22,8 +23,20 @@ from libdnsapi.engine._zone.plan.names.records import decide_name
 _OBSTACLES = frozenset({Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_NOT_FOUND})
 
 
-def decide_passive(items: Iterable[Item], context: ZoneContext, active: str) -> dict[ObjectKey, RecordOutcome]:
-    """Return the result of each passive item. `active` names the active cluster, if there is one."""
+def describe_publisher(role: StoredRole, own_name: str) -> str:
+    """Return what a passive item says about the active cluster."""
+    if role.is_displaced(own_name):
+        return (
+            f"Another cluster that is also named {role.active} has taken over this Zone, so no change made here is "
+            "published. Tell the Zone's owner, who can take it back."
+        )
+    if role.active:
+        return f"Cluster {role.active} publishes this Zone."
+    return "No cluster is known to publish this Zone."
+
+
+def decide_passive(items: Iterable[Item], context: ZoneContext, who: str) -> dict[ObjectKey, RecordOutcome]:
+    """Return the result of each passive item. `who` comes from `describe_publisher`."""
     results: dict[ObjectKey, RecordOutcome] = {}
     names: dict[str, list[Item]] = {}
     for item in items:
@@ -40,7 +53,6 @@ def decide_passive(items: Iterable[Item], context: ZoneContext, active: str) -> 
             names.setdefault(item.name, []).append(_as_newcomer(item, context))
 
     blank = without_history(context)
-    who = f"Cluster {active} publishes this Zone." if active else "No cluster is known to publish this Zone."
     for name, at_name in names.items():
         draft = _decide(name, at_name, blank)
         offers = {key: result.adoptable for key, result in draft.outcomes.items() if result.adoptable}

@@ -252,14 +252,17 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
     active = own_name or old.ledger
     predecessor = old.predecessor
     is_replaced = False
+    follows_successor = False
     if named.ledger != old.ledger:
         role = Role.PASSIVE
         predecessor = named.ledger
         # With this cluster's name, the record is about an earlier ledger of this Zone, which no longer publishes.
-        # But if it has replaced this ledger, it is a second cluster of that name.
+        # But if this ledger or its cluster was replaced, it is a second cluster of that name.
         is_replaced = _is_replaced(snapshot, old, named)
-        is_own_cluster = bool(own_name) and named.name == own_name and not is_replaced
-        active = "" if is_own_cluster else named.title
+        has_own_name = bool(own_name) and named.name == own_name
+        may_be_own_cluster = has_own_name and not is_replaced
+        follows_successor = may_be_own_cluster and _is_of_successor(snapshot, old, named)
+        active = "" if may_be_own_cluster and not follows_successor else named.title
     elif old.role is Role.PASSIVE and (named.turn < old.turn or not _has_let_go(snapshot)):
         # The record names this ledger. But an old read, or an old copy of the zone, activates nobody.
         # Nor does a ledger become active with marks of an earlier turn, which would need no confirmation.
@@ -267,7 +270,7 @@ def _read_role(snapshot: ZoneSnapshot, old: StoredRole, found: Found) -> StoredR
         active = ""
     turn = max(old.turn, named.turn)
     news = {"role": role, "turn": turn, "active": active, "predecessor": predecessor, "is_unclear": False}
-    return old.model_copy(update=news | {"is_replaced": is_replaced})
+    return old.model_copy(update=news | {"is_replaced": is_replaced, "follows_successor": follows_successor})
 
 
 def _is_replaced(snapshot: ZoneSnapshot, old: StoredRole, other: ActiveLedger) -> bool:
@@ -277,6 +280,13 @@ def _is_replaced(snapshot: ZoneSnapshot, old: StoredRole, other: ActiveLedger) -
     has_missed_its_turn = old.awaits_own_turn and FIRST_TURN < old.own_turn <= other.turn
     has_got_field_late = snapshot.role is None and has_published(snapshot, old)
     return has_missed_its_turn or has_got_field_late
+
+
+def _is_of_successor(snapshot: ZoneSnapshot, old: StoredRole, other: ActiveLedger) -> bool:
+    """Return True if the cluster was replaced when it found the other ledger in the record."""
+    # The activation of another Zone ends the cluster's note, but changes nothing for this Zone.
+    was_of_successor = old.follows_successor and old.predecessor == other.ledger
+    return snapshot.is_cluster_replaced or was_of_successor
 
 
 def _as_unclear(role: StoredRole) -> StoredRole:

@@ -48,9 +48,8 @@ def report_role(
 
 
 def _find_displacement(role: StoredRole, own_name: str) -> Displacement | None:
-    """Return who has taken this ledger's place under the same name. In a planned switch, the names differ."""
-    has_namesake = bool(own_name) and role.active == own_name
-    if not (role.is_replaced and has_namesake):
+    """Return who has taken this cluster's place under the same name."""
+    if not role.is_displaced(own_name):
         return None
     return Displacement(ledger=role.ledger, by=role.predecessor, since=role.since.replace(microsecond=0))
 

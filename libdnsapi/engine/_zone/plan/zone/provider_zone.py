@@ -335,7 +335,9 @@ def _creation_refused(snapshot: ZoneSnapshot, observed: ObservedZone) -> Refused
         return None
     same_name_zones = _list_same_name_zones(snapshot, observed)
     if not same_name_zones and snapshot.cluster_role is Role.PASSIVE:
-        return _await_active_cluster(snapshot)
+        return _await_active_cluster(snapshot, f"this cluster is passive for the other Zones of group {snapshot.group}")
+    if not same_name_zones and _leaves_zone_to_successor(snapshot):
+        return _await_active_cluster(snapshot, "another cluster has replaced this one")
     if not same_name_zones and snapshot.rival is None:
         return None
     if not same_name_zones:
@@ -351,11 +353,16 @@ def _creation_refused(snapshot: ZoneSnapshot, observed: ObservedZone) -> Refused
     return Refused(unprogrammed(Reason.PROVIDER_CONFLICT, message), again=True)
 
 
-def _await_active_cluster(snapshot: ZoneSnapshot) -> Refused:
+def _leaves_zone_to_successor(snapshot: ZoneSnapshot) -> bool:
+    """Return True if a replaced cluster would not publish in the zone that it creates."""
+    return snapshot.activates_itself and snapshot.is_cluster_replaced and snapshot.cluster_role is not Role.ACTIVE
+
+
+def _await_active_cluster(snapshot: ZoneSnapshot, why: str) -> Refused:
     """Refuse to create a zone in a passive cluster. Both clusters could create one in the same second."""
     message = (
-        f"No {snapshot.dialect.words.zone} of this name exists yet, and this cluster is passive for the other Zones of "
-        f"group {snapshot.group}. Apply this Zone in the active cluster too, which then creates it."
+        f"No {snapshot.dialect.words.zone} of this name exists yet, and {why}. "
+        "Apply this Zone in the active cluster too, which then creates it."
     )
     return Refused(unprogrammed(Reason.EXTERNAL_RESOURCE_NOT_FOUND, message), again=True)
 

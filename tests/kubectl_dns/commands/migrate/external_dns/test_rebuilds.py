@@ -57,6 +57,7 @@ def test_the_option_adds_only_the_field_and_admission_accepts_it(provider: str, 
     assert LOSS not in done.report
     assert "--set-string global.clusterName=NAME" in done.report
     assert "the same cluster name takes the names" in done.report
+    assert "That includes a test copy" in done.report
     assert "spec.activePassive.group" not in done.report
 
     (manifests := tmp_path / "pipeline.yaml").write_text(done.out)
