@@ -101,7 +101,7 @@ class Shares:
         """Return the part of a new evaluation that its namespace has room for. The caller must store it."""
         source = evaluation.source
         requests = limits.count_requests(evaluation)
-        readers = self._find_readers(evaluation)
+        readers = self._table().find_readers(evaluation)
         names = self._sort_names(source, requests, readers)
         self.release(source)
         share = self._shares[source.namespace]
@@ -131,7 +131,7 @@ class Shares:
 
         findings = list(fitted.findings)
         if is_past_limit and (beyond_names or names.unserved):
-            findings.append(limits.report_left_out([*beyond_names, *names.unserved], of_names=True))
+            findings.append(limits.report_left_out(beyond_names, names.unserved, of_names=True))
         if beyond_requests:
             findings.append(limits.report_left_out(beyond_requests, of_names=False))
         return replace(fitted, findings=tuple(findings))
@@ -155,10 +155,6 @@ class Shares:
             else:
                 beyond.append(name)
         return beyond
-
-    def _find_readers(self, evaluation: SourceEvaluation) -> tuple[Pipeline, ...]:
-        candidates = self._table().candidates(evaluation.source.namespace)
-        return tuple(pipeline for pipeline in candidates if pipeline.reads(evaluation.source, evaluation.metadata))
 
     def _sort_names(self, source: SourceKey, names: Iterable[str], readers: Collection[Pipeline]) -> _SortedNames:
         before = self._evaluations.get(source)
@@ -227,7 +223,7 @@ class Shares:
                 evaluation = self._evaluations.get(source)
                 if left_out.readers is None or evaluation is None:
                     continue
-                if left_out.readers != self._find_readers(evaluation):
+                if left_out.readers != self._table().find_readers(evaluation):
                     self._evaluate(source)
 
     async def run(self) -> None:

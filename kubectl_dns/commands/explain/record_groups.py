@@ -1,6 +1,6 @@
 """Explains the RecordSets of one name and type: first from the API server, then from DNS."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -28,6 +28,8 @@ if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
 
+VerdictsByName = Mapping[str, Sequence["Verdict"]]
+
 
 class Explained(NamedTuple):
     """The explanation of a record set, and what the name servers have answered."""
@@ -37,7 +39,7 @@ class Explained(NamedTuple):
 
 
 def explain_group(
-    group: Group, subject: Subject, view: View, servers: Sequence[str] | None, verdicts: Sequence["Verdict"]
+    group: Group, subject: Subject, view: View, servers: Sequence[str] | None, verdicts: VerdictsByName
 ) -> list[Explained]:
     """Explain the RecordSets of one name and type. One that is not live may need nobody."""
     own = [_explain_owner(pair, group, view, subject, verdicts) for pair in group.owners.values()]
@@ -91,14 +93,12 @@ def _with_excuse(explanation: Explanation, excuse: Excuse) -> Explanation:
     )
 
 
-def _explain_owner(
-    pair: Pair, group: Group, view: View, subject: Subject, verdicts: Sequence["Verdict"]
-) -> Explanation:
+def _explain_owner(pair: Pair, group: Group, view: View, subject: Subject, verdicts: VerdictsByName) -> Explanation:
     """Explain a RecordSet that owns a name and type, as far as the API server knows."""
     claim, record = pair
     reader = view.context.reader
-    requests = [request for request in subject.requests if served.serves(record, request)]
-    own_verdicts = [verdict for verdict in verdicts if served.serves(record, verdict.request)]
+    requests = [request for request in subject.find_requests(record.name) if served.serves(record, request)]
+    own_verdicts = [verdict for verdict in verdicts.get(record.name, ()) if served.serves(record, verdict.request)]
     of_sources = list(served.list_findings(claim, requests, reader, own_verdicts))
     authors = served.list_authors(claim, requests, reader)
 
@@ -127,7 +127,7 @@ def _explain_owner(
         leaving_out=advise_leaving_out(claim),
         handover=handovers.advise_holder(record, view) if group.waiting_for(record) else None,
         was_published=record.is_published and claim.metadata.generation > 1,
-        is_asked_for=any(_asks_for(request, record) for request in subject.requests),
+        is_asked_for=any(_asks_for(request, record) for request in subject.find_requests(record.name)),
     )
     if zone is None:
         return replace(explanation, zone_unread=True)

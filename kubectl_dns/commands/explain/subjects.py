@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from kubectl_dns.commands.explain.sources import gateways, served
 from kubectl_dns.inputs import typed_names
@@ -19,7 +20,7 @@ from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Subject:
     """The RecordSets and requests to explain."""
 
@@ -37,24 +38,37 @@ class Subject:
     @property
     def unserved(self) -> list[Request]:
         """The requests that have no RecordSet."""
-        by_name = _group_by_name(self.found)
-        unserved = []
-        for request in self.requests:
-            if not any(served.serves(record, request) for _, record in by_name.get(request.name, ())):
-                unserved.append(request)
-        return unserved
+        return [request for request in self.requests if not self.find_serving(request)]
+
+    @cached_property
+    def _found_by_name(self) -> dict[str, list[Pair]]:
+        return _group_by_name(self.found)
+
+    @cached_property
+    def _requests_by_name(self) -> dict[str, list[Request]]:
+        return _group_requests(self.requests)
+
+    def find_requests(self, name: str) -> Sequence[Request]:
+        """Return the requests for a name. An object can have tens of thousands of others."""
+        return self._requests_by_name.get(name, ())
+
+    def find_serving(self, request: Request) -> list[Pair]:
+        """Return the RecordSets that have the name and type of a request, whoever they were made for."""
+        return [pair for pair in self._found_by_name.get(request.name, ()) if served.serves(pair.record, request)]
 
     def has_own_record(self, request: Request) -> bool:
         """Return True if a RecordSet at a request's name was made for it."""
-        return any(served.serves(record, request) and marks.is_made_for(claim, request) for claim, record in self.found)
+        return any(marks.is_made_for(claim, request) for claim, _ in self.find_serving(request))
 
     def without_foreign_records(self, requests: Sequence[Request]) -> "Subject":
         """Leave out these requests, and the RecordSets that others have in their place."""
+        lost = _group_requests(requests)
         found = []
         for pair in self.found:
-            if not any(served.serves(pair.record, request) for request in requests):
+            if not any(served.serves(pair.record, request) for request in lost.get(pair.record.name, ())):
                 found.append(pair)
-        return replace(self, found=found, requests=[request for request in self.requests if request not in requests])
+        kept = [request for request in self.requests if request not in lost.get(request.name, ())]
+        return replace(self, found=found, requests=kept)
 
     @property
     def groups(self) -> list[Group]:
@@ -62,7 +76,7 @@ class Subject:
         if not self.is_object:
             return groups(self.found, self.named)
         found = []
-        for at_name in _group_by_name(self.found).values():
+        for at_name in self._found_by_name.values():
             found += groups(at_name, self.named)
         return found
 
@@ -109,10 +123,11 @@ def find_by_source(source: Source, type_: str, view: View) -> Subject:
 
 def _find_foreign(source: Source, unserved: Sequence[Request], view: View) -> list[Pair]:
     """Return the RecordSets that were not made for an object, but have a name and type that it asks for."""
+    by_name = _group_requests(unserved)
     foreign = []
-    for pair in _find_at_names({request.name for request in unserved}, view):
+    for pair in _find_at_names(by_name, view):
         claim, record = pair
-        is_asked_for = any(request.name == record.name and request.fits(record.type) for request in unserved)
+        is_asked_for = any(request.fits(record.type) for request in by_name.get(record.name, ()))
         if is_asked_for and source.key not in marks.contributors(claim):
             foreign.append(pair)
     return foreign
@@ -220,6 +235,13 @@ def _drop_copies(pairs: Sequence[Pair]) -> list[Pair]:
         if not (pair.record.is_copy and other_zones):
             kept.append(pair)
     return kept
+
+
+def _group_requests(requests: Sequence[Request]) -> dict[str, list[Request]]:
+    by_name: dict[str, list[Request]] = {}
+    for request in requests:
+        by_name.setdefault(request.name, []).append(request)
+    return by_name
 
 
 def _group_by_name(pairs: Sequence[Pair]) -> dict[str, list[Pair]]:

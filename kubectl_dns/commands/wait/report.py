@@ -122,6 +122,9 @@ def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:
         next_step = _choose_step(first, f"To ask DNS: {_spell_explain(first)}")
         return f"Cannot tell whether DNS gives what is asked for. {next_step}"
     if code is ExitCode.TIMEOUT:
+        if lasting := next((row for row in unmet if row.is_lasting), None):
+            next_step = lasting.next_step or f"To see why: {_spell_explain(lasting)}"
+            return f"Timed out. Waiting does not help, unless somebody is removing the cause right now. {next_step}"
         command = _spell_explain(first)
         if goal is Goal.GONE and first.kind != "RecordSet":  # explain would not find a deleted object
             command = spell_dns("records", namespace=first.owner.namespace)

@@ -129,7 +129,7 @@ class RequestJudge:
         # Most causes count only after a while, because the Zone, the pipeline or the Gateway may be just as new.
         if is_lasting and (self._poll.is_stalled or self._is_mistake(outcome)):
             return replace(row, state=State.REFUSED)
-        return row
+        return replace(row, is_lasting=is_lasting and not row.is_unknown)
 
     def _is_mistake(self, outcome: Outcome) -> bool:
         """Return True for a cause that only an edit of the object ends."""

@@ -37,6 +37,8 @@ class Row:
     """True if the controllers may change the state within seconds. It counts only once the rows have settled."""
     is_unknown: bool = False
     """True if the user may not read what would tell. The state then says only whether waiting can help."""
+    is_lasting: bool = False
+    """True if its cause does not pass by itself. It is Pending only because a remedy may be on its way."""
     next_step: str = ""
     more: Document = field(default_factory=dict)
     """More fields for scripts."""

@@ -1,6 +1,7 @@
 """The rows of whole source objects, such as ingress/shop."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from kubectl_dns.commands.wait.arguments import Need
 from kubectl_dns.commands.wait.poll import Poll
@@ -67,7 +68,8 @@ def _judge_object(
     for request in sorted(requests, key=lambda request: request.outcome.entries if request.outcome else ()):
         rows += _judge_request(poll, judge, request, skipped)
     for case in fold_causes([*skipped], str, lambda name: strip_name(skipped[name], name)):
-        note = f"Not waiting for {case.item} of {source.key}: {skipped[case.item]}. {case.describe_names(hint='')}"
+        cause = skipped[case.item].removesuffix(".")
+        note = f"Not waiting for {case.item} of {source.key}: {cause}. {case.describe_names(hint='')}"
         poll.notes.append(note.rstrip())
     if not requests:
         rows = judge.judge_made_for(source.key)
@@ -88,7 +90,7 @@ def _judge_request(poll: Poll, judge: RequestJudge, request: Request, skipped: d
     key = request.source.key
     cause = outcome.describe(outcome.cause) if outcome.cause else "it needs no record"
     if request.source.kind is DNS_ENDPOINT:  # each of its entries is meant for DNS
-        return [_make_row(key, State.REFUSED if poll.is_stalled else State.PENDING, cause)]
+        return [_make_lasting_row(poll, key, cause)]
     skipped[request.name] = cause
     return []
 
@@ -105,8 +107,14 @@ def _explain_lack_of_rows(poll: Poll, view: View, source: Source, *, has_request
         message = f"it has no RecordSet, and you may not read the {' or '.join(sorted(unread))} that may give it a name"
         return _make_row(key, State.PENDING, message, is_unknown=True)
     # Its Zone may be new, and a Gateway gives a route its names only once it has accepted it.
-    state = State.REFUSED if poll.is_stalled else State.PENDING
-    return _make_row(key, state, "it asks for no name that dnsapi publishes")
+    row = _make_lasting_row(poll, key, "it asks for no name that dnsapi publishes")
+    return replace(row, is_lasting=has_requests)
+
+
+def _make_lasting_row(poll: Poll, key: SourceName, cause: str) -> Row:
+    """Return a row that counts as refused once the controllers have had their time."""
+    row = _make_row(key, State.REFUSED if poll.is_stalled else State.PENDING, cause)
+    return replace(row, is_lasting=True)
 
 
 def _judge_leaving(poll: Poll, namespace: str, needs: Needs) -> Iterator[Row]:

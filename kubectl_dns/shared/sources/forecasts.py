@@ -77,20 +77,20 @@ class Forecaster:
         assumed: Iterable[recordset.RecordSet] = (),
         *,
         assume_addresses: bool = False,
+        name: str = "",
     ) -> Forecast:
         """Return the forecast for these objects, as if `assumed` were stored too. A missing one counts as deleted."""
         record_sets: list[RecordSet] = []
         for namespace in dict.fromkeys(source.namespace for source in sources):
             self.objects.evaluate(namespace)
             record_sets += filter(_is_understood, self._generated(namespace))
-        found = forecast(
-            self.objects, self.pipelines, [*record_sets, *assumed], sources, assume_addresses=assume_addresses
-        )
+        stored = [*record_sets, *assumed]
+        found = forecast(self.objects, self.pipelines, stored, sources, assume_addresses=assume_addresses, name=name)
         found.outcomes = [self._with_zones(self._within_zones(outcome)) for outcome in found.outcomes]
         return found
 
     def requests(self, sources: Sequence[Source], name: str = "") -> Iterator[Request]:
-        """Yield what these stored objects ask for. With `name`, only the objects that ask for it are planned."""
+        """Yield what these stored objects ask for. With `name`, no other name is planned."""
         by_key = {SourceKey(source.key.kind, source.key.namespace, source.key.name): source for source in sources}
         namespaces = {key.namespace for key in by_key}
         if len(namespaces) > 1:
@@ -98,17 +98,17 @@ class Forecaster:
         for namespace in namespaces:
             self.objects.evaluate(namespace)
         names = {key: self._find_names(key) for key in by_key}
-        predicted = self.predict([key for key in by_key if not name or name in names[key]])
+        predicted = self.predict([key for key in by_key if not name or name in names[key]], name=name)
         for outcome in predicted.outcomes:
             remarks = predicted.remarks.get(outcome.source, ())
             yield Request(by_key[outcome.source], outcome.name, outcome.type, outcome, names[outcome.source], remarks)
 
-    def _find_names(self, source: SourceKey) -> set[str]:
+    def _find_names(self, source: SourceKey) -> frozenset[str]:
         evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)
         if evaluation is None:
-            return set()
+            return frozenset()
         without_target = {finding.subject.name for finding in evaluation.findings if finding.reason == "NoTarget"}
-        return evaluation.names | without_target
+        return frozenset(evaluation.names | without_target)
 
     def _assume_zones(self, namespace: str) -> list[TargetZone]:
         places = self._places(namespace)

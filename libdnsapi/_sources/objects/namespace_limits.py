@@ -23,6 +23,7 @@ MOST_OF_ONE_REASON = 200
 """Of one object's findings. Each is judged again whenever a pipeline changes, and only the first get an Event."""
 MOST_OMITTED = 1_000
 """Of one object's names that only ExternalDNS publishes. A pipeline's status lists fewer."""
+UNSERVED_COUNT = "Such names count too"
 _NO_ENTRY = Subject()
 
 
@@ -61,12 +62,21 @@ def describe_excess(*, of_names: bool) -> str:
     return f"the objects of this namespace repeat names or list values more than {MOST_REQUESTS:,} times"
 
 
-def report_left_out(names: Sequence[str], *, of_names: bool) -> SourceFinding:
-    """Return the finding for an object whose names are left out."""
-    shown = names[0] + (MORE_HOSTS if len(names) > 1 else "")
-    note = f"{shown}: not published for this object, because {describe_excess(of_names=of_names)}"
+def report_left_out(served: Sequence[str], unserved: Sequence[str] = (), *, of_names: bool) -> SourceFinding:
+    """Return the finding for an object whose names are left out. Its note begins with the first of them."""
+    excess = describe_excess(of_names=of_names)
+    sentences = []
+    if served:
+        sentences.append(f"{_name_first(served)}: not published for this object, because {excess}")
+    if unserved:
+        sentences.append(f"{_name_first(unserved)}: served by no pipeline")
+        sentences.append(UNSERVED_COUNT if served else f"{UNSERVED_COUNT}, and {excess}")
     # The Event waits, because a namespace that replaces its objects is past the limit only for a moment.
-    return SourceFinding(TOO_MANY_NAMES, note, report_after_delay=True)
+    return SourceFinding(TOO_MANY_NAMES, ". ".join(sentences), report_after_delay=True)
+
+
+def _name_first(names: Sequence[str]) -> str:
+    return names[0] + (MORE_HOSTS if len(names) > 1 else "")
 
 
 def keep_only(evaluation: SourceEvaluation, names: Container[str]) -> SourceEvaluation:

@@ -6,6 +6,7 @@ from itertools import islice
 
 from libdnsapi._sources.objects.annotations import SourceFinding
 from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME
+from libdnsapi._sources.objects.namespace_limits import TOO_MANY_NAMES
 from libdnsapi.api._source_advice import MORE_HOSTS, find_event_step
 
 HOSTS_SHOWN = 3
@@ -23,8 +24,8 @@ def word_warning(finding: SourceFinding, hosts: Collection[str]) -> str:
 
 
 def _put_hosts_first(finding: SourceFinding, hosts: Collection[str]) -> str:
-    # An invalid name is none of the object's hosts, and its note begins with it.
-    if not hosts or finding.reason == INVALID_HOSTNAME:
+    # A name that is invalid or left out is none of the object's hosts, and its note begins with it.
+    if not hosts or finding.reason in {INVALID_HOSTNAME, TOO_MANY_NAMES}:
         return finding.note
     first_word = finding.note.partition(" ")[0].removesuffix(":")
     if first_word in hosts:

@@ -1,11 +1,15 @@
 """Finds the Event in which the sources say why they do not publish a name."""
 
 import re
+from collections.abc import Collection
 from datetime import datetime
+from enum import Enum, auto
+from functools import lru_cache
+from itertools import accumulate, chain
 
 from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.objects.kubernetes import Event
-from kubectl_dns.objects.source_kinds import Request, Source, SourceName
+from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
 from kubectl_dns.shared.sources.reading import SourceReader
@@ -39,6 +43,17 @@ _WORD = re.compile(r"[\w*@-]+(?:\.[\w-]+)*")
 _ENTRY = re.compile(r"endpoints\[(\d+)\]")
 
 
+class _Scope(Enum):
+    """What an Event is about, if it does not single out names or entries."""
+
+    ALL_NAMES = auto()
+    OBJECT = auto()
+
+
+_Subject = _Scope | int | str
+"""What an Event is about. A number is an entry, and a text is a name or its beginning."""
+
+
 def find_cause(
     request: Request, reader: SourceReader, *, is_judged: bool = False, has_lost: bool = False
 ) -> Finding | None:
@@ -53,26 +68,69 @@ def find_cause(
     # The forecast applies the same limits. If it finds nothing, such an Event is about an earlier version.
     if request.outcome is not None and request.outcome.cause is None:
         reasons -= {"ObjectTooLarge", "TooManyNames"}
-    source = request.source
-    names = {request.name, *request.siblings}
 
-    relevant = []
-    for event in _list_events(source, reader):
-        is_ours = event.reason in reasons and event.reporting_component in _REPORTERS
-        if is_ours and _concerns(event.message, request, names):
-            relevant.append(event)
+    concerning = _list_concerning(request, reader)
+    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in _REPORTERS]
     last = max(relevant, key=_read_time, default=None)
     if last is None or last.reason in _PROGRESS:
         return None
     return _describe_event(last, reader)
 
 
-def _list_events(source: Source, reader: SourceReader) -> list[Event]:
+def _list_concerning(request: Request, reader: SourceReader) -> list[Event]:
+    """Return the Events of a request's object, without those about its other names or entries."""
+    names = frozenset(request.siblings)
+    if request.name not in names:
+        names |= {request.name}
+    index = _index_events(request.source.key.namespace, request.source.uid, names, reader)
+
+    entries = request.outcome.entries if request.outcome else ()
+    subjects = [_Scope.ALL_NAMES, request.name, *_list_beginnings(request.name), *(entries or [_Scope.OBJECT])]
+    found: dict[int, Event] = {}
+    for subject in subjects:
+        found |= index.get(subject, {})
+    return [found[position] for position in sorted(found)]
+
+
+@lru_cache(maxsize=1)
+def _index_events(
+    namespace: str, uid: str, names: frozenset[str], reader: SourceReader
+) -> dict[_Subject, dict[int, Event]]:
+    """Return an object's Events with their positions, by what they are about.
+
+    The last result is kept, because an object can have thousands of names and hundreds of Events.
+    """
+    beginnings = set(chain.from_iterable(map(_list_beginnings, names)))
+    index: dict[_Subject, dict[int, Event]] = {}
+    for position, event in enumerate(_list_events(namespace, uid, reader)):
+        for subject in _list_subjects(event.message, names, beginnings):
+            index.setdefault(subject, {})[position] = event
+    return index
+
+
+def _list_subjects(message: str, names: frozenset[str], beginnings: set[str]) -> Collection[_Subject]:
+    """Return what a message is about. It may have a name without its domain."""
+    if entries := _ENTRY.findall(message):
+        return [int(entry) for entry in entries]
+    if MORE_HOSTS in message:
+        return [_Scope.ALL_NAMES]
+    words = set(_WORD.findall(message.lower()))
+    if full := words & names:
+        return full
+    shortened = {f"{word}." for word in words} & beginnings
+    return shortened or [_Scope.OBJECT]
+
+
+def _list_beginnings(name: str) -> list[str]:
+    """Return `www.` and `www.example.` for `www.example.com`."""
+    return list(accumulate(f"{label}." for label in name.split(".")[:-1]))
+
+
+def _list_events(namespace: str, uid: str, reader: SourceReader) -> list[Event]:
     """Return the Events of an object. The last requests are kept for its namespace, which may have many faults."""
-    namespace = source.key.namespace
     if reader.event_lookups_left > 2 * len(_REPORTERS):
-        return reader.events(namespace, f"involvedObject.uid={source.uid}")
-    return [event for event in _list_namespace(namespace, reader) if event.involved_object.uid == source.uid]
+        return reader.events(namespace, f"involvedObject.uid={uid}")
+    return [event for event in _list_namespace(namespace, reader) if event.involved_object.uid == uid]
 
 
 def _list_namespace(namespace: str, reader: SourceReader) -> list[Event]:
@@ -123,22 +181,6 @@ def _describe_event(event: Event, reader: SourceReader) -> Finding:
         cause = cause.removesuffix(f". {step}")  # it is shown as the action
     message = f"{cause} (Event, {minutes}m ago)"
     return Finding(Step("pipeline", ExplanationResult.FAIL, message, event.reason), advice(event.reason))
-
-
-def _concerns(message: str, request: Request, names: set[str]) -> bool:
-    """Return False for a message about other names or entries of the object. It may have a name without its domain."""
-    indexes = set(request.outcome.entries if request.outcome else ())
-    if entries := _ENTRY.findall(message):
-        return not indexes.isdisjoint(map(int, entries))
-    if MORE_HOSTS in message:
-        return True
-    words = set(_WORD.findall(message.lower()))
-    if full := words & names:
-        return request.name in full
-    beginnings = tuple(f"{word}." for word in words)
-    if shortened := {name for name in names if name.startswith(beginnings)}:
-        return request.name in shortened
-    return not indexes
 
 
 def _read_time(event: Event) -> datetime:
