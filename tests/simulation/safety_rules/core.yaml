@@ -174,6 +174,12 @@
   new: 'transitions.reactivate(item, wanted).model_copy(update={"returned": None})'
   provider: route53
   story: test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_replacement
+- rule: A RecordSet that takes a waiting item back does not show the earlier one's result
+  function: core.plan.status.projection:item_result
+  old: 'bool(item.returned and entry.conditions)'
+  new: 'False'
+  provider: route53
+  story: test_a_record_set_that_returns_does_not_show_a_late_result_for_the_kept_record
 - rule: A waiting item moves only with its mark
   function: core.plan.ownership.returns:free_key
   old: 'if copy is not None:'

@@ -71,7 +71,9 @@ def item_result(snapshot: UnitSnapshot, facts: ClaimFacts, place: PlacedItem) ->
     # The RecordSet has come back, but the result is still about its deletion.
     if item.returned and not item.is_leaving and place.cause in _ABOUT_DELETION:
         return entry.model_copy(update={"conditions": ()})
-    if not _is_older(entry.conditions, facts.claim):
+    # Until core gives an item back, the provider reports on the earlier claim, also after the new one's creation.
+    may_precede_return = bool(item.returned and entry.conditions) and _lacks_result(facts.claim)
+    if not may_precede_return and not _is_older(entry.conditions, facts.claim):
         return entry
 
     # An older result is still true if the provider has seen exactly the item that this claim asks for.
@@ -125,12 +127,18 @@ def _is_older(conditions: Sequence[Condition], claim: RecordSet | Zone) -> bool:
 
     Both times are whole seconds, so a condition of the second in which the claim was created may be older.
     """
+    created = claim.metadata.creation_timestamp
+    if not conditions or created is None or not _lacks_result(claim):
+        return False
+    return max(condition.last_transition_time for condition in conditions) <= created
+
+
+def _lacks_result(claim: RecordSet | Zone) -> bool:
+    """Return True if a Zone or RecordSet is not deleted, and shows no result for its generation yet."""
     meta = claim.metadata
     own = find_condition(claim.status.conditions, ConditionType.PROGRAMMED)
     has_result = own is not None and own.reason not in UNDER_WAY and own.observed_generation == meta.generation
-    if not conditions or has_result or meta.deleting or meta.creation_timestamp is None:
-        return False
-    return max(condition.last_transition_time for condition in conditions) <= meta.creation_timestamp
+    return not has_result and not meta.deleting
 
 
 def record_set_status(

@@ -214,6 +214,19 @@ def test_a_record_set_that_returns_with_other_content_does_not_overwrite_a_repla
         assert status(s).startswith("ProviderConflict")
 
 
+def test_a_record_set_that_returns_does_not_show_a_late_result_for_the_kept_record() -> None:
+    with protected("route53") as s:
+        delete_www(s)
+        s.machine.kill("engine", down_for=30)
+        s.owner.keep()
+        s.time.wait(10)
+        s.machine.kill("core", down_for=60)
+        s.tenants.create("team-a", "www", "A", series=2)
+        s.time.wait(200)
+        assert answers(s) == NEW
+        assert status(s).startswith("Programmed")
+
+
 @pytest.mark.repetition
 def test_a_record_set_that_returns_needs_no_permission_for_its_finished_takeover() -> None:
     with protected() as s:
