@@ -7,8 +7,8 @@
   later ones at most once a minute.
 - `emit_if_it_stays` waits some seconds and emits the Event only if it is still true.
 - An Event that has waited long behind others is dropped if its `applies` says that it is no longer true.
-- Each object can have 25 new Events of each type at once and then one every five minutes, so Normal Events never
-  displace a Warning. All objects together have a limit per second.
+- Each object can have 25 new Normal Events at once, and then one every five minutes. Each reason of its Warnings has
+  the same limit, so that no cause hides another. All objects together have a limit per second.
 """
 
 import asyncio
@@ -336,7 +336,8 @@ class EventRecorder:
         return self._clock.monotonic() - series.written_at >= self._limits.series_period.total_seconds()
 
     def _spam_filter(self, event: Event) -> TokenBucket:
-        mark = fingerprint(event.regarding) + event.type.encode()
+        sort = event.reason if event.type == "Warning" else event.type
+        mark = fingerprint(event.regarding) + sort.encode()
         bucket = self._spam.get(mark)
         if bucket is None:
             bucket = self._spam[mark] = TokenBucket(self._limits.object_rate, self._limits.object_burst)

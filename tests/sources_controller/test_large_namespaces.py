@@ -270,3 +270,14 @@ async def test_a_name_that_is_left_out_needs_little_more_memory_than_its_text(
     tracemalloc.stop()
 
     assert added_bytes < 4000 * 200
+
+
+async def test_the_events_of_unserved_names_do_not_hide_the_limit(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(namespace_limits, "MOST_UNPUBLISHED_NAMES", 150)
+    monkeypatch.setattr(namespace_limits, "MOST_UNSERVED_NAMES", 100)
+    await world.start()
+    put(world, "flood", hosts("flood", 200, "example.org"))
+    await take_in(world, [])
+    assert warned(world) == {"Ingress/flood"}
