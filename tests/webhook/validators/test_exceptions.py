@@ -3,8 +3,6 @@
 import pytest
 
 from kubectl_dns.commands.init.teams import build_open_rule
-from libdnsapi.api.dns.zone import NamePattern
-from libdnsapi.contract._specs.zones import check_exceptions
 from tests.webhook.objects import cluster_dns_provider, creation, zone
 from webhook.answer import AdmissionAnswer
 from webhook.validators.dnsprovider import validate_cluster
@@ -54,10 +52,15 @@ def test_exceptions_are_limited_in_number_and_length(kind: str, snapshot: Snapsh
     assert "at most 100000 characters" in str(*review(kind, snapshot, ["a" * 1000] * 101).problems)
 
 
-def test_the_check_of_exceptions_ends_with_its_time() -> None:
-    names = NamePattern.model_validate({"pattern": ".*", "except": ["a", "b"]})
+@in_both_kinds
+def test_costly_exceptions_are_refused_once(kind: str, snapshot: Snapshot) -> None:
+    costly = [f".{{1,253}}{number}" for number in range(50)]
 
-    assert "cannot be checked in time" in str(*check_exceptions("name", names, lambda: True))
+    (problem,) = review(kind, snapshot, costly).problems
+
+    assert problem.path.startswith(f"{PATHS[kind]}.except[")
+    assert "too costly" in str(problem)
+    assert review(kind, snapshot, costly[:1]).allowed
 
 
 @in_both_kinds

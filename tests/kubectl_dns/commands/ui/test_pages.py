@@ -260,7 +260,7 @@ def test_a_search_finds_unmanaged_records_or_says_that_it_lacks_them(
     entry["leftOver"] = True
     cluster.objects["zones", "dns", "public"]["status"]["activePassive"] = {"role": "Active", "leftOver": 1}
     client = start(cluster)
-    assert "left over from a cluster that is gone" in client.get("names", q="203.0.113.9").text
+    assert "left over from the cluster that published before" in client.get("names", q="203.0.113.9").text
     assert "1 record set is left over" in client.get("").text
 
 
