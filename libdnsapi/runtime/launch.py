@@ -36,6 +36,9 @@ def launch(name: str, settings: RuntimeSettings, assemble: Callable[[Manager], N
     except (DnsapiError, OSError) as error:
         log.error("cannot start", error=str(error))  # noqa: TRY400 — for people; our own text or the system's
         return 1
+    finally:
+        # Python's last collections would take seconds in a large cluster, and the next leader may need that CPU.
+        gc.freeze()
 
 
 async def _run(
