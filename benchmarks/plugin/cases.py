@@ -27,6 +27,7 @@ _GET_ALL = "get recordsets -A -o json"
 _PAUSE = f"annotate zone spare.example -n bench --overwrite {PAUSED_ANNOTATION}=true"
 _RESUME = f"annotate zone spare.example -n bench {PAUSED_ANNOTATION}-"
 _DRAFT = "create configmap draft --dry-run=client -o yaml"
+_CREATE = "dns create new-{run}.example.com A 192.0.2.9"
 _ACCOUNT = "--aws-account-id 123456789012"
 
 CASES = {
@@ -74,5 +75,7 @@ CASES = {
         "dns set r2.example.com A --ttl 6{run}",
         """patch recordset r2 --type=merge --patch='{{"spec": {{"ttl": 6{run}}}}}'""",
     ),
-    "create": Case("dns create new-{run}.example.com A 192.0.2.9", "create -f new-{run}.json"),
+    "create": Case(_CREATE, "create -f new-{run}.json"),
+    # By default `create` also waits until the provider has accepted the record, and kubectl does not.
+    "create-no-wait": Case(f"{_CREATE} --timeout 0s", "create -f new-{run}.json"),
 }
