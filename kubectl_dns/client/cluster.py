@@ -108,6 +108,11 @@ class Cluster:
         pages = self._pages(resource, namespace, group, selector, exact=exact)
         return list(chain.from_iterable(page["items"] for page in pages))
 
+    def list_selected(self, resource: str, namespace: str, fields: str, *, exact: bool = True) -> Sequence[Document]:
+        """Return at least those objects of `list` that a field selector matches. So the caller still filters."""
+        path = f"{list_path(resource, namespace, exact=exact)}&{urlencode({'fieldSelector': fields})}"
+        return list(chain.from_iterable(page["items"] for page in self.read_pages(resource, path)))
+
     def _pages(self, resource: str, namespace: str, group: str, selector: str, *, exact: bool) -> Iterator[Document]:
         """Yield the server's answers to a list, each read only when it is needed."""
         return self.read_pages(resource, list_path(resource, namespace, group, selector, exact=exact))

@@ -107,12 +107,10 @@ def list_requested(
         raise CommandError(error.message, "You may not list all namespaces. Name yours with --namespace.") from error
 
 
-def list_all_or_own_namespace(
-    cluster: Cluster, model: type[S], namespace: str, *, exact: bool = True
-) -> tuple[list[S], bool]:
+def list_all_or_own_namespace(cluster: Cluster, model: type[S], namespace: str) -> tuple[list[S], bool]:
     """List objects in all namespaces, or in one if that is forbidden. Also return whether the list is complete."""
     try:
-        return list_objects(cluster, model, exact=exact), True
+        return list_objects(cluster, model), True
     except RequestError as error:
         if error.status != FORBIDDEN:
             raise

@@ -31,17 +31,41 @@ def read_contents(cluster: Cluster, key: ObjectKey, find_team: Callable[[], str]
     else:
         return _read_as_owner(cluster, zone, find_team)
     team = find_team()
-    listed = reading.list_objects(cluster, RecordSet, team) if team else []
-    own = [claim for claim in listed if claim.zone_key == key]
+    own = _select(cluster, key, team) if team else []
     return ZoneContents(_infer_zone(cluster, key, team, own), own, team)
 
 
+def list_record_sets(cluster: Cluster, zone: ObjectKey, *, exact: bool = True) -> tuple[list[RecordSet], bool]:
+    """Return a Zone's RecordSets, and whether that is all. Without the right to that, return those of its namespace."""
+    everywhere = _select_if_allowed(cluster, zone, "", exact=exact)
+    if everywhere is not None:
+        return everywhere, True
+    return _select_if_allowed(cluster, zone, zone.namespace) or [], False
+
+
+def _select_if_allowed(
+    cluster: Cluster, zone: ObjectKey, namespace: str, *, exact: bool = True
+) -> list[RecordSet] | None:
+    try:
+        return _select(cluster, zone, namespace, exact=exact)
+    except RequestError as error:
+        if error.status != FORBIDDEN:
+            raise
+    return None
+
+
+def _select(cluster: Cluster, zone: ObjectKey, namespace: str, *, exact: bool = True) -> list[RecordSet]:
+    # A RecordSet may leave out its Zone's namespace, so the server can select only by the name.
+    documents = cluster.list_selected("recordsets", namespace, f"spec.zoneRef.name={zone.name}", exact=exact)
+    listed = [reading.read_listed(cluster, RecordSet, document) for document in documents]
+    return [claim for claim in listed if claim.zone_key == zone]
+
+
 def _read_as_owner(cluster: Cluster, zone: Zone, find_team: Callable[[], str]) -> ZoneContents:
-    listed, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, zone.metadata.namespace)
-    team = "" if is_whole or listed else find_team()
+    own, is_whole = list_record_sets(cluster, zone.key)
+    team = "" if is_whole or own else find_team()
     if team:
-        listed = reading.list_readable(cluster, RecordSet, [team])
-    own = [claim for claim in listed if claim.zone_key == zone.key]
+        own = _select_if_allowed(cluster, zone.key, team) or []
     return ZoneContents(zone, own, team if own else "", is_whole)
 
 

@@ -10,8 +10,8 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.patience import PatientCluster
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import drift, reading, zone_facts
-from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects import drift, reading, zone_contents, zone_facts
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
@@ -21,7 +21,7 @@ from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
 
-PAUSE_SECONDS = 1.0
+PAUSE_SECONDS = 0.25
 SETTLE_SECONDS = 2.0
 """Events and the statuses of RecordSets are written a moment after the status of the Zone."""
 SHOWN = 50
@@ -53,7 +53,7 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
             return ExitCode.DONE
 
         # Count the Events before the request, so that the new ones can be told from them.
-        listed, _ = _record_sets(cluster, key)
+        listed, _ = zone_contents.list_record_sets(cluster, key, exact=False)
         namespaces = {claim.metadata.namespace for claim in listed}
         known, _ = drift.reported(cluster, namespaces)
         annotate(cluster, "zones", key, {RECONCILE_REQUEST_ANNOTATION: request})
@@ -78,11 +78,6 @@ def command(connection: ConnectionOptions, *, zone: str, waits: bool, timeout: s
     return code
 
 
-def _record_sets(cluster: Cluster, key: ObjectKey) -> tuple[list[RecordSet], bool]:
-    listed, whole = reading.list_all_or_own_namespace(cluster, RecordSet, key.namespace, exact=False)
-    return [claim for claim in listed if claim.zone_key == key], whole
-
-
 def _settled(
     cluster: Cluster, namespaces: set[str], counts: Counter[ObjectKey], until: float
 ) -> tuple[Counter[ObjectKey], bool]:
@@ -97,7 +92,7 @@ def _settled(
 
 def _report(cluster: Cluster, zone: Zone, drifted: set[ObjectKey]) -> None:
     key = zone.key
-    listed, whole = _record_sets(cluster, key)
+    listed, whole = zone_contents.list_record_sets(cluster, key, exact=False)
     rows = []
     for record, text in drift.differences(zone, listed, drifted):
         rows.append((record.name, record.title, str(record.owner), text))

@@ -79,6 +79,10 @@ class CachingCluster(LiveCluster):
             self.lists[key] = self._read_list(key)
         return [*self.lists[key]]
 
+    def list_selected(self, resource: str, namespace: str, fields: str, *, exact: bool = True) -> Sequence[Document]:
+        """Return the whole list, which the console has read anyway."""
+        return self.list(resource, namespace, exact=exact)
+
     @contextmanager
     def read_ahead(self, *paths: str) -> Iterator[None]:
         """Send those of these GETs whose answers are not known."""

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, reading, rivals
+from kubectl_dns.objects import claims, rivals, zone_contents
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.dns.bodies import RecordType
@@ -48,7 +48,7 @@ def describe_takeovers(cluster: Cluster, zone: Zone, deleted: Sequence[RecordSet
     """Yield a sentence for each waiting RecordSet that is published in place of these records."""
     if not deleted or zone.metadata.deleting:
         return
-    listed, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, zone.key.namespace)
+    listed, is_whole = zone_contents.list_record_sets(cluster, zone.key)
     heirs = _find_heirs(deleted, listed)
     for record in claims.describe_records(heirs, claims.index_domains([zone]))[:SHOWN]:
         yield (

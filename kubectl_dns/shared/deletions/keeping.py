@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.patience import PatientCluster
-from kubectl_dns.objects import claims, reading, waiting, zone_facts
+from kubectl_dns.objects import claims, reading, waiting, zone_contents, zone_facts
 from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.models import Namespace, RecordSet, Zone
 from kubectl_dns.shared.deletions.kept_delays import Waiting, find_waiting
@@ -117,7 +117,8 @@ def _read_gone(cluster: Cluster, zone: Zone, listed: Sequence[RecordSet], only: 
 
 def list_record_sets(cluster: Cluster, key: ObjectKey) -> list[RecordSet]:
     """Return the RecordSets of a Zone that the user may list."""
-    return [claim for claim in reading.list_visible(cluster, RecordSet, key.namespace) if claim.zone_key == key]
+    listed, _ = zone_contents.list_record_sets(cluster, key)
+    return listed
 
 
 def held_among(record_sets: Sequence[RecordSet], count: int) -> list[RecordSet] | None:

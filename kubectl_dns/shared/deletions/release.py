@@ -10,8 +10,8 @@ from collections.abc import Set as AbstractSet
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.patience import PatientCluster
-from kubectl_dns.objects import claims, reading
-from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects import claims, reading, zone_contents
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import patch
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.dns.annotations import listed_uids
@@ -30,7 +30,7 @@ def release(cluster: Cluster, key: ObjectKey, uids: Collection[str], patience: f
     cluster = PatientCluster(cluster, time.monotonic() + patience)
     while True:
         began = time.monotonic()
-        record_sets, is_whole = reading.list_all_or_own_namespace(cluster, RecordSet, key.namespace)
+        record_sets, is_whole = zone_contents.list_record_sets(cluster, key)
         zone = reading.find_object(cluster, Zone, key)
         if zone is None:  # a deleted Zone goes after its last RecordSet
             return 0

@@ -13,7 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.states import State, summarise
 
-PAUSE_SECONDS = 1.0
+PAUSE_SECONDS = 0.25
 RECOVERY_SECONDS = 10.0
 
 

@@ -1,4 +1,4 @@
-"""A question about one name reads no more in a larger cluster, and gets the same answer."""
+"""A question about one name or Zone reads no more in a larger cluster, and gets the same answer."""
 
 from pathlib import Path
 from unittest import mock
@@ -80,6 +80,27 @@ def test_the_answer_and_its_cost_do_not_depend_on_the_other_records(
     assert len(answers) == 1
     assert servers[1].objects_read == servers[2].objects_read
     assert servers[1].paths == servers[2].paths
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "resume dns/paused.example --yes",
+        "keep dns/held.example --dry-run",
+        "confirm dns/held.example --dry-run",
+        "reconcile dns/held.example",
+        "export dns/held.example -o bind",
+    ],
+)
+def test_a_command_for_one_zone_reads_no_record_set_of_another(
+    command: str, recording: Recording, large: Recording, tmp_path: Path
+) -> None:
+    servers = [Server(objects, OWNER, "dns") for objects in (recording, large)]
+    small_answer, large_answer = (transcribe_commands(server, command, tmp_path) for server in servers)
+
+    assert small_answer.endswith("exit 0\n")
+    assert large_answer == small_answer
+    assert servers[1].objects_read == servers[0].objects_read
 
 
 @pytest.mark.parametrize("user", HOMES)
