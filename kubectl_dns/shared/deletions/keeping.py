@@ -22,6 +22,7 @@ from libdnsapi.api.states import summarise
 
 PAUSE_SECONDS = 2.0
 _HELD_OR_PAUSED = {*HELD_CAUSES, WaitCause.RESUME}
+_LATE = "After many deletions, that can take two minutes."
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,10 +64,10 @@ def find_hold(cluster: Cluster, key: ObjectKey, patience: float) -> Hold:
             hint = f"Resume it first; the hold stays: {spell_dns('resume', str(key))}"
             raise CommandError("the Zone is paused, so it does not say which deletions are held now", hint)
         if time.monotonic() > until:
-            hint = f"Nothing was changed. Check the controllers ({spell_dns('check')}), then try again."
-            raise CommandError("the list of held deletions is still changing", hint, code=ExitCode.TIMEOUT)
+            hint = f"Nothing was changed. Try again. If that times out too, run: {spell_dns('check')}"
+            raise CommandError("the list of held deletions is not complete yet", _LATE, hint, code=ExitCode.TIMEOUT)
         if is_first:
-            output.say("Waiting until the list of held deletions is complete...")
+            output.say(f"Waiting until the list of held deletions is complete. {_LATE}")
         is_first = False
         time.sleep(PAUSE_SECONDS)
 

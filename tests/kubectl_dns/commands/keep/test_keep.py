@@ -184,7 +184,7 @@ def test_it_asks_first(
 def unclear() -> Iterator[tuple[list[Document], int, str]]:
     yield [PUBLIC, deleted("a")], 0, "No deletions are held"
     yield [holding(1, metadata__annotations={"dns.appthrust.io/confirm-deletions": "abc"}), deleted("a")], 0, "No del"
-    yield [holding(1), deleted("a"), deleted("b")], 4, "still changing"
+    yield [holding(1), deleted("a"), deleted("b")], 4, "not complete yet"
     yield [holding(1, status__paused={"since": NOW}), deleted("a", "paused"), deleted("b", "paused")], 2, "dns resume"
     yield [changed(PUBLIC, status__paused={"since": NOW}), deleted("a", "paused")], 0, "deletion-policy=Retain"
     yield [holding(3)], 1, "Not kept: 3 other held deletions"
