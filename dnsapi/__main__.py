@@ -8,6 +8,13 @@ from kubectl_dns.start.program import COMMANDS, PRINTING, called
 
 def run() -> int:
     """Run the command that is asked for and return the exit status."""
+    try:
+        return _choose_and_run()
+    except KeyboardInterrupt:  # during the imports; a running command ends in the same way
+        return 130
+
+
+def _choose_and_run() -> int:
     for_shell = bool(os.environ.get("_DNSAPI_COMPLETE"))
     if not for_shell and (text := _help(sys.argv[1:] or ["--help"])):
         (sys.stdout if sys.argv[1:] else sys.stderr).write(text)

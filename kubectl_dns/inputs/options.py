@@ -14,6 +14,7 @@ import click
 
 from kubectl_dns.client.cluster import Cluster, connect
 from kubectl_dns.client.head_start import NAMESPACE_LOOKUP, take_namespace
+from kubectl_dns.inputs.servers import split_port
 from kubectl_dns.start.program import KUBECTL
 from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
@@ -163,11 +164,20 @@ def seconds(option: str, text: str) -> float:
     return timedelta(weeks=1).total_seconds() if found < 0 else found
 
 
+def check_servers(ctx: click.Context, param: click.Parameter, servers: tuple[str, ...]) -> tuple[str, ...]:
+    """Refuse a mistake in --name-server before the cluster is asked."""
+    del ctx, param
+    for server in servers:
+        split_port(server)
+    return servers
+
+
 name_servers = click.option(
     "--name-server",
     "servers",
     multiple=True,
     metavar="HOST[:PORT]",
+    callback=check_servers,
     help="Query this server instead of the Zone's name servers.",
 )
 """Adds the option --name-server."""

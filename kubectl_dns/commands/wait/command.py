@@ -14,7 +14,15 @@ from kubectl_dns.commands.wait.arguments import Awaited, read_names
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import Goal, Row, decide
 from kubectl_dns.commands.wait.survey import Survey
-from kubectl_dns.inputs.options import FILE, RECORD_SET, ConnectionOptions, connected, namespace_of, seconds
+from kubectl_dns.inputs.options import (
+    FILE,
+    RECORD_SET,
+    ConnectionOptions,
+    check_servers,
+    connected,
+    namespace_of,
+    seconds,
+)
 from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.remembering import RememberingCluster
@@ -69,6 +77,7 @@ class _Ending:
     "servers",
     multiple=True,
     metavar="HOST[:PORT]",
+    callback=check_servers,
     help="The name server to query for --for resolvable.",
 )
 @output_option("text", "json", "yaml")
@@ -100,9 +109,10 @@ def command(  # noqa: PLR0913 — one argument an option
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")
+    patience = seconds("--timeout", timeout)
     namespace = namespace_of(connection)
     begun = time.monotonic()
-    until = begun + seconds("--timeout", timeout)
+    until = begun + patience
     first_paths = list_paths_to_wait(names[0], namespace) if names and goal != Goal.GONE else []
     with connection.open() as opened, opened.read_ahead(*first_paths):
         cluster = PatientCluster(opened, until)

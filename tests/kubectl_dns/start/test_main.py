@@ -3,9 +3,11 @@
 import json
 import sys
 from pathlib import Path
+from unittest import mock
 
 import pytest
 
+import dnsapi.__main__
 from kubectl_dns.shared.plans import evaluation
 from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.start import main
@@ -47,6 +49,31 @@ def test_options_can_stand_before_the_command(typed: list[str], meant: list[str]
 def test_without_a_command_there_is_help(monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]) -> None:
     assert called(monkeypatch) == 2
     assert capfd.readouterr().err.startswith("Usage: kubectl dns [OPTIONS] COMMAND")
+
+
+def test_an_interrupt_during_the_imports_ends_quietly(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(sys, "argv", ["/bin/kubectl-dns", "plan", "--offline", "-f", "x"])
+    monkeypatch.setattr("dnsapi.__main__._run_command", mock.Mock(side_effect=KeyboardInterrupt))
+
+    assert dnsapi.__main__.run() == 130
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "wait www --timeout banana",
+        "wait www --for resolvable --name-server 127.0.0.1:banana",
+        "explain www.example.com --name-server 127.0.0.1:70000",
+        "records --points-to 192.0.2.1/99",
+    ],
+)
+def test_a_wrong_value_is_refused_before_kubectl_runs(
+    typed: str, monkeypatch: pytest.MonkeyPatch, capfd: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setenv("PATH", "")
+
+    assert called(monkeypatch, *typed.split()) == 2
+    assert typed.rsplit(maxsplit=1)[-1] in capfd.readouterr().err
 
 
 def test_a_fault_of_the_program_is_no_answer_and_shows_its_place_on_request(
