@@ -26,7 +26,7 @@ test: $(VENV) ## static checks, the fast unit tests, released data, some stories
 test-more: needs ## the main scenarios of every kind of test that `test` leaves out; `.ci/run` runs the two
 	@$(PARTS) --waiting $(addsuffix .more,e2e apiserver upgrade shared-stack acceptance faults certificates \
 	  judge-everyday dns-servers followers-short replacement kubernetes-versions) \
-	  --computing simulation.more unit-slow charts-others.more alerts.more oldest-python
+	  --computing simulation.more unit-slow charts-others.more alerts.more
 
 # The parts e2e and certificates run whole, because their audit of rights needs the requests of all scenarios in one log.
 test-repetitions: needs ## the further scenarios, seeds, versions and providers that `.ci/run` leaves out

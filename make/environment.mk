@@ -3,7 +3,7 @@
 .PHONY: env binaries promtool programs stack-programs needs clean
 
 CACHE := $(or $(DNSAPI_CACHE),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/dnsapi)
-UV_VERSION := 0.13.9
+UV_VERSION := 0.14.1
 OWN_UV := $(CACHE)/uv-$(UV_VERSION)/bin/uv
 UV := $(or $(shell command -v uv 2>/dev/null),$(OWN_UV))
 PYTHON3 ?= python3
@@ -18,7 +18,7 @@ export PATH := $(PATH):$(COMMANDS)
 PYTEST = $(PY) -m pytest -q $(if $(MARKS),-m '$(MARKS)')
 # Tests that only compute use all cores. Those of one file stay in one process, where they share its fixtures.
 ALL_CORES := --numprocesses=auto --dist=loadfile
-# They are faster with mimalloc and huge pages. A Python before 3.13 does not start with that allocator.
+# They are faster with mimalloc and huge pages. A Python that was built without that allocator does not start with it.
 MIMALLOC = env $$(PYTHONMALLOC=mimalloc $(PY) -c 'print("PYTHONMALLOC=mimalloc MIMALLOC_ALLOW_LARGE_OS_PAGES=1")' 2>/dev/null)
 
 env: $(VENV) ## the Python environment in .venv, as uv.lock says
@@ -26,7 +26,7 @@ env: $(VENV) ## the Python environment in .venv, as uv.lock says
 $(OWN_UV):
 	$(call say,uv $(UV_VERSION) into $(CACHE))
 	@$(PYTHON3) -m venv "$(CACHE)/uv-$(UV_VERSION)" || { \
-	  echo "error: cannot make a Python environment: Python 3.11 or newer with its venv module is needed" >&2; \
+	  echo "error: cannot make a Python environment: Python with its venv module is needed" >&2; \
 	  echo "       (on Debian and Ubuntu: apt-get install python3 python3-venv)" >&2; exit 1; }
 	@"$(CACHE)/uv-$(UV_VERSION)/bin/pip" install --quiet --disable-pip-version-check "uv==$(UV_VERSION)"
 
@@ -35,10 +35,10 @@ ifeq ($(realpath $(PY)),)
 endif
 
 # The search for a Python is itself written in Python. If this machine's is too old to run it, uv provides one.
-IS_PYTHON3_RECENT = $(shell $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo yes)
-RECENT_PYTHON = $(if $(IS_PYTHON3_RECENT),$(PYTHON3),"$(UV)" run --no-project --python '>=3.11' python)
+IS_PYTHON3_RECENT = $(shell $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null && echo yes)
+RECENT_PYTHON = $(if $(IS_PYTHON3_RECENT),$(PYTHON3),"$(UV)" run --no-project --python '>=3.14' python)
 FIND = $(RECENT_PYTHON) -m e2e.toolchain.python --uv "$(UV)"
-# Prints the images' Python, or a substitute, or fails with advice. UV_PYTHON takes precedence.
+# Prints the Python of .python-version, or a newer one. UV_PYTHON takes precedence.
 FIND_PYTHON = $(if $(UV_PYTHON),echo "$$UV_PYTHON",$(FIND))
 
 # Other targets search only when they have to update the environment. The tests also replace its Python if it differs.

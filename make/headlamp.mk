@@ -1,4 +1,4 @@
-##@ The plugin for Headlamp (needs Node.js 20 or newer)
+##@ The plugin for Headlamp (needs Node.js 26 or newer)
 
 .PHONY: headlamp headlamp-build
 
@@ -6,7 +6,7 @@ HEADLAMP_SDK := headlamp/node_modules/.package-lock.json
 
 $(HEADLAMP_SDK): headlamp/package.json headlamp/package-lock.json
 	$(call say,the SDK for Headlamp plugins)
-	@command -v npm >/dev/null || { echo "error: the plugin for Headlamp needs Node.js 20 or newer, with npm" >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "error: the plugin for Headlamp needs Node.js 26 or newer, with npm" >&2; exit 1; }
 	@cd headlamp && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 
 headlamp-build: $(HEADLAMP_SDK) ## check the plugin's types and format, and build it; `make dist` then includes it

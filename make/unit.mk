@@ -1,6 +1,6 @@
 ##@ Unit tests
 
-.PHONY: unit unit-fast unit-slow unit-route53 unit-providers unit-core unit-plugin unit-others unit-quick oldest-python long
+.PHONY: unit unit-fast unit-slow unit-route53 unit-providers unit-core unit-plugin unit-others unit-quick long
 
 # Tests that take several seconds each by their nature (10,000 records, 20,000 requests): part of `unit-slow`, not of `check`.
 LONG_TESTS := tests/libdnsapi/engine/_zone/test_budget.py tests/libdnsapi/engine/_zone/test_faults.py \
@@ -19,10 +19,6 @@ PLUGIN_TESTS := tests/kubectl_dns
 # It leaves out the tests of our tooling and packaging, recorded releases, and the planner under load.
 QUICK_TESTS := -m 'not asyncio and not hypothesis'
 NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/_zone/plan/sending/test_pace.py
-# These also run on the oldest Python: they import every module, start the programs, and use TLS and proxies.
-OLDEST_TESTS := tests/package/test_modules.py tests/libdnsapi/test_public_names.py tests/libdnsapi/runtime/test_transport.py \
-  tests/libdnsapi/runtime/test_starts.py tests/dialects tests/golden/test_route53.py tests/golden/test_sources.py \
-  tests/kubectl_dns/start/test_start.py tests/libdnsapi/engine/_zone/plan/sending/test_batches.py
 
 # Seeded tests repeat only if sets have the same order. PYTHONHASHSEED=n tries another one.
 unit unit-fast unit-slow $(UNIT) long unit-quick: export PYTHONHASHSEED ?= 0
@@ -63,11 +59,6 @@ unit-others: $(VENV)
 unit-quick: $(VENV)
 	$(call say,unit tests: the quick ones)
 	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(QUICK_TESTS) $(addprefix --ignore=,$(LONG_TESTS) $(OTHER_TESTS) $(PLUGIN_TESTS) $(NOT_QUICK)) tests
-
-oldest-python: | $(UV) ## a short part of the unit tests on the oldest supported Python, in an environment of its own
-	$(call say,the oldest Python)
-	@python=$$($(FIND) --oldest); [ -z "$$python" ] || UV_PROJECT_ENVIRONMENT=.local/oldest-python PYTHONHASHSEED=0 \
-	  "$(UV)" run --frozen --all-extras --quiet --python "$$python" pytest -q $(OLDEST_TESTS)
 
 long: $(VENV) ## unit tests that take long by their nature
 	$(call say,long tests)

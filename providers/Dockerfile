@@ -1,11 +1,11 @@
 # Image of any provider in this folder: docker build -f providers/Dockerfile --build-arg PROVIDER=<name> .
-FROM python:3.13-slim-bookworm AS build
+FROM python:3.14-slim-bookworm AS build
 ENV PIP_DISABLE_PIP_VERSION_CHECK=1 \
     UV_COMPILE_BYTECODE=1 \
     UV_LINK_MODE=copy \
     UV_PROJECT_ENVIRONMENT=/opt/dnsapi \
     UV_PYTHON_DOWNLOADS=never
-RUN pip install --no-cache-dir uv==0.13.9
+RUN pip install --no-cache-dir uv==0.14.1
 WORKDIR /src
 COPY pyproject.toml uv.lock ./
 # The generated models of kubernetes_asyncio are a third of everything, and nothing imports them
@@ -22,7 +22,7 @@ RUN printf 'import runpy\nrunpy.run_module("%s_controller", run_name="__main__",
       > /app/provider.py \
  && python -m compileall -q /app
 
-FROM python:3.13-slim-bookworm
+FROM python:3.14-slim-bookworm
 # The base brings its standard library without bytecode, and nothing can be written at run time: each start would
 # compile anew what it imports. This step comes first, so that all images share its layer.
 RUN python -m compileall -q -x '/(test|idlelib|tkinter|turtledemo|lib2to3|ensurepip|pydoc_data|site-packages)/' \

@@ -1,4 +1,4 @@
-"""Unpacks tar archives that this project has built, on every supported Python."""
+"""Unpacks tar archives that this project has built."""
 
 import io
 import tarfile
@@ -6,7 +6,6 @@ from pathlib import Path
 
 
 def unpack(archive: bytes, folder: Path) -> None:
-    """Write the files of an archive into a folder. Not for downloads: before Python 3.11.4, paths are not checked."""
+    """Write the files of an archive into a folder."""
     with tarfile.open(fileobj=io.BytesIO(archive)) as tar:
-        tar.extraction_filter = getattr(tarfile, "data_filter", None)
-        tar.extractall(folder)  # noqa: S202 — the filter is set above
+        tar.extractall(folder, filter="data")

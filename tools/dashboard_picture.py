@@ -15,7 +15,7 @@ from urllib.parse import urlencode
 
 import typer
 from pydantic import TypeAdapter
-from typing_extensions import TypedDict
+from typing import TypedDict
 
 from libdnsapi.api._providers import BUILT_IN
 from tools.dashboard import FIRST_OWNER_ID, WIDTH, dashboard

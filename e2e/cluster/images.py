@@ -19,7 +19,7 @@ from e2e.stack.layout import ROOT
 from libdnsapi.api._providers import BUILT_IN
 from tools.release.images import recipe
 
-BASE = "docker.io/library/python:3.13-slim-bookworm"
+BASE = "docker.io/library/python:3.14-slim-bookworm"
 KUBECTL = "registry.k8s.io/kubectl:v1.36.3"
 """Where Dockerfile.cli copies kubectl from."""
 COMPONENTS = ("core", "webhook", *(provider.name for provider in BUILT_IN))

@@ -1,12 +1,10 @@
-"""Prints the path of the images' Python, or of a substitute. Without either, it fails and says what to do.
+"""Prints the path of the Python that `.python-version` names. If that cannot be had, it prints its own and warns.
 
-With `--oldest`, it prints the path of the oldest supported Python, or nothing if that cannot be had.
 This runs before the environment exists, so it imports only the standard library.
 """
 
 import argparse
 import os
-import re
 import shutil
 import subprocess
 import sys
@@ -30,44 +28,17 @@ class Python:
     is_optimized: bool
 
 
-def of_images() -> str:
-    """Return the minor version of the images' Python."""
-    return _stated("Dockerfile.core", r"FROM python:(\d+\.\d+)")
+def read_wanted() -> str:
+    """Return the minor version that the images and the tests use."""
+    return (_ROOT / ".python-version").read_text().strip()
 
 
-def oldest() -> str:
-    """Return the oldest minor version that the package supports."""
-    return _stated("pyproject.toml", r'requires-python = ">=(\d+\.\d+)"')
-
-
-def list_suitable() -> list[str]:
-    """Return the minor versions on which the environment installs without a compiler, oldest first.
-
-    google-re2 decides, because its source needs a compiler and the headers of RE2 and Abseil.
-    """
-    wheels = re.findall(r"/google_re2-[^/]*?-cp3(\d+)-", (_ROOT / "uv.lock").read_text())
-    minors = sorted({int(minor) for minor in wheels})
-    return [f"3.{minor}" for minor in minors]
-
-
-def find(version: str, own: Python, uv: str, *, fast: bool) -> Path | None:
-    """Return a Python of this minor version: our own, conda-forge's or uv's. With `fast`, prefer an optimized one."""
+def find(version: str, own: Python, uv: str) -> Path | None:
+    """Return a Python of this minor version: our own, conda-forge's or uv's. Prefer an optimized one."""
     fitting = own.path if own.version == version else None
-    if fitting and (own.is_optimized or not fast):
+    if fitting and own.is_optimized:
         return fitting
     return _from_conda(version) or fitting or _from_uv(version, uv)
-
-
-def find_substitute(own: Python, uv: str) -> Path | None:
-    """Return a suitable Python of this machine: our own, or else one that uv finds, also in `.venv`."""
-    suitable = list_suitable()
-    if own.version in suitable:
-        return own.path
-    return _found_by_uv(f">={suitable[0]},<={suitable[-1]}.99", uv)
-
-
-def _stated(file: str, pattern: str) -> str:
-    return str(re.findall(pattern, (_ROOT / file).read_text())[0])
 
 
 def _from_conda(version: str) -> Path | None:
@@ -91,7 +62,7 @@ def _from_conda(version: str) -> Path | None:
 
 def _from_uv(version: str, uv: str) -> Path | None:
     """Return a Python that uv finds on this machine, or else downloads."""
-    if found := _found_by_uv(version, uv, "--system"):
+    if found := _found_by_uv(version, uv):
         return found
     cache_root().mkdir(parents=True, exist_ok=True)
     command, log = [uv, "python", "install", "--no-bin", version], cache_root() / "uv-python.log"
@@ -99,11 +70,11 @@ def _from_uv(version: str, uv: str) -> Path | None:
         run(f"Python {version} from uv", command, cwd=_ROOT, env=dict(os.environ), log=log)
     except ProgramError as error:
         say(str(error))
-    return _found_by_uv(version, uv, "--system")
+    return _found_by_uv(version, uv)
 
 
-def _found_by_uv(versions: str, uv: str, *options: str) -> Path | None:
-    command = [uv, "python", "find", *options, "--no-project", versions]
+def _found_by_uv(version: str, uv: str) -> Path | None:
+    command = [uv, "python", "find", "--system", "--no-project", version]
     answer = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — the Makefile's uv
     return None if answer.returncode else Path(answer.stdout.strip())
 
@@ -118,30 +89,16 @@ def _describe_own() -> Python:
 def main() -> None:
     """Print the path, and say if it is not that of the wanted version."""
     parser = argparse.ArgumentParser(prog="python -m e2e.toolchain.python", description=__doc__)
-    parser.add_argument("--oldest", action="store_true")
     parser.add_argument("--uv", default="uv", help="the program")
     given = parser.parse_args()
-    version = oldest() if given.oldest else of_images()
-    own = _describe_own()
-    if found := find(version, own, given.uv, fast=not given.oldest):
-        print(found)
-        return
-
-    lack = f"neither conda-forge nor uv provides Python {version} here"
-    if given.oldest:
-        say(f"warning: {lack}, so nothing is tested with it")
-        return
-
-    substitute = find_substitute(own, given.uv)
-    if substitute is None:
-        suitable = list_suitable()
-        sys.exit(
-            f"error: {lack}, and the package google-re2 has no build for your Python {own.version}.\n"
-            f"Install micromamba or a Python from {suitable[0]} to {suitable[-1]}, and run make again. "
-            "If that Python is not on the PATH, set UV_PYTHON to its path."
+    version, own = read_wanted(), _describe_own()
+    found = find(version, own, given.uv)
+    if found is None:
+        say(
+            f"warning: neither conda-forge nor uv provides Python {version} here, so your {own.version} is used. "
+            f"If a package then fails to build, install Python {version}."
         )
-    say(f"warning: {lack}, so {substitute} is used instead")
-    print(substitute)
+    print(found or own.path)
 
 
 if __name__ == "__main__":

@@ -68,14 +68,15 @@ def test_the_oldest_kubernetes_is_the_one_that_the_charts_take(chart: str) -> No
     assert f"| Kubernetes | {oldest} and newer" in PAGE
 
 
-def test_the_oldest_python_is_the_one_that_the_package_takes_and_a_workflow_runs() -> None:
-    (oldest,) = pinned("pyproject.toml", r'requires-python = ">=([\d.]+)"')
-    images = {version for file in ROOT.glob("Dockerfile.*") for version in pinned(file.name, r"FROM python:([\d.]+)-")}
-    run = pinned(".github/workflows/ci.yaml", r'python-version: "([\d.]+)"')
+def test_the_package_the_images_and_the_workflow_have_one_python() -> None:
+    version = (ROOT / ".python-version").read_text().strip()
+    images = {found for file in ROOT.glob("Dockerfile.*") for found in pinned(file.name, r"FROM python:([\d.]+)-")}
 
-    assert f"| Python | {oldest} and newer" in PAGE
-    assert {oldest, *images} == run
-    assert all(version in row("`ci.yaml`") for version in images)
+    assert images == {version}
+    assert pinned("pyproject.toml", r'requires-python = ">=([\d.]+)"') == {version}
+    assert pinned(".github/workflows/ci.yaml", r'python-version: "([\d.]+)"') == {version}
+    assert f"| Python | {version} and newer" in PAGE
+    assert version in row("`ci.yaml`")
 
 
 def test_each_workflow_is_told_apart_from_what_ran() -> None:

@@ -1,4 +1,4 @@
-"""Every module of the product can be imported. `make oldest-python` relies on this to find newer syntax and names."""
+"""Every module of the product can be imported."""
 
 import subprocess
 import sys

@@ -44,7 +44,7 @@ def test_only_the_tests_search_again_once_the_environment_exists(tmp_path: Path)
 
 
 def test_uv_python_takes_precedence(tmp_path: Path) -> None:
-    assert make(tmp_path, "demo", UV_PYTHON="3.12") == (0, [f"{SYNC} 3.12"])
+    assert make(tmp_path, "demo", UV_PYTHON="3.15") == (0, [f"{SYNC} 3.15"])
 
 
 def test_nothing_is_installed_without_a_suitable_python(tmp_path: Path) -> None:
@@ -55,5 +55,5 @@ def test_uv_runs_the_search_if_python3_is_too_old_for_it(tmp_path: Path) -> None
     status, (search, sync) = make(tmp_path, "demo", "exit 1")
 
     assert status == 0
-    assert search.startswith("uv run --no-project --python >=3.11 python -m e2e.toolchain.python")
+    assert search.startswith("uv run --no-project --python >=3.14 python -m e2e.toolchain.python")
     assert sync == f"{SYNC} /images/python"

@@ -110,7 +110,7 @@ def test_the_check_accepts_the_version_its_candidates_and_a_manual_run(
 
     assert main(["check"]) == 0
     assert (runner / "output").read_text() == f"base={BASE}\nfinal={final}\n"
-    assert calls(runner) == ["skopeo inspect --raw docker://docker.io/library/python:3.13-slim-bookworm"]
+    assert calls(runner) == ["skopeo inspect --raw docker://docker.io/library/python:3.14-slim-bookworm"]
 
 
 @pytest.mark.parametrize("step", STEPS)
@@ -152,7 +152,7 @@ def test_every_image_is_built_on_one_base_and_started_and_none_is_pushed(runner:
     assert len(builds) == len(images.COMPONENTS)
     for build in builds:
         assert set(build.split()) >= {
-            f"--build-context=python:3.13-slim-bookworm=docker-image://{BASE}",
+            f"--build-context=python:3.14-slim-bookworm=docker-image://{BASE}",
             f"--label=org.opencontainers.image.base.digest={DIGEST}",
             "--label=org.opencontainers.image.source=https://git.example.com/Some-Org/dnsapi",
             "--label=org.opencontainers.image.revision=abc123",

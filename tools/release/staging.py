@@ -18,7 +18,7 @@ from tools.release.inputs import ReleaseError
 from tools.release.programs import find_program, read_digest, run
 
 STAGED = ROOT / ".local" / "release"
-BASE = "python:3.13-slim-bookworm"
+BASE = "python:3.14-slim-bookworm"
 """The base image, as the Dockerfiles name it."""
 
 

@@ -1,6 +1,6 @@
 module dnsapi/e2e/toolchain/gateway
 
-go 1.26.0
+go 1.27.0
 
 require sigs.k8s.io/gateway-api v1.6.3
 

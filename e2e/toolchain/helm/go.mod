@@ -1,7 +1,7 @@
 // Pins the helm that renders the charts where none is installed.
 module dnsapi.example/e2e/toolchain/helm
 
-go 1.26.0
+go 1.27.0
 
 tool helm.sh/helm/v4/cmd/helm
 

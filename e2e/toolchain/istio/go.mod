@@ -1,6 +1,6 @@
 module dnsapi/e2e/toolchain/istio
 
-go 1.26.0
+go 1.27.0
 
 require istio.io/api v1.32.0
 

@@ -1,7 +1,7 @@
 // Pins the promtool that tests the alerts.
 module dnsapi.example/e2e/toolchain/promtool
 
-go 1.26.7
+go 1.27.0
 
 tool github.com/prometheus/prometheus/cmd/promtool
 

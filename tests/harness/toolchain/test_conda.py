@@ -87,85 +87,46 @@ def test_a_network_that_is_away_is_told_from_a_package_that_is_not_there(
     assert not API.target.exists()
 
 
-@pytest.mark.parametrize(("is_optimized", "fast"), [(True, True), (False, False)])
-def test_a_python_that_will_do_is_not_replaced(tmp_path: Path, is_optimized: bool, fast: bool) -> None:
+def test_a_python_that_will_do_is_not_replaced(tmp_path: Path) -> None:
     client(tmp_path, "true")
-    assert find("3.13", Python(OWN, "3.13", is_optimized), "uv", fast=fast) == OWN
+    assert find("3.14", Python(OWN, "3.14", is_optimized=True), "uv") == OWN
     assert not (tmp_path / "asked").exists()
 
 
 def test_a_slow_python_stays_until_its_replacement_was_installed_once(tmp_path: Path, cache: Path) -> None:
-    found = partial(find, "3.13", Python(OWN, "3.13", is_optimized=False), "uv", fast=True)
+    found = partial(find, "3.14", Python(OWN, "3.14", is_optimized=False), "uv")
     client(tmp_path, "exit 1")
     assert found() == OWN
 
     client(tmp_path, "true")
-    assert found() == found() == cache / "conda/python-3.13/environment/bin/python"
+    assert found() == found() == cache / "conda/python-3.14/environment/bin/python"
     _, asked = (tmp_path / "asked").read_text().splitlines()
-    assert asked.endswith("python=3.13")
+    assert asked.endswith("python=3.14")
     assert "--no-deps" not in asked
 
 
 def test_without_conda_forge_uv_downloads_the_python_once(tmp_path: Path) -> None:
     client(tmp_path, "exit 1")
     client(tmp_path, f'[ "$2" = install ] && echo /from/uv > {tmp_path}/has; cat {tmp_path}/has', "uv")
-    found = partial(find, "3.13", Python(OWN, "3.11", is_optimized=True), "uv", fast=True)
+    found = partial(find, "3.14", Python(OWN, "3.15", is_optimized=True), "uv")
 
     assert found() == found() == Path("/from/uv")
     assert (tmp_path / "asked").read_text().count("python install") == 1
 
 
-def search(own_version: str, *options: str) -> "subprocess.CompletedProcess[str]":
-    """Run the search as make does, on a Python that claims to have this version."""
-    program = (
-        "from e2e.toolchain import python\n"
-        f"python._describe_own = lambda: python.Python('{OWN}', '{own_version}', True)\n"
-        "python.main()"
-    )
-    command = [sys.executable, "-c", program, *options]
-    return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)  # noqa: S603 — our own program
-
-
-@pytest.fixture
-def no_downloads(tmp_path: Path) -> None:
+def test_a_newer_python_stands_in_with_a_warning(tmp_path: Path) -> None:
     client(tmp_path, "exit 1")
     client(tmp_path, "exit 1", "uv")
+    program = (
+        "from e2e.toolchain import python\n"
+        f"python._describe_own = lambda: python.Python('{OWN}', '3.99', True)\n"
+        "python.main()"
+    )
 
+    ended = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True)  # noqa: S603 — our own program
 
-@pytest.mark.usefixtures("no_downloads")
-def test_an_oldest_python_that_cannot_be_had_is_named_and_is_no_failure() -> None:
-    ended = search("3.13", "--oldest")
-
-    assert (ended.returncode, ended.stdout) == (0, "")
-    assert "provides Python 3.11 here, so nothing is tested with it" in ended.stderr
-
-
-@pytest.mark.usefixtures("no_downloads")
-@pytest.mark.parametrize("version", ["3.11", "3.14"])
-def test_a_suitable_own_python_stands_in_for_that_of_the_images(version: str) -> None:
-    ended = search(version)
-
-    assert (ended.returncode, ended.stdout) == (0, f"{OWN}\n")
-    assert f"provides Python 3.13 here, so {OWN} is used instead" in ended.stderr
-
-
-@pytest.mark.usefixtures("no_downloads")
-@pytest.mark.parametrize("version", ["3.15", "3.14t"])
-def test_a_python_without_wheels_is_refused_with_a_step(version: str) -> None:
-    ended = search(version)
-
-    assert (ended.returncode, ended.stdout) == (1, "")
-    assert f"google-re2 has no build for your Python {version}." in ended.stderr
-    assert "Install micromamba or a Python from 3.11 to 3.14" in ended.stderr
-
-
-@pytest.mark.usefixtures("no_downloads")
-def test_another_python_of_the_machine_stands_in_for_one_without_wheels(tmp_path: Path) -> None:
-    client(tmp_path, 'case "$*" in *find*">=3.11,<=3.14.99") echo /other/python;; *) exit 1;; esac', "uv")
-
-    ended = search("3.15")
-
-    assert (ended.returncode, ended.stdout) == (0, "/other/python\n")
+    assert ended.stdout == f"{OWN}\n"
+    assert "provides Python 3.14 here, so your 3.99 is used" in ended.stderr
 
 
 WORK = """
