@@ -39,7 +39,7 @@ class LibraryEngine:
         self._bindings: JsonObject = {}
         self._converted: Context = {}
 
-    def compile(self, expression: str, environment: Environment) -> "LibraryProgram | CelProblem":
+    def compile(self, expression: str, environment: Environment) -> LibraryProgram | CelProblem:
         """Parse an expression. The library checks neither names nor types."""
         del environment
         try:

@@ -34,7 +34,7 @@ class HostedZone:
     id: str
     name_servers: tuple[str, ...]
 
-    def renamings(self, other: "HostedZone") -> Iterator[tuple[str, str]]:
+    def renamings(self, other: HostedZone) -> Iterator[tuple[str, str]]:
         """Yield what stands in this one's objects and what stands for it in the other's."""
         yield self.id, other.id
         yield from zip(self.name_servers, other.name_servers, strict=True)
@@ -53,7 +53,7 @@ class Template:
     records: tuple[RecordDocument, ...]
 
     @classmethod
-    async def read(cls, etcd: Etcd, emulator: Remote, zone: str) -> "Template":
+    async def read(cls, etcd: Etcd, emulator: Remote, zone: str) -> Template:
         """Read the objects and the records of the one zone that there is."""
         stored = {kind: [raw async for raw in etcd.objects(kind, NAMESPACE)] for kind in KINDS}
         found: JsonObject = orjson.loads(stored[ZONES][0])

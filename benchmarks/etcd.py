@@ -65,7 +65,7 @@ class Etcd:
 
 
 @asynccontextmanager
-async def etcd_of(control_plane: Path) -> AsyncGenerator[Etcd, None]:
+async def etcd_of(control_plane: Path) -> AsyncGenerator[Etcd]:
     """Connect to the etcd of a local control plane, by the certificate that it gave its API server."""
     pki = control_plane / "pki"
     tls = ssl.create_default_context(cafile=str(pki / "ca.crt"))

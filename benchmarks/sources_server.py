@@ -173,7 +173,7 @@ async def change(bench: Bench, number: int) -> float:
 
 
 @asynccontextmanager
-async def appearing(bench: Bench, host: str) -> AsyncIterator["asyncio.Task[None]"]:
+async def appearing(bench: Bench, host: str) -> AsyncIterator[asyncio.Task[None]]:
     """Watch for a RecordSet whose name begins with a host name."""
     page = await bench.client.list_page(RECORD_SETS, namespace=NAMESPACE, limit=1)
 

@@ -41,7 +41,7 @@ class Tracks:
         self._sequence = max((batch.sequence for batch in found.emulator.log()), default=0)
 
     @asynccontextmanager
-    async def following(self) -> AsyncGenerator["Tracks", None]:
+    async def following(self) -> AsyncGenerator[Tracks]:
         """Follow both while the context lasts."""
         informers = [
             Informer(self._client, kind, PartialObject, namespace=NAMESPACE, page=20)

@@ -67,9 +67,10 @@ class Unmanaged(ZoneInMemory):
 
     async def ask_as_team(self) -> JsonObject:
         """Create the team's RecordSets, which have to wait."""
-        zone = {"namespace": ZONE.namespace, "name": ZONE.name}
+        zone: JsonObject = {"namespace": ZONE.namespace, "name": ZONE.name}
         for name, spec in WAITING.items():
-            document = {"metadata": {"name": name}, "spec": {"zoneRef": zone, "provider": PROVIDER, "ttl": 300, **spec}}
+            whole_spec: JsonObject = {"zoneRef": zone, "provider": PROVIDER, "ttl": 300, **spec}
+            document: JsonObject = {"metadata": {"name": name}, "spec": whole_spec}
             await self.api.create(RECORD_SETS, TEAM, self.documents[0] | document)
         row = await self._count("a team's NS and wildcard", lambda: self._pass(EDIT_SECONDS))
         assert all("ProviderConflict" in self.verdicts[name] for name in WAITING)

@@ -143,7 +143,7 @@ def table_of(left: Sequence[Remainder]) -> str:
         cells = (str(remainder.unit), remainder.domain, data or "nothing known", str(remainder.record_sets))
         rows.append([printable(cell) for cell in cells])
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    lines = ("   ".join(map(str.ljust, row, widths)).rstrip() for row in rows)
+    lines = ("   ".join(map(str.ljust, row, widths, strict=False)).rstrip() for row in rows)
     return "\n".join(("What stays at the provider", *lines))
 
 

@@ -3,7 +3,6 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TypeVar
 
 from pydantic import ValidationError
 
@@ -43,7 +42,6 @@ UNREADABLE = "cannot be read"
 
 Namespaces = tuple[str, ...]
 """A set of namespace names. Empty means all namespaces."""
-T = TypeVar("T", bound=KubernetesObject)
 
 
 @dataclass(frozen=True, slots=True)
@@ -179,7 +177,7 @@ async def _pages(client: Kubernetes, resource: ResourceType, namespace: str, *, 
             return found
 
 
-def parsed(model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[ObjectKey]]:
+def parsed[T: KubernetesObject](model: type[T], found: Iterable[RawObject]) -> tuple[list[T], list[ObjectKey]]:
     """Return the objects that fit their model, and the keys of the others."""
     objects, unreadable = list[T](), list[ObjectKey]()
     for listed_object in found:

@@ -45,7 +45,7 @@ def main(arguments: Sequence[str], program: str = "dnsapi") -> int:
 
 
 def _add(
-    commands: "argparse._SubParsersAction[argparse.ArgumentParser]", name: str, what: str, files: Mapping[str, Path]
+    commands: argparse._SubParsersAction[argparse.ArgumentParser], name: str, what: str, files: Mapping[str, Path]
 ) -> None:
     """Add the command that prints one kind of manifest."""
     summary = f"print the {what} as YAML"

@@ -193,7 +193,7 @@ class Kube:
         """Whether the API server answers on /readyz."""
         try:
             self.request("GET", "/readyz")
-        except (KubeError, OSError):
+        except KubeError, OSError:
             return False
         return True
 

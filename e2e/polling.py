@@ -3,11 +3,8 @@
 import http.client
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from e2e.watching import follow, waiting
-
-T = TypeVar("T")
 
 POLL_SECONDS = 0.1
 WITHIN_SECONDS = 120.0
@@ -22,7 +19,7 @@ class DeadlineError(AssertionError):
 
 
 @waiting()
-def eventually(
+def eventually[T](
     observe: Callable[[], T],
     holds: Callable[[T], bool] = bool,
     *,

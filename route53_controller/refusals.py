@@ -80,7 +80,7 @@ def read_refusals(batch: Sequence[NameChange], messages: Sequence[str]) -> tuple
     return tuple(found)
 
 
-def _refusal(sent: "_Sent", key: RecordKey | None, message: str) -> Refusal:
+def _refusal(sent: _Sent, key: RecordKey | None, message: str) -> Refusal:
     words = sent.without_values(key, message)
     cause = Cause.OTHER
     if any(phrase in words for phrase in _STALE):

@@ -10,12 +10,11 @@ import time
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Annotated, NotRequired
+from typing import Annotated, NotRequired, TypedDict
 from urllib.parse import urlencode
 
 import typer
 from pydantic import TypeAdapter
-from typing import TypedDict
 
 from libdnsapi.api._providers import BUILT_IN
 from tools.dashboard import FIRST_OWNER_ID, WIDTH, dashboard

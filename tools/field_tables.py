@@ -20,7 +20,7 @@ class Field:
     schema: JsonObject
     required: bool = False
 
-    def children(self, everyday: Sequence[str] = ()) -> list["Field"]:
+    def children(self, everyday: Sequence[str] = ()) -> list[Field]:
         """Return the fields in it: the required ones, then the `everyday` paths in that order, then the others."""
         if self.path.endswith("conditions"):
             return []  # they are the same in all of Kubernetes
@@ -34,7 +34,7 @@ class Field:
         places = {path: place for place, path in enumerate(everyday)}
         return sorted(fields, key=lambda field: (not field.required, places.get(field.path, len(places))))
 
-    def descendants(self) -> Iterator["Field"]:
+    def descendants(self) -> Iterator[Field]:
         """Yield the fields in it at any depth, each before its own fields."""
         for child in self.children():
             yield child

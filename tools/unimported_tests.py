@@ -7,7 +7,7 @@ from importlinter import Contract, ContractCheck, output
 class UnimportedTests(Contract):
     """No module imports a test file, so each test file can be changed, moved or deleted alone."""
 
-    def check(self, graph: ImportGraph, verbose: bool) -> ContractCheck:
+    def check(self, graph: ImportGraph, verbose: bool, **_: object) -> ContractCheck:
         """Find each import of a module whose name begins with `test_`."""
         imports = []
         for module in sorted(graph.modules):

@@ -94,5 +94,5 @@ def _uid(body: bytes) -> str:
     """Return the uid of a request that is nested too deeply to be parsed, or "". The answer needs it."""
     try:
         return text(fields(fields(body)["request"]).get("uid"))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return ""

@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from itertools import chain
-from typing import Generic, TypeVar
 
 from core_controller.grants.deletions import Deletion, deletions_in, shown
 from core_controller.grants.kept_records import count_kept, list_kept_names
@@ -22,10 +21,7 @@ COLLECT_DELETIONS = timedelta(milliseconds=200)
 """A grant follows the ledger this much later, so that many deletions share one write."""
 
 
-T = TypeVar("T")
-
-
-class _Parts(Generic[T]):
+class _Parts[T]:
     """What each ledger object has of each namespace. A grant reads only the objects that have a part of its own."""
 
     def __init__(self) -> None:

@@ -182,5 +182,5 @@ def _post_directly(site: Site, pair: Path | None) -> int | None:
             solver.request("POST", SOLVER, body, {"Content-Type": "application/json"})
             with solver.getresponse() as response:
                 return response.status
-        except (ssl.SSLError, ConnectionError):
+        except ssl.SSLError, ConnectionError:
             return None

@@ -59,7 +59,7 @@ class Domain:
         """Return a team's hand-written A RecordSet."""
         return self._build_record(self.team, host, "A", {"addresses": [address]})
 
-    def build_delegation(self, child: "Domain") -> Document:
+    def build_delegation(self, child: Domain) -> Document:
         """Return the NS RecordSet for a child Zone."""
         return self._build_record(
             self.namespace, child.name.partition(".")[0], "NS", {"fromZone": {"name": child.name}}

@@ -45,7 +45,7 @@ class ControlPlane:
     @classmethod
     def start(
         cls, directory: Path, binaries: Binaries, *, audit: bool = False, watch_cache: bool = True
-    ) -> "ControlPlane":
+    ) -> ControlPlane:
         """Start a fresh control plane in `directory` (what an earlier one left there is removed).
 
         Takes about five seconds. With `audit`, each request's metadata goes to `audit.log`.
@@ -61,13 +61,13 @@ class ControlPlane:
         raise AssertionError("unreachable")
 
     @classmethod
-    def find(cls, directory: Path) -> "ControlPlane | None":
+    def find(cls, directory: Path) -> ControlPlane | None:
         """Return the control plane of `directory` if all of its programs run and it answers."""
         if not all(daemons.running(name, directory) for name in _ORDER):
             return None
         try:
             plane = cls(directory, _server(directory))
-        except (OSError, ValueError, KeyError):
+        except OSError, ValueError, KeyError:
             return None
         kube = Kube(plane.kubeconfig)
         try:
@@ -76,7 +76,7 @@ class ControlPlane:
             kube.close()
 
     @classmethod
-    def revive(cls, directory: Path) -> "ControlPlane":
+    def revive(cls, directory: Path) -> ControlPlane:
         """Start again what has ended of the control plane of `directory`; etcd has kept its objects.
 
         Raises ControlPlaneError where nothing is left to start, or it does not start.
@@ -118,7 +118,7 @@ class ControlPlane:
         return write_token_kubeconfig(path, self.server, self.authority, token)
 
     @classmethod
-    def _start_once(cls, directory: Path, binaries: Binaries, *, audit: bool, watch_cache: bool) -> "ControlPlane":
+    def _start_once(cls, directory: Path, binaries: Binaries, *, audit: bool, watch_cache: bool) -> ControlPlane:
         cls.stop_in(directory)
         shutil.rmtree(directory, ignore_errors=True)
         directory.mkdir(parents=True, mode=0o700)

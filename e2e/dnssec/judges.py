@@ -20,7 +20,7 @@ from e2e.dnssec.referrals import Referrals, exchange, flags_of
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.queries import ask
-from e2e.nameservers.server import NameServer, ServerT
+from e2e.nameservers.server import NameServer
 from e2e.nameservers.validators import BindValidator, Unbound
 from e2e.polling import eventually
 
@@ -62,14 +62,14 @@ class Tree:
             for kind in (Unbound, BindValidator)
         ]
 
-    def add(self, server: ServerT) -> ServerT:
+    def add[ServerT: NameServer](self, server: ServerT) -> ServerT:
         """Start a server under a name of its own, to which a delegation can lead."""
         name = f"{server.folder.name}.example.net"
         server.first_version = zone_text(name)
         self.ports[name] = self._start(server).port
         return server
 
-    def _start(self, server: ServerT) -> ServerT:
+    def _start[ServerT: NameServer](self, server: ServerT) -> ServerT:
         self._started.callback(server.stop)
         server.start()
         return server

@@ -11,7 +11,7 @@ from e2e.dnssec.controllers import Controllers
 from e2e.dnssec.judges import INSECURE, SECURE, TTL, Judges
 from e2e.kube import Document, Kube
 from e2e.nameservers.queries import ask
-from e2e.nameservers.server import NameServer, ServerT
+from e2e.nameservers.server import NameServer
 from e2e.polling import WITHIN_SECONDS, eventually
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.stack.providers import rfc2136
@@ -71,7 +71,7 @@ class Site:
         """The child's domain."""
         return self.judges.domain
 
-    def server(self, kind: Callable[..., ServerT], role: str = "own", **fields: object) -> ServerT:
+    def server[ServerT: NameServer](self, kind: Callable[..., ServerT], role: str = "own", **fields: object) -> ServerT:
         """Start a server that signs the domain with new keys."""
         tree = self.judges.tree
         return tree.add(kind(tree.folder / f"{self.name}-{role}", zones=[self.domain], signed=True, **fields))

@@ -19,14 +19,14 @@ from e2e.dnssec.judges import zone_text
 from e2e.followers.addresses import Address
 from e2e.followers.resolvers import ROOT_SERVER, BindResolver, Resolver, Unbound
 from e2e.nameservers.knot import Knot
-from e2e.nameservers.server import HOST, NameServer, ServerT
+from e2e.nameservers.server import HOST, NameServer
 from e2e.toolchain.ports import free_ports
 
 HOUR = 3600
 ANSWER_SECONDS = 20
 
 
-def start(server: ServerT, started: ExitStack) -> ServerT:
+def start[ServerT: NameServer](server: ServerT, started: ExitStack) -> ServerT:
     """Run a server until `started` ends. Its log stays."""
     started.callback(server.stop)
     server.start()

@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass, field, fields, replace
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import orjson
 
@@ -17,7 +17,6 @@ from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.service import RestService
 
-ResultT = TypeVar("ResultT")
 ACCEPTED = "accepted"
 
 
@@ -32,7 +31,7 @@ class Answer(NamedTuple):
 class _RecordingClient(RestClient):
     answers: list[Answer] = field(default_factory=list, kw_only=True, repr=False)
 
-    async def call(self, request: ApiRequest, read: Callable[[int, bytes], ResultT]) -> ResultT:
+    async def call[ResultT](self, request: ApiRequest, read: Callable[[int, bytes], ResultT]) -> ResultT:
         def recording(status: int, content: bytes) -> ResultT:
             self.answers.append(_answer(status, content))
             return read(status, content)

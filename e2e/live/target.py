@@ -82,7 +82,7 @@ def named(package: ProviderPackage, domain: str, file: Path, zone_id: str, *, ha
         found = secret(given["metadata"]["name"], given.get("stringData") or {})
         found = {**found, "data": {**(given.get("data") or {}), **found["data"]}}
         CredentialSecret.model_validate(found)
-    except (AttributeError, KeyError, TypeError, ValueError):
+    except AttributeError, KeyError, TypeError, ValueError:
         raise SetupError(f"the Secret in {file} needs a name, and texts as its values") from None
     return Target(domain, identities[0], found, zone_id=zone_id)
 

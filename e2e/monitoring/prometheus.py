@@ -36,7 +36,7 @@ class Prometheus:
     folder: Path
 
     @classmethod
-    def start(cls, groups: list[Document], folder: Path, pids: Path) -> "Prometheus":
+    def start(cls, groups: list[Document], folder: Path, pids: Path) -> Prometheus:
         """Start a server without targets. It ends with the stack that has these pid files."""
         for group in groups:
             for rule in group["rules"]:

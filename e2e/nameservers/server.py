@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TypeVar
 
 import dns.exception
 import dns.message
@@ -134,18 +133,15 @@ class NameServer(ABC):
         query = dns.message.make_query(self.zones[0] if self.zones else ".", "SOA", want_dnssec=self.signed)
         try:
             answer = dns.query.udp(query, HOST, port=self.port, timeout=0.2)
-        except (OSError, dns.exception.DNSException):
+        except OSError, dns.exception.DNSException:
             return False
         if self.signed:
             return any(each.rdtype == dns.rdatatype.RRSIG for each in answer.answer)
         return answer.rcode() != dns.rcode.SERVFAIL
 
 
-ServerT = TypeVar("ServerT", bound=NameServer)
-
-
 @contextmanager
-def running(server: ServerT) -> Iterator[ServerT]:
+def running[ServerT: NameServer](server: ServerT) -> Iterator[ServerT]:
     """Run a server for a while."""
     try:
         server.start()

@@ -24,7 +24,7 @@ class Right:
         named = f" named {self.name}" if self.name else ""
         return f"{self.account}: {self.verb} {what}{named}{where}"
 
-    def allows(self, request: "Right") -> bool:
+    def allows(self, request: Right) -> bool:
         """Whether a request is covered by this right."""
         same = (self.account, self.group, self.resource, self.verb) == (
             request.account,

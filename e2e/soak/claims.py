@@ -47,7 +47,7 @@ class Draw:
     at_once: bool
 
     @classmethod
-    def of(cls, chance: random.Random) -> "Draw":
+    def of(cls, chance: random.Random) -> Draw:
         """Draw one."""
         (choice,) = chance.choices(list(_WEIGHTS), weights=list(_WEIGHTS.values()))
         return cls(

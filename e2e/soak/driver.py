@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import TypeVar
 from urllib.parse import urlsplit
 
 from e2e.claims import DNS
@@ -31,7 +30,6 @@ from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
 
 Say = Callable[[str], None]
-T = TypeVar("T")
 
 TICK_SECONDS = 0.05
 _DEFAULTS = ZoneUnitSettings(controller_name="", provider_name="")
@@ -279,7 +277,7 @@ class Soak:
     def _until(self, holds: Callable[[], bool], what: str) -> None:
         self._reach(holds, bool, what)
 
-    def _reach(self, observe: Callable[[], T], holds: Callable[[T], bool], what: str) -> None:
+    def _reach[T](self, observe: Callable[[], T], holds: Callable[[T], bool], what: str) -> None:
         try:
             eventually(observe, holds, within=SETTLE_SECONDS, what=what)
         except DeadlineError as error:

@@ -169,7 +169,7 @@ class Replicas:
             address = f"http://127.0.0.1:{self._health_port(replica)}{path}"
             with urllib.request.urlopen(address, timeout=ASK_SECONDS) as answer:
                 return str(answer.read().decode())
-        except (OSError, http.client.HTTPException, ValueError, KeyError):
+        except OSError, http.client.HTTPException, ValueError, KeyError:
             return ""
 
     def _health_port(self, replica: Replica) -> int:

@@ -34,7 +34,7 @@ class Settled:
     held: dict[str, dict[Key, Held]]
 
     @classmethod
-    def read(cls, kube: Kube, emulator: Remote) -> "Settled":
+    def read(cls, kube: Kube, emulator: Remote) -> Settled:
         """Read claims, ledger and Route 53. Raises what a request raises."""
         hosted: dict[str, list[str]] = {}
         held: dict[str, dict[Key, Held]] = {}

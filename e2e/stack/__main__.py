@@ -99,7 +99,7 @@ def demo_command(directory: DirectoryOption = DEFAULT, provider: str = "route53"
         if (added := layout.directory / f"{provider}.json").exists():
             _say(values.changes({provider: values.read(added)[provider]}))
         story.tell(kube, zone, _say)
-    except (demo.DemoError, DeadlineError):
+    except demo.DemoError, DeadlineError:
         _print_logs(stack)
         raise
     finally:

@@ -65,7 +65,7 @@ class Layout:
         return self.directory / "ports" / "beside"
 
     @property
-    def emulator_home(self) -> "Layout":
+    def emulator_home(self) -> Layout:
         """The stack that runs the emulator: this one or another."""
         return Layout(self.beside.readlink()) if self.beside.is_symlink() else self
 

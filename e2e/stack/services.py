@@ -46,7 +46,7 @@ class Ports:
     webhook: int
 
     @classmethod
-    def pick(cls) -> "Ports":
+    def pick(cls) -> Ports:
         """Choose free ones."""
         *health, webhook = free_ports(len(SERVICES) + 1)
         return cls({service.name: port for service, port in zip(SERVICES, health, strict=True)}, webhook)
@@ -122,7 +122,7 @@ def http_ok(url: str) -> bool:
     try:
         with urllib.request.urlopen(url, timeout=2) as answer:  # noqa: S310 — a loopback URL of ours
             return bool(answer.status == 200)
-    except (urllib.error.URLError, OSError):
+    except urllib.error.URLError, OSError:
         return False
 
 

@@ -29,7 +29,7 @@ class Stack:
     runner: Runner
 
     @classmethod
-    def find(cls, directory: Path) -> "Stack | None":
+    def find(cls, directory: Path) -> Stack | None:
         """Return the stack of `directory` if every part of it runs."""
         layout = Layout(directory)
         if not all(daemons.running(service.name, layout.pids) for service in SERVICES) or not has_emulator(layout):
@@ -38,7 +38,7 @@ class Stack:
         return cls._read(layout, plane) if plane else None
 
     @classmethod
-    def open(cls, directory: Path) -> "Stack":
+    def open(cls, directory: Path) -> Stack:
         """Return the stack of `directory` even if a service is down at the moment.
 
         Raises StackError where its control plane does not run.
@@ -69,7 +69,7 @@ class Stack:
         return ended
 
     @classmethod
-    def _read(cls, layout: Layout, plane: ControlPlane) -> "Stack":
+    def _read(cls, layout: Layout, plane: ControlPlane) -> Stack:
         state = json.loads((layout.directory / "stack.json").read_text())
         addresses = json.loads(layout.emulator_ports.read_text())
         runner = Runner(layout, Ports(**state["ports"]), state["arguments"], endpoints(addresses["http"]))

@@ -22,7 +22,7 @@ class Reader:
     own_words: Mapping[str, str] = field(default_factory=dict)
     page: Path = PAGE
 
-    def saying(self, own_words: Mapping[str, str]) -> "Reader":
+    def saying(self, own_words: Mapping[str, str]) -> Reader:
         """Return a reader who replaces more examples."""
         return replace(self, own_words={**self.own_words, **own_words})
 

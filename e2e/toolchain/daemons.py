@@ -70,7 +70,7 @@ def recorded(name: str, directory: Path) -> Daemon | None:
     try:
         content = json.loads((directory / f"{name}.pid").read_text())
         return Daemon(name, int(content["pid"]), str(content["started"]))
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return None
 
 

@@ -8,13 +8,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from e2e.toolchain.cache import make_once
 from e2e.toolchain.gowork import minutes, work
 from e2e.toolchain.progress import ProgramError, run, say
-
-T = TypeVar("T")
 
 PAUSES_SECONDS = (2.0, 5.0, 15.0)
 """How long to wait before each further attempt; what was downloaded before is kept by Go."""
@@ -74,7 +71,7 @@ def build(program: GoProgram, target: Path, go: str) -> Path:
     return make_once(target, make)
 
 
-def again_after_network_failures(work: Callable[[], T]) -> T:
+def again_after_network_failures[T](work: Callable[[], T]) -> T:
     """Return the result of `work`; where the network was what failed it is done again after each of the pauses.
 
     Raises ProgramError, of the last attempt.

@@ -6,9 +6,8 @@ from collections.abc import Coroutine
 from contextlib import suppress
 from enum import Enum, auto
 from types import TracebackType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
-R = TypeVar("R")
 CHUNK = 65536
 MOST_UNDER_WAY = 256
 """Pieces in one direction. With more, the sender has to wait, as it does in a network."""
@@ -69,7 +68,7 @@ class Relay:
         """How many pieces of data have been held back so far."""
         return self._held
 
-    def _call(self, work: Coroutine[Any, Any, R]) -> R:
+    def _call[R](self, work: Coroutine[Any, Any, R]) -> R:
         return asyncio.run_coroutine_threadsafe(work, self._loop).result(START_SECONDS)
 
     async def _listen(self) -> int:

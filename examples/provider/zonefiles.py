@@ -165,7 +165,7 @@ class ZoneFiles(Service):
             return dns.zone.from_text(self._file(domain).read_text(), origin=domain, relativize=False)
         except OSError as error:
             raise _missing(error) from None
-        except (dns.exception.DNSException, ValueError):
+        except dns.exception.DNSException, ValueError:
             raise ServiceError(Failure.UNAVAILABLE, "the zone file has a mistake and cannot be read") from None
 
     def _record_sets(self, domain: str) -> dict[RecordKey, RecordSet]:

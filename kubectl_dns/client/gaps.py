@@ -20,6 +20,6 @@ class GapCause(StrEnum):
     NO_ANSWER = "check could not"
 
     @classmethod
-    def of_error(cls, error: RequestError) -> "GapCause":
+    def of_error(cls, error: RequestError) -> GapCause:
         """Return the cause of a read that was refused."""
         return cls.NO_ANSWER if isinstance(error, UnansweredError) else cls.NO_RIGHTS

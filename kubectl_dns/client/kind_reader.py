@@ -3,13 +3,11 @@
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cached_property
-from typing import TypeVar
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from libdnsapi.api.meta import ObjectKey
 
-T = TypeVar("T")
 MOST_NARROW_REQUESTS = 3
 """After so many requests for a namespace or an object, one list of all namespaces answers all further questions."""
 _NEVER_LISTED_UNASKED = frozenset({"pods", "configmaps", "secrets", "recordsets"})
@@ -108,14 +106,14 @@ def read_key(document: Document) -> ObjectKey:
     return ObjectKey(metadata.get("namespace", ""), metadata["name"])
 
 
-def _attempt(request: Callable[[], T]) -> T | RequestError:
+def _attempt[T](request: Callable[[], T]) -> T | RequestError:
     try:
         return request()
     except RequestError as error:
         return error
 
 
-def _raise_refusal(answer: T | RequestError) -> T:
+def _raise_refusal[T](answer: T | RequestError) -> T:
     if isinstance(answer, RequestError):
         # Each raise would add to the traceback of a remembered error.
         raise answer.with_traceback(None)

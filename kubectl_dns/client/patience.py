@@ -5,7 +5,6 @@ import time
 from collections.abc import Callable, Iterator
 from functools import partial
 from http import HTTPStatus
-from typing import TypeVar
 from urllib.parse import unquote
 
 from kubectl_dns.client.cluster import ANSWER_SECONDS, KIND_SECONDS, MERGE, Cluster, ClusterAnswer
@@ -13,7 +12,6 @@ from kubectl_dns.client.forwarding import ForwardingCluster
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, ConnectionLostError, RequestError
 
-T = TypeVar("T")
 PAUSE_SECONDS = 1.0
 RECOVERY_SECONDS = 5.0
 """For so long after an outage, the API server may not have loaded all roles and definitions."""
@@ -63,7 +61,7 @@ class PatientCluster(ForwardingCluster):
         attempt = partial(self._attempt, method, path, body, content_type)
         return attempt() if self._is_limited else self.repeat(attempt)
 
-    def repeat(self, poll: Callable[[], T]) -> T:
+    def repeat[T](self, poll: Callable[[], T]) -> T:
         """Call a function until it raises no PassingError, or the time is up."""
         while True:
             try:

@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -21,8 +21,6 @@ from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML, say
 from libdnsapi.api._durations import TIMEOUT, read_seconds
 from libdnsapi.api.dns.references import is_namespace_name
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 COLOURS = {"auto": None, "always": True, "never": False}
 NO_NAMESPACE = "the name of a namespace has up to 63 lower-case letters, digits and inner hyphens"
@@ -54,7 +52,9 @@ class ConnectionOptions:
         return connect(self.flags)
 
 
-def connected(command: F, namespace_help: str = "The namespace. Default: that of the kubeconfig context.") -> F:
+def connected[F: Callable[..., Any]](
+    command: F, namespace_help: str = "The namespace. Default: that of the kubeconfig context."
+) -> F:
     """Add kubectl's connection options to a command, which takes them as one argument `connection`."""
 
     @functools.wraps(command)
@@ -110,7 +110,7 @@ def _parameter(option: str) -> str:
 all_namespaces = click.option("-A", "--all-namespaces", is_flag=True, help="Look at all namespaces.")
 
 
-def output(*formats: str) -> Callable[[F], F]:
+def output[F: Callable[..., Any]](*formats: str) -> Callable[[F], F]:
     """Add `-o` with these formats. The first is the default. YAML output has the same content as JSON."""
     return click.option(
         "-o",

@@ -91,7 +91,7 @@ def record_set(cluster: Cluster, text: str, namespace: str) -> ObjectKey:
 
 
 def record_sets(
-    cluster: Cluster, text: str, namespace: str, finder: "RecordFinder | None" = None
+    cluster: Cluster, text: str, namespace: str, finder: RecordFinder | None = None
 ) -> tuple[ObjectKey, list[ClaimedRecord]]:
     """Parse an argument as a RecordSet's key. If none has that key, also return the RecordSets with that DNS name.
 

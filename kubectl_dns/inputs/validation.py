@@ -1,7 +1,7 @@
 """Validates a RecordSet locally, as the API server would."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -15,7 +15,6 @@ from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY
 from libdnsapi.dns.records._new_values import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 
-M = TypeVar("M", bound=WireModel)
 ALIAS_VALIDATIONS = frozenset(
     {
         RecordSetValidation.REQUIRE_TTL,
@@ -36,7 +35,7 @@ _PLAIN = {
 """Replacements for pydantic's messages that mention Python types."""
 
 
-def modelled(model: type[M], spec: Mapping[str, Any]) -> M:
+def modelled[M: WireModel](model: type[M], spec: Mapping[str, Any]) -> M:
     """Return a spec as its model. Raises ValueError with the first field that is wrong."""
     try:
         return model.model_validate(spec)

@@ -7,18 +7,15 @@ is taken. So each part that fits is read, and only the others are replaced.
 from datetime import UTC, datetime
 from enum import StrEnum
 from types import NoneType, UnionType
-from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
+from typing import Annotated, Any, Literal, Union, get_args, get_origin
 
 from pydantic import BaseModel, TypeAdapter, ValidationError
-
-M = TypeVar("M", bound=BaseModel)
-E = TypeVar("E", bound=StrEnum)
 
 UNKNOWN_TIME = datetime(1970, 1, 1, tzinfo=UTC)
 """Stands for a required time that an object does not have."""
 
 
-def fit_model(model: type[M], document: dict[str, Any], unfit: set[str], path: str = "") -> M:
+def fit_model[M: BaseModel](model: type[M], document: dict[str, Any], unfit: set[str], path: str = "") -> M:
     """Return as much of a document as the model can hold. Add the paths of the values that it cannot to `unfit`.
 
     A missing field and a value beyond a limit are not reported, because neither hides anything from the user.
@@ -35,7 +32,7 @@ def fit_model(model: type[M], document: dict[str, Any], unfit: set[str], path: s
     return model.model_construct(given, **values)
 
 
-def read_member(words: type[E], text: str) -> E:
+def read_member[E: StrEnum](words: type[E], text: str) -> E:
     """Return the member for a text. A word of a later release becomes a member that equals none of ours."""
     try:
         return words(text)

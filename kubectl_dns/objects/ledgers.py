@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster, Document, collection, list_path
 from kubectl_dns.objects import reading, unclaimed_slices
@@ -19,7 +19,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger._restores import is_in_review
 
-LedgerObject: TypeAlias = ZoneUnit | ZoneUnitSlice
+type LedgerObject = ZoneUnit | ZoneUnitSlice
 NO_ENTRY = RecordSetItemStatus.model_construct(record_set_namespace="", record_set_name="")
 """The entry of an item about which the provider's controller has said nothing."""
 
@@ -79,7 +79,7 @@ class Ledger:
         for stored in self.objects:
             yield from list_rows(stored)
 
-    def select(self, is_wanted: Callable[[Row], bool]) -> "Ledger":
+    def select(self, is_wanted: Callable[[Row], bool]) -> Ledger:
         """Return a copy for reading, with only the items and entries that pass a test."""
         rows = [row for row in self.rows() if is_wanted(row)]
         items = [row.item_document for row in rows]

@@ -1,7 +1,5 @@
 """The models of pipelines. They take long to import, so they are not in `models.py`."""
 
-from typing import TypeAlias
-
 from kubectl_dns.objects.models import Stored
 from libdnsapi.api.externaldns import dnsprovider
 
@@ -18,4 +16,4 @@ class ClusterDNSProvider(dnsprovider.ClusterDNSProvider, Stored):
     resource = dnsprovider.CLUSTER_DNS_PROVIDERS
 
 
-Pipeline: TypeAlias = DNSProvider | ClusterDNSProvider
+type Pipeline = DNSProvider | ClusterDNSProvider

@@ -1,7 +1,6 @@
 """Reads objects from the cluster as models, as far as the user may."""
 
 from collections.abc import Iterable, Sequence
-from typing import Generic, TypeVar
 
 from kubectl_dns.client.cluster import Cluster, Document, list_path
 from kubectl_dns.client.gaps import GapCause
@@ -11,8 +10,6 @@ from kubectl_dns.terminal.commands import warn_once
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
 
-S = TypeVar("S", bound=Stored)
-
 
 class SharingCluster(Cluster):
     """A connection that returns the same documents again and again. Each of them is read into a model only once."""
@@ -20,7 +17,7 @@ class SharingCluster(Cluster):
     models: dict[int, Stored]
     """By the id of their document, which they keep alive."""
 
-    def share_model(self, model: type[S], document: Document) -> S:
+    def share_model[S: Stored](self, model: type[S], document: Document) -> S:
         """Return the model of a document."""
         known = self.models.get(id(document))
         if not isinstance(known, model):
@@ -29,7 +26,7 @@ class SharingCluster(Cluster):
         return known
 
 
-def read_stored(model: type[S], document: Document) -> S:
+def read_stored[S: Stored](model: type[S], document: Document) -> S:
     """Return the model of an object from the API server. The user is told if a part of it is not understood."""
     stored = model.read(document)
     if stored.unfit:
@@ -40,27 +37,27 @@ def read_stored(model: type[S], document: Document) -> S:
     return stored
 
 
-def read_listed(cluster: Cluster | None, model: type[S], document: Document) -> S:
+def read_listed[S: Stored](cluster: Cluster | None, model: type[S], document: Document) -> S:
     """Return the model of an entry of a list. It is the shared one if the list came from a SharingCluster."""
     if isinstance(cluster, SharingCluster):
         return cluster.share_model(model, document)
     return read_stored(model, document)
 
 
-def get_object(cluster: Cluster, model: type[S], key: ObjectKey) -> S:
+def get_object[S: Stored](cluster: Cluster, model: type[S], key: ObjectKey) -> S:
     """Return one object. Raises RequestError, with status 404 if it does not exist."""
     resource = model.resource
     return read_stored(model, cluster.get(resource.plural, key.name, key.namespace, resource.api_version))
 
 
-def find_object(cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
+def find_object[S: Stored](cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
     """Return one object, or None if it does not exist."""
     resource = model.resource
     document = cluster.find(resource.plural, key, resource.api_version)
     return None if document is None else read_stored(model, document)
 
 
-def find_readable(cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
+def find_readable[S: Stored](cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
     """Return one object, or None if it does not exist or may not be read."""
     try:
         return find_object(cluster, model, key)
@@ -70,7 +67,7 @@ def find_readable(cluster: Cluster, model: type[S], key: ObjectKey) -> S | None:
     return None
 
 
-def list_objects(
+def list_objects[S: Stored](
     cluster: Cluster, model: type[S], namespace: str = "", selector: str = "", *, exact: bool = True
 ) -> list[S]:
     """Return the objects of a namespace, or of all if it is "". `Cluster.list` explains `exact`."""
@@ -85,7 +82,7 @@ def make_list_path(model: type[Stored], namespace: str = "", selector: str = "",
     return list_path(resource.plural, namespace, resource.api_version, selector, exact=exact)
 
 
-def list_or_explain_gap(cluster: Cluster, model: type[S], selector: str = "") -> list[S] | GapCause:
+def list_or_explain_gap[S: Stored](cluster: Cluster, model: type[S], selector: str = "") -> list[S] | GapCause:
     """Return the objects of all namespaces, or the cause if that list is refused."""
     try:
         return list_objects(cluster, model, selector=selector)
@@ -95,7 +92,7 @@ def list_or_explain_gap(cluster: Cluster, model: type[S], selector: str = "") ->
         return GapCause.of_error(error)
 
 
-def list_requested(
+def list_requested[S: Stored](
     cluster: Cluster, model: type[S], namespace: str, selector: str = "", *, exact: bool = True
 ) -> list[S]:
     """List objects in the namespace that the user asked for ("" for all). A refusal of all namespaces gets a hint."""
@@ -107,7 +104,7 @@ def list_requested(
         raise CommandError(error.message, "You may not list all namespaces. Name yours with --namespace.") from error
 
 
-def list_all_or_own_namespace(cluster: Cluster, model: type[S], namespace: str) -> tuple[list[S], bool]:
+def list_all_or_own_namespace[S: Stored](cluster: Cluster, model: type[S], namespace: str) -> tuple[list[S], bool]:
     """List objects in all namespaces, or in one if that is forbidden. Also return whether the list is complete."""
     try:
         return list_objects(cluster, model), True
@@ -117,13 +114,13 @@ def list_all_or_own_namespace(cluster: Cluster, model: type[S], namespace: str) 
     return list_readable(cluster, model, [namespace]), False
 
 
-def list_visible(cluster: Cluster, model: type[S], namespace: str) -> list[S]:
+def list_visible[S: Stored](cluster: Cluster, model: type[S], namespace: str) -> list[S]:
     """Return the objects of `list_all_or_own_namespace`, for a caller to whom it does not matter if some are hidden."""
     listed, _ = list_all_or_own_namespace(cluster, model, namespace)
     return listed
 
 
-class ModelReader(Generic[S]):
+class ModelReader[S: Stored]:
     """A KindReader that returns models. Use one for all turns of a loop over namespaces or Zones."""
 
     def __init__(self, cluster: Cluster, model: type[S]) -> None:
@@ -154,7 +151,7 @@ class ModelReader(Generic[S]):
         return [read_listed(self._cluster, self._model, document) for document in documents]
 
 
-def list_readable(cluster: Cluster, model: type[S], namespaces: Sequence[str]) -> list[S]:
+def list_readable[S: Stored](cluster: Cluster, model: type[S], namespaces: Sequence[str]) -> list[S]:
     """List objects in these namespaces ("" for all). Skip namespaces where that is forbidden."""
     reader = ModelReader(cluster, model)
     found: list[S] = []
@@ -167,6 +164,6 @@ def list_readable(cluster: Cluster, model: type[S], namespaces: Sequence[str]) -
     return found
 
 
-def index_by_key(objects: Iterable[S]) -> dict[ObjectKey, S]:
+def index_by_key[S: Stored](objects: Iterable[S]) -> dict[ObjectKey, S]:
     """Return objects by their namespace and name."""
     return {stored.key: stored for stored in objects}

@@ -117,11 +117,11 @@ class Request:
     name: str
     type: str = ""
     """The record type, or "" if the object's address decides it."""
-    outcome: "Outcome | None" = None
+    outcome: Outcome | None = None
     """What the sources make of it. None for a Certificate, and for an object without a name."""
     siblings: Collection[str] = ()
     """All names that the object asks for."""
-    remarks: "Sequence[SourceFinding]" = ()
+    remarks: Sequence[SourceFinding] = ()
     """What the sources say of the whole object, such as that an annotation is ignored."""
 
     def fits(self, type_: str) -> bool:

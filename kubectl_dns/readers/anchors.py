@@ -23,7 +23,7 @@ def distinct(text: str, loader: Any) -> str:  # noqa: ANN401 — PyYAML's loader
             defined.clear()
         elif isinstance(token, yaml.AnchorToken | yaml.AliasToken):
             defined[token.value] += isinstance(token, yaml.AnchorToken)
-            if defined[token.value] > 1:
+            if defined[token.value] > 1 and token.end_mark:
                 parts += [text[start : token.end_mark.index], f"--again-{defined[token.value]}"]
                 start = token.end_mark.index
     return "".join((*parts, text[start:]))

@@ -4,15 +4,13 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, NamedTuple, Self, TypeVar
+from typing import Any, NamedTuple, Self
 
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.files import decoded
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._rdata import Body
 
-T = TypeVar("T")
-R = TypeVar("R")
 ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""
 ONE_ZONE = "Import each zone from a file of its own, so that public and private records stay apart."
@@ -136,7 +134,7 @@ class Read:
     """The names and targets of the zone's CNAMEs that the input lacks, because RecordSets own them."""
 
 
-def convert_entries(entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
+def convert_entries[T, R](entries: Iterable[T], make: Callable[[T], R], within: str = "") -> Iterator[R]:
     """Yield the result for each entry of a file. Raises ValueError with the first broken entry."""
     for number, entry in enumerate(entries, 1):
         try:

@@ -146,5 +146,5 @@ def known_type(word: str) -> str:
     """Return the DNS type that a word names, or ""."""
     try:
         return dns.rdatatype.to_text(dns.rdatatype.from_text(word))
-    except (dns.exception.DNSException, ValueError):
+    except dns.exception.DNSException, ValueError:
         return ""

@@ -27,7 +27,7 @@ def name_of(word: str, origin: dns.name.Name) -> dns.name.Name:
     try:
         if len(word) <= LONGEST_NAME:
             return dns.name.from_text(bare(word), origin, _CODEC)
-    except (dns.exception.DNSException, ValueError, LookupError):
+    except dns.exception.DNSException, ValueError, LookupError:
         pass
     raise ValueError(f"{word[:80].rstrip('.')} is not a domain name")
 

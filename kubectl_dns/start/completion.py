@@ -107,7 +107,7 @@ def listed(kind: str, flags: list[str] | None = None) -> list[str]:
             done = subprocess.run(  # noqa: S603 — the user's kubectl
                 [*command, *scope, *(flags or [])], capture_output=True, text=True, timeout=SECONDS, check=False
             )
-        except (OSError, subprocess.TimeoutExpired):
+        except OSError, subprocess.TimeoutExpired:
             return []
         if done.returncode == 0:
             return [line.strip() for line in done.stdout.split("\n") if line.strip() and line.isprintable()]

@@ -80,7 +80,7 @@ def run() -> int:
         context = getattr(error, "ctx", None)
         hints = [f"See: {context.command_path} --help"] if context else []
         return _failed(arguments, CommandError(error.format_message(), *_advice(arguments, error), *hints))
-    except (click.Abort, KeyboardInterrupt):
+    except click.Abort, KeyboardInterrupt:
         return 130
     except Exception as error:
         if "--debug" in sys.argv:

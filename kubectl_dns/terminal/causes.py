@@ -3,16 +3,14 @@
 import re
 from collections.abc import Callable, Hashable, Sequence
 from dataclasses import dataclass
-from typing import Generic, TypeVar
 
-Item = TypeVar("Item")
 NAMES_SHOWN = 20
 _ENTRY_NUMBER = re.compile(r"\[\d+\]")
 _NOT_OF_A_LABEL = re.compile(r"[^\w-]+")
 
 
 @dataclass(frozen=True, slots=True)
-class Case(Generic[Item]):
+class Case[Item]:
     """An item to print. If it stands for many, `names` has all their names, beginning with its own."""
 
     item: Item
@@ -27,7 +25,7 @@ class Case(Generic[Item]):
         return f"The same for {len(self.names)} names: {shown} and {hidden} more.{hint}"
 
 
-def fold_causes(
+def fold_causes[Item](
     items: Sequence[Item], find_name: Callable[[Item], str], find_cause: Callable[[Item], Hashable | None]
 ) -> list[Case[Item]]:
     """Return the items in their order. Where one cause has more than `NAMES_SHOWN` names, only its first item stays.

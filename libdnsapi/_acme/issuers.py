@@ -143,7 +143,7 @@ class Issuer(KubernetesObject):
         """Its ACME settings. An issuer of another type has no solvers."""
         return self.spec.acme or AcmeIssuer()
 
-    def shares_account(self, other: "Issuer") -> bool:
+    def shares_account(self, other: Issuer) -> bool:
         """Return True if both issuers use one ACME account: the same key at the same certificate authority."""
         return not self.account.isdisjoint(other.account)
 

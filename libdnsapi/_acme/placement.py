@@ -49,7 +49,7 @@ class Unsolvable:
     """Why nothing is published, in words for the team."""
 
     message: str
-    refused: "PlacedRecord | None" = field(default=None, compare=False)
+    refused: PlacedRecord | None = field(default=None, compare=False)
     """Where the record would be if the Zone's rules allowed it."""
 
 

@@ -32,7 +32,7 @@ class Content:
     is_member: bool = field(default=False, compare=False)
     """True in a routing group. The set identifier says which record set this is, and is no part of its content."""
 
-    def compare_fields(self, other: "Content") -> dict[str, tuple[object, object]]:
+    def compare_fields(self, other: Content) -> dict[str, tuple[object, object]]:
         """Return this content's value and the other's, for each field that differs."""
         differing = {}
         for path in {**self.fields, **other.fields}:
@@ -42,7 +42,7 @@ class Content:
                 differing[path] = ours, theirs
         return differing
 
-    def answers_like(self, other: "Content") -> bool:
+    def answers_like(self, other: Content) -> bool:
         """Return True if clients get the same values from both, with any TTL."""
         if self.type != other.type or self.values != other.values:
             return False
@@ -52,7 +52,7 @@ class Content:
             differing.discard(_HEALTH)
         return not differing
 
-    def has_same_targets(self, other: "Content") -> bool:
+    def has_same_targets(self, other: Content) -> bool:
         """Return True if both have the same values, whatever their options. A CNAME equals an alias with its target."""
         if self.host or other.host:
             return self.host == other.host
@@ -81,7 +81,7 @@ def read_content(spec: Spec) -> Content:
     options = _normalise_options(spec.get("options") or {})
     try:
         texts = _shown_values.values({**spec, "options": options})
-    except (AttributeError, KeyError, TypeError):
+    except AttributeError, KeyError, TypeError:
         texts = ()
     values = frozenset(read_value(type_, str(text)) for text in texts)
 

@@ -3,7 +3,7 @@
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api._followers import copy_name
@@ -33,7 +33,6 @@ _COPIED_FIELDS = ("name", "type", "set_identifier", *(field for field in CONTENT
 _WRITE_ONE = "Write a RecordSet for the follower"
 
 Original = RecordSetItem | RecordSetSpec
-_OriginalT = TypeVar("_OriginalT", RecordSetItem, RecordSetSpec)
 
 
 class NotCopied(NamedTuple):
@@ -47,7 +46,7 @@ class NotCopied(NamedTuple):
     """A RecordSet for the follower that would do, if one can be derived."""
 
     @classmethod
-    def hidden_by(cls, override: ObjectKey) -> "NotCopied":
+    def hidden_by(cls, override: ObjectKey) -> NotCopied:
         """Return the cause for a record that an override of another type keeps out."""
         return cls(f"hidden by RecordSet {override}", "Replace that with a type that can share the name, or delete it.")
 
@@ -206,7 +205,7 @@ def alias_target(record_set: Original) -> str:
     return read_content({"options": record_set.options}).host
 
 
-def as_cname(alias: _OriginalT) -> _OriginalT:
+def as_cname[OriginalT: (RecordSetItem, RecordSetSpec)](alias: OriginalT) -> OriginalT:
     """Return an alias as a CNAME to its target."""
     body = CNAMEBody(target=alias_target(alias))
     return alias.model_copy(update={"type": RecordType.CNAME, "ttl": ALIAS_TTL, "cname": body, "options": None})

@@ -4,7 +4,7 @@ A Provider's own rules cannot do this: they only refuse, and core applies them t
 """
 
 from collections.abc import Iterator, Mapping
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import ValidationError
 
@@ -16,7 +16,6 @@ from libdnsapi.dns.problems import Problem
 
 Spec = Mapping[str, Any]
 """The spec of a RecordSet or ZoneClass."""
-P = TypeVar("P", RecordSetOptions, ZoneClassParameters)
 
 
 def new_payload_problems(spec: Spec, stored: Spec) -> Iterator[Problem]:
@@ -59,7 +58,7 @@ def _tags(spec: Spec) -> Mapping[str, str]:
     return parameters.tags if parameters else {}
 
 
-def _payload(model: type[P], spec: Spec, field: str) -> P | None:
+def _payload[P: (RecordSetOptions, ZoneClassParameters)](model: type[P], spec: Spec, field: str) -> P | None:
     """Return a payload for Route 53. None if there is none, or if the Provider's schema refuses it anyway."""
     provider = spec.get("provider")
     if not spec.get(field) or not isinstance(provider, Mapping) or provider.get("name") != ROUTE53_PROVIDER:

@@ -103,7 +103,7 @@ class ConversionClient(Protocol):
         ...
 
 
-async def converted(client: ConversionClient, call: "WebhookCall") -> ConversionOutcome:
+async def converted(client: ConversionClient, call: WebhookCall) -> ConversionOutcome:
     """Call a conversion webhook and read its answer. An unusable answer is not cached."""
     outcome = read_answer(call, await client.post(call))
     if not isinstance(outcome, Converted):

@@ -24,7 +24,7 @@ def ds_of(domain: str, key: str, digest_type: int = SHA256) -> str:
     try:
         parsed, digest = rdata.from_text("IN", "DNSKEY", key), DSDigest(digest_type)
         return _canonical(dnssec.make_ds(f"{domain}.", parsed, digest, policy=dnssec.allow_all_policy).to_text())
-    except (dns.exception.DNSException, ValueError):
+    except dns.exception.DNSException, ValueError:
         return ""
 
 

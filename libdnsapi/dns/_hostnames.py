@@ -39,7 +39,7 @@ def _encode_name(bare: str) -> str:
     wildcard, rest = (WILDCARD, bare[2:]) if bare.startswith(WILDCARD) else ("", bare)
     try:
         encoded = dns.name.from_unicode(rest, None, dns.name.IDNA_2008_Practical).to_text()
-    except (dns.exception.DNSException, UnicodeError):
+    except dns.exception.DNSException, UnicodeError:
         return bare
     return wildcard + encoded.lower()
 

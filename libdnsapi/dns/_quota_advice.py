@@ -19,7 +19,7 @@ class _Values(NamedTuple):
     accepts_listed: bool
     """False: it accepts all other values."""
 
-    def intersect(self, other: "_Values") -> "_Values":
+    def intersect(self, other: _Values) -> _Values:
         """Return the values that both accept."""
         if self.accepts_listed and other.accepts_listed:
             return _Values(self.listed & other.listed, accepts_listed=True)
@@ -29,7 +29,7 @@ class _Values(NamedTuple):
             return other.intersect(self)
         return _Values(self.listed | other.listed, accepts_listed=False)
 
-    def is_within(self, other: "_Values") -> bool:
+    def is_within(self, other: _Values) -> bool:
         """Return True if the other accepts all of these values."""
         return self.intersect(other) == self
 

@@ -10,7 +10,7 @@ class PatternError(Exception):
     """RE2 refuses a pattern. The text is its reason."""
 
 
-def compile_pattern(pattern: str, max_bytes: int, *, captures: bool = True) -> "re2._Regexp[str]":
+def compile_pattern(pattern: str, max_bytes: int, *, captures: bool = True) -> re2._Regexp[str]:
     """Return the compiled pattern. Raises PatternError, also if it needs more than `max_bytes`.
 
     Without `captures`, only named groups capture. A pattern with many groups then matches much faster.

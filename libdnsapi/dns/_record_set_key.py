@@ -11,7 +11,7 @@ class RecordSetKey(NamedTuple):
     type: str
     set_identifier: str = ""
 
-    def conflicts_with(self, other: "RecordSetKey") -> bool:
+    def conflicts_with(self, other: RecordSetKey) -> bool:
         """Return True if record sets with these two keys cannot both exist at one name.
 
         Record sets of one type need an identifier each, and different ones. A CNAME excludes other types; a provider
@@ -21,6 +21,6 @@ class RecordSetKey(NamedTuple):
             return self == other or not self.set_identifier or not other.set_identifier
         return self.cname_excludes(other)
 
-    def cname_excludes(self, other: "RecordSetKey") -> bool:
+    def cname_excludes(self, other: RecordSetKey) -> bool:
         """Return whether the types differ and one of them is CNAME. Set identifiers do not matter."""
         return self.type != other.type and dns_excludes(self.type, other.type)

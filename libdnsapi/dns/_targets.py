@@ -44,7 +44,7 @@ class Target(NamedTuple):
         """Return True if the target has a record of a needed type, itself or from a wildcard."""
         return not self.types.isdisjoint(types_at(self.find_source(types_at, has_names_below)))
 
-    def lead_on(self, type_: str, values: Iterable[str], aliases: Iterable[str]) -> list["Target"]:
+    def lead_on(self, type_: str, values: Iterable[str], aliases: Iterable[str]) -> list[Target]:
         """Return where a record set at the target sends its clients. Empty if it is the answer itself."""
         if type_ != "CNAME":
             return [Target(normalized(name), frozenset({type_})) for name in aliases]

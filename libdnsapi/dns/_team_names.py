@@ -27,7 +27,7 @@ _ANY_VALUE = "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
 class TeamPattern:
     """A pattern that gives each name to one team. Names are relative to the zone."""
 
-    capturing: "re2._Regexp[str] | None"
+    capturing: re2._Regexp[str] | None
     """The pattern with a named group in place of each placeholder. None if it does not compile."""
     keys: dict[str, str]
     """The key of the namespace's label that each of those groups stands for."""

@@ -162,7 +162,7 @@ def _canonical(text: str) -> str:
         return bare.lower()
     try:
         return dns.name.from_unicode(bare, None, dns.name.IDNA_2008_Practical).to_text().lower()
-    except (dns.exception.DNSException, UnicodeError):
+    except dns.exception.DNSException, UnicodeError:
         return ""
 
 

@@ -58,5 +58,5 @@ def matches_anywhere(pattern: str, text: str) -> bool:
 
 
 @lru_cache(maxsize=CACHED_PATTERNS)
-def _compiled(pattern: str) -> "re2._Regexp[str]":
+def _compiled(pattern: str) -> re2._Regexp[str]:
     return compile_pattern(pattern, MAX_MEMORY, captures=False)

@@ -90,7 +90,7 @@ def meaning(type_: str, values: Iterable[str], own: Mapping[str, Spelling] | Non
         return None
     try:
         return frozenset(map(read, values))
-    except (ValueError, dns.exception.DNSException):
+    except ValueError, dns.exception.DNSException:
         return None
 
 

@@ -45,5 +45,5 @@ def _publishes(fields: JsonObject, record_set: RecordSet, domain: str, dialect: 
         desired = dialect.desired(RecordSetItem.model_validate(item), domain)
         respelt = set(record_set.values) - set(desired.values) if _rdata.is_text(key.type) else ()
         return dialect.matches(desired, record_set) and not any(map(_quoting.has_own_strings, respelt))
-    except (ValueError, UnwritableError):
+    except ValueError, UnwritableError:
         return False

@@ -3,11 +3,9 @@
 import re
 from itertools import groupby
 from textwrap import shorten
-from typing import TypeVar
 
 import msgspec
 
-ResultT = TypeVar("ResultT")
 HIDDEN = "…"
 _LONGEST, _LONGEST_READ = 240, 4000
 _PIECE = re.compile(r"""(?:(?<!\w)'(?:[^']|'(?=\w))*'|"[^"]*"|\S)+""")
@@ -23,7 +21,7 @@ class UnexpectedAnswerError(ValueError):
     """An answer does not have the documented form. The text has nothing of its content."""
 
 
-def decoded(content: bytes, kind: type[ResultT]) -> ResultT:
+def decoded[ResultT](content: bytes, kind: type[ResultT]) -> ResultT:
     """Read JSON of this kind. Raises UnexpectedAnswerError."""
     try:
         return msgspec.json.decode(content, type=kind)

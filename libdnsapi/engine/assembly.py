@@ -3,7 +3,7 @@
 from random import random
 from typing import Any
 
-from libdnsapi.api.dns.identity import IdentityT
+from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -25,7 +25,7 @@ from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.controller import ProviderController, SettingsT
+from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.identity._metrics import IdentityMetrics
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.gather import IdentityGatherer
@@ -70,7 +70,9 @@ LEDGERS_PER_PAGE = 10
 IDENTITY_WORKERS = 4
 
 
-def run(controller: ProviderController[IdentityT, SettingsT], settings: SettingsT) -> int:
+def run[IdentityT: Identity, SettingsT: EngineSettings](
+    controller: ProviderController[IdentityT, SettingsT], settings: SettingsT
+) -> int:
     """Run the controllers until a signal arrives. Return the exit status."""
 
     def set_up(manager: Manager) -> None:

@@ -12,9 +12,8 @@ A provider's `main` is a `ProviderController` and one call:
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Generic, TypeVar
 
-from libdnsapi.api.dns.identity import IdentityKind, IdentityT
+from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import IdentityAdapter
@@ -22,11 +21,9 @@ from libdnsapi.engine.names import ControllerNames
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.engine.zoneclass.gather import ClassRule, no_rule
 
-SettingsT = TypeVar("SettingsT", bound=EngineSettings)
-
 
 @dataclass(frozen=True, slots=True)
-class ProviderController(Generic[IdentityT, SettingsT]):
+class ProviderController[IdentityT: Identity, SettingsT: EngineSettings]:
     """What differs between the controllers of two providers."""
 
     names: ControllerNames

@@ -4,7 +4,6 @@ import json
 import sys
 from collections.abc import Collection, Iterable, Sequence
 from hashlib import sha256
-from typing import TypeVar
 
 from pydantic import ValidationError
 
@@ -26,7 +25,6 @@ from libdnsapi.engine.adapter import (
 )
 
 CNAME = "CNAME"
-ModelT = TypeVar("ModelT", bound=WireModel)
 DIGEST_LENGTH = 16
 
 
@@ -115,7 +113,7 @@ def compact_digest(content: Sequence[object]) -> str:
     return sha256(json.dumps(content, separators=(",", ":")).encode()).hexdigest()[:DIGEST_LENGTH]
 
 
-def parsed(model: type[ModelT], payload: JsonObject) -> ModelT:
+def parsed[ModelT: WireModel](model: type[ModelT], payload: JsonObject) -> ModelT:
     """Read a payload. Raises InvalidPayloadError with the fields that do not fit."""
     try:
         return model.model_validate(payload)

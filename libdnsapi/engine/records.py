@@ -8,12 +8,9 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import IntEnum
 from itertools import groupby
-from typing import TypeVar
 
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
-
-PartT = TypeVar("PartT")
 
 
 class RecordOperation(IntEnum):
@@ -101,7 +98,7 @@ def in_calls(
         yield call
 
 
-async def send_in_order(parts: Iterable[PartT], send: Callable[[PartT], Awaitable[object]]) -> None:
+async def send_in_order[PartT](parts: Iterable[PartT], send: Callable[[PartT], Awaitable[object]]) -> None:
     """Send the parts of a batch. A failure after the first is UNKNOWN_OUTCOME, so the engine reads the names again."""
     for index, part in enumerate(parts):
         try:

@@ -147,7 +147,7 @@ def _text(secret: CredentialSecret, key: str, *, compact: bool) -> str:
     try:
         text = base64.b64decode(secret.data.get(key, ""), validate=True).decode("ascii")
         text = "".join(text.split()) if compact else text.strip()
-    except (binascii.Error, UnicodeDecodeError):
+    except binascii.Error, UnicodeDecodeError:
         text = "\n"
     if text.isprintable():
         return text
@@ -160,7 +160,7 @@ def _file(secret: CredentialSecret, key: str) -> str:
         content = base64.b64decode(secret.data.get(key, ""), validate=True)
         is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
         text = content.decode("utf-16" if is_wide else "utf-8-sig")
-    except (binascii.Error, UnicodeDecodeError):
+    except binascii.Error, UnicodeDecodeError:
         text = "\0"
     if "".join(text.split()).isprintable():
         return text.strip()

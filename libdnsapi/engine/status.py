@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from libdnsapi.api.conditions import Condition, ConditionStatus, stands
 from libdnsapi.api.dns.identity import Identity
@@ -14,8 +14,6 @@ from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
-
-JudgedT = TypeVar("JudgedT", Identity, ZoneClass)
 
 
 class Recorder(Protocol):
@@ -35,7 +33,7 @@ class PatientRecorder(Recorder, Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class StatusWriter(Generic[JudgedT]):
+class StatusWriter[JudgedT: (Identity, ZoneClass)]:
     """Writes the status of one kind. `action` is the action in its Events."""
 
     kubernetes: Kubernetes

@@ -177,5 +177,5 @@ def _unit_named_in(raw: bytes) -> str:
     try:
         spec = rest.fields(rest.fields(raw)["spec"])
         return rest.text(rest.fields(spec["zoneUnitRef"]).get("name"))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return ""

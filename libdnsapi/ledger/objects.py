@@ -7,7 +7,6 @@ After a conflict, the write is repeated if the part on which the decision was ba
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from itertools import count
-from typing import Generic, TypeVar
 
 import orjson
 
@@ -20,11 +19,9 @@ from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store
 
 ATTEMPTS = 5
-T = TypeVar("T", bound=KubernetesObject)
-R = TypeVar("R")
 
 
-class StoredObjects(Generic[T]):
+class StoredObjects[T: KubernetesObject]:
     """Access to the objects of one kind, at the API server and in the cache."""
 
     def __init__(self, client: Kubernetes, resource: ResourceType, store: Store[T]) -> None:
@@ -100,7 +97,7 @@ class StoredObjects(Generic[T]):
         with suppress(NotFoundError):
             await self._write(key, write, _uid)
 
-    async def _write(
+    async def _write[R](
         self,
         key: ObjectKey,
         write: Callable[[bytes], Awaitable[R]],

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Hashable, Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 from math import inf
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 import structlog
 
@@ -24,8 +24,6 @@ from libdnsapi.runtime.informer import Fed, Follower
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.reflector import PAGE
-
-K = TypeVar("K", bound=Hashable)
 
 VALID_FOR = timedelta(seconds=5)
 """How long a comparison counts after its first use. A hand-over takes several reconciles."""
@@ -46,7 +44,7 @@ class _Request:
     expires_at: float = inf
 
 
-class Barrier(Generic[K]):
+class Barrier[K: Hashable]:
     """The planned deletions by key. Use it from one event loop."""
 
     def __init__(self, caches: Callable[[], Iterable[Follower[Any]]], wake: Callable[[K], None], clock: Clock) -> None:

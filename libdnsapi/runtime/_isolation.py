@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Hashable, Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 from itertools import islice
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from libdnsapi.runtime._barrier import Deferred
 from libdnsapi.runtime.clock import Clock
@@ -20,8 +20,6 @@ class _Namespaced(Hashable, Protocol):
     def namespace(self) -> str: ...
 
 
-K = TypeVar("K", bound=_Namespaced)
-
 SLOW_AFTER = timedelta(seconds=0.25)
 """The longest that others wait for a request of one namespace."""
 SLOW_IN_A_NAMESPACE = 4
@@ -30,7 +28,7 @@ SLOW_IN_ALL = 16
 TRIAL_PERIOD = timedelta(seconds=15)
 
 
-class SlowNamespaces(Generic[K]):
+class SlowNamespaces[K: _Namespaced]:
     """Limits the slow work of each namespace. Its other keys wait here, and `wake` gets each when its turn comes."""
 
     def __init__(
@@ -98,7 +96,7 @@ class SlowNamespaces(Generic[K]):
                 del self._waiting[namespace]
 
 
-class IsolatingReconciler(Generic[K]):
+class IsolatingReconciler[K: _Namespaced]:
     """Frees the worker of a slow reconcile. If a namespace has several, its other keys wait outside the queue."""
 
     def __init__(self, inner: Reconciler[K], queue: WorkQueue[K], clock: Clock, is_urgent: Callable[[K], bool]) -> None:
@@ -123,7 +121,7 @@ class IsolatingReconciler(Generic[K]):
             await asyncio.Future()
 
 
-class Trials(Generic[K]):
+class Trials[K: _Namespaced]:
     """Retries one refused key of each group now and then, in turn. If that is not refused again, all follow."""
 
     def __init__(self, retry: Callable[[K], None], clock: Clock, running: Collection[K] = ()) -> None:

@@ -2,14 +2,11 @@
 
 from collections import OrderedDict
 from collections.abc import Callable, Collection, Hashable, Iterable
-from typing import Generic, TypeVar
 
 PREFERRED_IN_A_ROW = 7
 """After so many preferred keys in a row, another key gets its turn, so that none waits forever."""
 FLOOD = 100
 """A namespace with more waiting keys floods the queue."""
-
-K = TypeVar("K", bound=Hashable)
 
 
 class _Preference:
@@ -27,7 +24,7 @@ class _Preference:
         return not has_others
 
 
-class Line(Generic[K]):
+class Line[K: Hashable]:
     """Keys in the order of their arrival. Urgent ones are preferred."""
 
     def __init__(self) -> None:
@@ -57,7 +54,7 @@ class Line(Generic[K]):
         if key in self._others:
             self._others.move_to_end(key, last=False)
 
-    def hand_over(self, keys: Iterable[K], line: "Line[K]") -> None:
+    def hand_over(self, keys: Iterable[K], line: Line[K]) -> None:
         """Move these waiting keys to the end of another line."""
         for key in keys:
             is_urgent = key in self._urgent
@@ -71,7 +68,7 @@ class Line(Generic[K]):
         return key
 
 
-class FairLine(Line[K]):
+class FairLine[K: Hashable](Line[K]):
     """A line in which no namespace waits behind the flood of another.
 
     A namespace that floods gets a line of its own, until that is empty. Such lines take turns with each other. The

@@ -4,13 +4,10 @@ import asyncio
 import gzip
 from collections.abc import AsyncIterator, Sequence
 from functools import lru_cache
-from typing import Generic, TypeVar
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.runtime.rest import RawObject
 from libdnsapi.runtime.store import RawEntry, Store
-
-T = TypeVar("T", bound=KubernetesObject)
 
 PACKED_BYTES = 32 * 1024
 """An object of this size is compressed. A list of host names then needs a tenth of its bytes."""
@@ -20,7 +17,7 @@ _GZIP = b"\x1f\x8b"
 """No JSON begins like this."""
 
 
-class PackedStore(Store[T], Generic[T]):
+class PackedStore[T: KubernetesObject](Store[T]):
     """Compresses large objects, and keeps few of their models. The bytes in a `Change` may be compressed."""
 
     _parsed_bytes = 0

@@ -69,7 +69,7 @@ class WatchLag:
         """
         try:
             return await bounded(self.clock, _PROBE_LIMIT, self._probe())
-        except (KubernetesError, TimeoutError):
+        except KubernetesError, TimeoutError:
             return None
 
     async def _probe(self) -> int | None:

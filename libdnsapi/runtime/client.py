@@ -190,7 +190,7 @@ class KubernetesClient:
         resource_version: str,
         lifetime: timedelta,
         metadata_only: bool = False,
-    ) -> AsyncGenerator[WatchEvent, None]:
+    ) -> AsyncGenerator[WatchEvent]:
         """Yield all changes after a resource version, with bookmarks, until the server ends the stream."""
         scope = Scope(namespace=namespace, label_selector=label_selector, metadata_only=metadata_only)
         request = _watch_request(resource, scope, lifetime, resourceVersion=resource_version)
@@ -268,7 +268,7 @@ async def read_page(body: bytes) -> ListPage:
         found: list[rest.RawObject] = []
         async for batch in in_batches(rest.items(document["items"])):
             found.extend(map(rest.raw_object, batch))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         raise errors.UnavailableError(0, "Unreadable", "the answer is not a list of objects") from None
     version = rest.text(metadata.get("resourceVersion"))
     if not version:

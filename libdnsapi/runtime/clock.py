@@ -5,9 +5,7 @@ import sys
 import time
 from collections.abc import AsyncGenerator, Awaitable, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Protocol, TypeVar
-
-R = TypeVar("R")
+from typing import Protocol
 
 BATCH = 500
 """The number of objects processed without a pause. This takes some milliseconds, while leases and probes wait."""
@@ -47,7 +45,7 @@ class SystemClock:
         await asyncio.sleep(max(0.0, duration.total_seconds()))
 
 
-async def in_batches(objects: Sequence[R]) -> AsyncGenerator[Sequence[R], None]:
+async def in_batches[R](objects: Sequence[R]) -> AsyncGenerator[Sequence[R]]:
     """Yield a sequence in parts of BATCH items, and give other tasks a turn between them."""
     for start in range(0, len(objects), BATCH):
         if start:
@@ -55,7 +53,7 @@ async def in_batches(objects: Sequence[R]) -> AsyncGenerator[Sequence[R], None]:
         yield objects[start : start + BATCH]
 
 
-async def bounded(clock: Clock, limit: timedelta, work: Awaitable[R]) -> R:
+async def bounded[R](clock: Clock, limit: timedelta, work: Awaitable[R]) -> R:
     """Await `work` for at most `limit`. Then cancel it and raise TimeoutError.
 
     If `work` ignores the cancellation, it continues in the background, and nobody waits for it.
@@ -73,7 +71,7 @@ async def bounded(clock: Clock, limit: timedelta, work: Awaitable[R]) -> R:
         task.cancel()
 
 
-def _look_away(task: asyncio.Future[R]) -> None:
+def _look_away[R](task: asyncio.Future[R]) -> None:
     """Read the error of an abandoned task, so that asyncio does not report it as unhandled."""
     if not task.cancelled():
         task.exception()

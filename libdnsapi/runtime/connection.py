@@ -87,7 +87,7 @@ async def connect(kubeconfig: str = "", context: str = "") -> Connection:
     configuration = loader.configuration()
     try:
         loader.load_incluster_config(client_configuration=configuration)
-    except (loader.error, OSError):
+    except loader.error, OSError:
         raise ConnectionSettingsError(
             "no kubeconfig given, and no service account of a cluster found: set --kubeconfig or KUBECONFIG"
         ) from None

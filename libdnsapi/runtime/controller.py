@@ -18,7 +18,6 @@ import contextvars
 import itertools
 from collections.abc import Callable, Hashable
 from datetime import timedelta
-from typing import Generic, TypeVar
 
 import structlog
 
@@ -40,12 +39,10 @@ from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reconciler import Reconciler, Result
 from libdnsapi.runtime.workqueue import QueueShutDownError, QueueView, WorkQueue
 
-K = TypeVar("K", bound=Hashable)
-
 log = structlog.get_logger(__name__)
 
 
-class Controller(Generic[K]):
+class Controller[K: Hashable]:
     """Workers that take keys from one queue and reconcile them."""
 
     def __init__(

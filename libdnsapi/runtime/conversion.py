@@ -84,7 +84,7 @@ class HttpConversionClient:
             return await self._exchange(call)
         except TimeoutError:
             return ConversionAnswer(failure=f"no answer within {call.timeout.total_seconds():g} s")
-        except (ssl.SSLError, aiohttp.ClientSSLError):
+        except ssl.SSLError, aiohttp.ClientSSLError:
             return ConversionAnswer(failure="the server's certificate is not verified by the Provider's caBundle")
         except (aiohttp.ClientError, OSError, ValueError) as error:
             # Log only the class. The text may contain addresses.

@@ -97,7 +97,7 @@ def is_local(address: str | None) -> bool:
     return peer.is_loopback
 
 
-def task_view(task: "asyncio.Task[object]") -> TaskView:
+def task_view(task: asyncio.Task[object]) -> TaskView:
     """Return the description of a task. It never contains the values of variables."""
     work = task.get_coro()
     frames = task.get_stack(limit=1)

@@ -159,7 +159,7 @@ class Kubernetes(Protocol):
         resource_version: str,
         lifetime: timedelta,
         metadata_only: bool = False,
-    ) -> AsyncGenerator[WatchEvent, None]:
+    ) -> AsyncGenerator[WatchEvent]:
         """Yield all changes after a resource version, with bookmarks, until the server ends the stream.
 
         Raises GoneError if the resource version is too old. Raises UnavailableError if the connection breaks, or if it

@@ -194,7 +194,7 @@ class LeaderElector:
             pause = self._times.retry_period if has_failed else self._times.retry_period / _LOOKS_PER_PERIOD
             await self._clock.sleep(pause * (1 + JITTER * self._random()))
 
-    async def _keep(self, work: "asyncio.Future[None]") -> None:
+    async def _keep(self, work: asyncio.Future[None]) -> None:
         """Renew the lease until the work is done. Raise LeadershipLostError if renewals fail for too long."""
         deadline = self._times.renew_deadline.total_seconds()
         while not work.done():
@@ -209,14 +209,14 @@ class LeaderElector:
             spent = timedelta(seconds=self._clock.monotonic() - began)
             await self._pause(work, max(min(left, self._times.retry_period) - spent, timedelta()))
 
-    async def _pause(self, work: "asyncio.Future[None]", duration: timedelta) -> None:
+    async def _pause(self, work: asyncio.Future[None], duration: timedelta) -> None:
         alarm = asyncio.ensure_future(self._clock.sleep(duration))
         try:
             await asyncio.wait({work, alarm}, return_when=asyncio.FIRST_COMPLETED)
         finally:
             alarm.cancel()
 
-    async def _stop(self, work: "asyncio.Future[None]") -> None:
+    async def _stop(self, work: asyncio.Future[None]) -> None:
         """Cancel the work and wait for its end, but only until another process may become the leader."""
         if work.done():
             return
@@ -237,7 +237,7 @@ class LeaderElector:
             return await bounded(self._clock, limit, self._take_or_renew())
         except TimeoutError:
             log.warning("the lease request timed out", lease=str(self._candidate.lease))
-        except (ConflictError, AlreadyExistsError):
+        except ConflictError, AlreadyExistsError:
             log.debug("the lease has changed", lease=str(self._candidate.lease))
         except KubernetesError as error:
             log.warning("cannot acquire the lease", lease=str(self._candidate.lease), error=describe(error))
@@ -343,7 +343,7 @@ class LeaderElector:
             log.warning("lease not released", lease=str(self._candidate.lease), error=describe(error))
 
 
-def _look_at(work: "asyncio.Future[None]") -> None:
+def _look_at(work: asyncio.Future[None]) -> None:
     """Log an error that the cancelled work raised, because nobody else will read it."""
     error = None if work.cancelled() else work.exception()
     if error is not None:

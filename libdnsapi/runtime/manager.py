@@ -18,7 +18,7 @@ import uuid
 from collections.abc import Awaitable, Callable, Hashable, Iterable, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 import structlog
 
@@ -42,10 +42,6 @@ from libdnsapi.runtime.store import PARSED_OBJECTS
 from libdnsapi.runtime.summary_store import Digest
 from libdnsapi.runtime.tasks import Part, PartDiedError, Parts, begin, cancel
 from libdnsapi.runtime.workqueue import QueueView, WorkQueue
-
-K = TypeVar("K", bound=Hashable)
-T = TypeVar("T", bound=KubernetesObject)
-D = TypeVar("D")
 
 FLUSH_LIMIT = timedelta(seconds=5)
 _OTHER_LISTS_LIMIT = timedelta(seconds=30)
@@ -122,7 +118,7 @@ class Manager:
         self._leads = False
         self._restored = asyncio.Event()
 
-    def informer(  # noqa: PLR0913 — independent options by keyword, each with a default
+    def informer[T: KubernetesObject](  # noqa: PLR0913 — independent options by keyword, each with a default
         self,
         resource: ResourceType,
         model: type[T],
@@ -158,7 +154,7 @@ class Manager:
         self._wait_for(informer)
         return informer
 
-    def roster(
+    def roster[T: KubernetesObject, D](
         self,
         resource: ResourceType,
         model: type[T],
@@ -230,7 +226,7 @@ class Manager:
         """Create the queue for the controller with this name. Mappers add keys to it."""
         return WorkQueue(name, self.clock, backoff=backoff, metrics=self.metrics, changes_first=changes_first)
 
-    def controller(
+    def controller[K: Hashable](
         self, name: str, reconciler: Reconciler[K], queue: WorkQueue[K], *, workers: int = 1
     ) -> Controller[K]:
         """Add a controller. It runs only while this process is the leader."""

@@ -10,7 +10,7 @@ import sys
 from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar, get_origin
+from typing import TYPE_CHECKING, get_origin
 
 from pydantic import ValidationError
 from pydantic_settings import BaseSettings, CliSettingsSource, SettingsError
@@ -20,8 +20,6 @@ from libdnsapi import __version__
 if TYPE_CHECKING:
     from pydantic.fields import FieldInfo
 
-S = TypeVar("S", bound=BaseSettings)
-A = TypeVar("A", bound=argparse.Action)
 
 USAGE_ERROR = 2
 _KINDS: Mapping[str, str] = {
@@ -40,7 +38,7 @@ _FIELD = re.compile(r'(?:field|encountered for) "?([a-z][a-z0-9_]+)')
 _UNITS = (("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1))
 
 
-def run_with(settings: type[S], arguments: Sequence[str], run: Callable[[S], int]) -> int:
+def run_with[S: BaseSettings](settings: type[S], arguments: Sequence[str], run: Callable[[S], int]) -> int:
     """Read the settings and return the exit status of `run`. After an error, report it on stderr and return 2.
 
     An unknown option ends the process with a usage message. `--help` ends it too.
@@ -88,7 +86,7 @@ class _Parser(argparse.ArgumentParser):
         )
         self.add_argument("--version", action="version", version=f"dnsapi {__version__}", help="Show the version.")
 
-    def _add_action(self, action: A) -> A:
+    def _add_action[A: argparse.Action](self, action: A) -> A:
         """Add an option with its type and default to the help."""
         field = self._fields.get(action.dest)
         if field is not None:

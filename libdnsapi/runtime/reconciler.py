@@ -3,9 +3,7 @@
 from collections.abc import Hashable
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Protocol, TypeVar
-
-K_contra = TypeVar("K_contra", bound=Hashable, contravariant=True)
+from typing import Protocol
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,7 +13,7 @@ class Result:
     requeue_after: timedelta | None = None
 
 
-class Reconciler(Protocol[K_contra]):
+class Reconciler[K: Hashable](Protocol):
     """The logic of one controller.
 
     It reads the current state each time, because a key says which object changed but not how. It may run several times
@@ -23,7 +21,7 @@ class Reconciler(Protocol[K_contra]):
     on all other errors, because the loop decides about retries.
     """
 
-    async def reconcile(self, key: K_contra) -> Result:
+    async def reconcile(self, key: K) -> Result:
         """Bring the cluster and the provider to the state that the object at this key describes.
 
         The object may be gone.

@@ -330,7 +330,7 @@ class Reflector:
         started = self._clock.monotonic()
         try:
             await self._watch()
-        except (ThrottledError, GoneError, NotFoundError):
+        except ThrottledError, GoneError, NotFoundError:
             raise
         except KubernetesError as error:
             has_lasted = self._clock.monotonic() - started >= SHORT_STREAM
@@ -359,7 +359,7 @@ class Reflector:
                 self._sign_of_life(Outcome.STREAM_SPOKE)
         self._is_in_doubt = self.state is not State.WATCHING or self._clock.monotonic() < ends_at
 
-    def _stream(self, lifetime: timedelta) -> AsyncGenerator[WatchEvent, None]:
+    def _stream(self, lifetime: timedelta) -> AsyncGenerator[WatchEvent]:
         return self._client.watch(
             self._selection.resource, resource_version=self._version, lifetime=lifetime, **self._scope
         )

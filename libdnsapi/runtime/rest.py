@@ -1,7 +1,7 @@
 """The form of the Kubernetes REST API: paths, content types, and objects without unneeded parts. Pure."""
 
 import sys
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from urllib.parse import quote
 
 import msgspec
@@ -27,7 +27,6 @@ DEEPEST = 20_000
 Each level needs some hundred bytes of the stack.
 """
 
-T = TypeVar("T")
 
 _FIELDS = msgspec.json.Decoder(dict[str, Raw])
 _TEXT = msgspec.json.Decoder(str)
@@ -85,7 +84,7 @@ def items(body: bytes) -> list[dict[str, Raw]]:
         return [fields(element) for element in elements(bytes(body))]
 
 
-def _decoded(decoder: msgspec.json.Decoder[T], body: bytes) -> T:
+def _decoded[T](decoder: msgspec.json.Decoder[T], body: bytes) -> T:
     """Decode JSON with as many levels as the API server stores. Raises RecursionError if Python cannot go that deep."""
     try:
         return decoder.decode(body)

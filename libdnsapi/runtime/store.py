@@ -9,7 +9,7 @@ import contextlib
 from collections import OrderedDict
 from collections.abc import Callable
 from functools import cached_property
-from typing import Generic, Protocol, TypedDict, TypeVar
+from typing import Protocol, TypedDict
 
 import msgspec
 from prometheus_client import Counter
@@ -19,16 +19,13 @@ from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
 from libdnsapi.runtime.errors import UndecodableError
 from libdnsapi.runtime.indexer import Entry, Indexer, Indexers, Trim
 
-T = TypeVar("T", bound=KubernetesObject)
-T_co = TypeVar("T_co", bound=KubernetesObject, covariant=True)
-
 PARSED_OBJECTS = 256
 
 
-class Lister(Protocol[T_co]):
+class Lister[T: KubernetesObject](Protocol):
     """The reading methods of a store. Reconcilers need only these."""
 
-    def get(self, key: ObjectKey) -> T_co | None:
+    def get(self, key: ObjectKey) -> T | None:
         """Return the object, or None if it is not in the cache.
 
         Raises UndecodableError if it does not fit its model.
@@ -61,7 +58,7 @@ class _Head(TypedDict, total=False):
     metadata: object
 
 
-class Change(Generic[T]):
+class Change[T: KubernetesObject]:
     """A change of one object. `old` is None for a new object, `new` for a removed one.
 
     `before` and `after` are the same as JSON bytes, for listeners that need only a small part of a large object. Old
@@ -91,10 +88,10 @@ class Change(Generic[T]):
         return PartialObject.model_validate(msgspec.json.decode(self.before, type=_Head))
 
 
-Listener = Callable[[Change[T]], None]
+type Listener[T: KubernetesObject] = Callable[[Change[T]], None]
 
 
-class Store(Indexer[T, RawEntry, Change[T]], Generic[T]):
+class Store[T: KubernetesObject](Indexer[T, RawEntry, Change[T]]):
     """Objects of one kind by key, with indexes. Use it from one event loop."""
 
     def __init__(

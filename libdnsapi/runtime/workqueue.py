@@ -17,15 +17,11 @@ from collections import deque
 from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Generic, TypeVar
 
 from libdnsapi.runtime._lines import Line
 from libdnsapi.runtime.backoff import Backoff, Random, TokenBucket
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.metrics import Metrics
-
-K = TypeVar("K", bound=Hashable)
-N = TypeVar("N", int, float)
 
 
 class QueueShutDownError(Exception):
@@ -53,7 +49,7 @@ class QueueView:
     """The number of retries since the last success, highest first."""
 
 
-class WorkQueue(Generic[K]):
+class WorkQueue[K: Hashable]:
     """A queue of keys for workers. Use it from one event loop."""
 
     def __init__(  # noqa: PLR0913 — independent options by keyword
@@ -231,7 +227,7 @@ class WorkQueue(Generic[K]):
                 waiter.set_result(None)
                 return
 
-    def _pass_on(self, waiter: "asyncio.Future[None]") -> None:
+    def _pass_on(self, waiter: asyncio.Future[None]) -> None:
         """Pass a wake-up on to another worker, because this one was cancelled."""
         if waiter.done() and not waiter.cancelled() and len(self):
             self._wake_one()
@@ -265,7 +261,7 @@ class WorkQueue(Generic[K]):
         return [now - started for started in list(self._working.values())]
 
 
-class _Delays(Generic[K]):
+class _Delays[K: Hashable]:
     """Keys with the monotonic time at which each is due, as a heap. Outdated entries are skipped."""
 
     def __init__(self) -> None:
@@ -306,7 +302,7 @@ class _Delays(Generic[K]):
         return keys
 
 
-def _first(limit: int, keys: Mapping[K, N], *, smallest: bool = False) -> dict[str, N]:
+def _first[K: Hashable, N: (int, float)](limit: int, keys: Mapping[K, N], *, smallest: bool = False) -> dict[str, N]:
     """Return the keys with the largest (or smallest) values, in that order, by name."""
     pick = heapq.nsmallest if smallest else heapq.nlargest
     found = pick(limit, keys.items(), key=lambda item: item[1])

@@ -1,13 +1,12 @@
 """Copies JSON values. `deepcopy` takes several times as long, and the fake API server copies at each request."""
 
 from copy import deepcopy
-from typing import TypeVar, cast
+from typing import cast
 
-T = TypeVar("T")
 _PLAIN = frozenset({str, int, float, bool, type(None)})
 
 
-def copied(value: T) -> T:
+def copied[T](value: T) -> T:
     """Return an equal value that shares no list or dict with this one."""
     if isinstance(value, dict):
         return cast("T", {key: member if type(member) in _PLAIN else copied(member) for key, member in value.items()})

@@ -31,7 +31,7 @@ class Fault:
     skip: int = 0
     applied: bool = False
 
-    def hits(self, request: "SentRequest") -> bool:
+    def hits(self, request: SentRequest) -> bool:
         """Return True if this fault applies to the request, and count it."""
         wanted = (self.verb, self.resource, self.key, self.subresource)
         asked = (request.verb, request.resource, request.key, request.subresource)

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from collections.abc import Awaitable, Callable, Collection, Hashable, Mapping, Sequence
-from typing import TypeVar
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.engine._txt_reads import read_txt
@@ -20,7 +19,6 @@ from libdnsapi.engine.adapter import (
 )
 from libdnsapi.engine.dnssec import Signing
 
-ResultT = TypeVar("ResultT")
 Hook = Callable[[str], Awaitable[None]]
 """A function that gets the name of a call, such as submit. If it raises a ServiceError, the engine gets that."""
 WRITES = frozenset(
@@ -63,7 +61,7 @@ class Interceptor(Service):
         """How many calls would have changed something."""
         return sum(call in WRITES for call in self.log)
 
-    async def _pass(self, call: str, answer: Callable[[], Awaitable[ResultT]]) -> ResultT:
+    async def _pass[ResultT](self, call: str, answer: Callable[[], Awaitable[ResultT]]) -> ResultT:
         self.log.append(call)
         await self.before(call)
         result = await answer()

@@ -291,7 +291,7 @@ class FakeKubernetes:
         resource_version: str,
         lifetime: timedelta,
         metadata_only: bool = False,
-    ) -> AsyncGenerator[WatchEvent, None]:
+    ) -> AsyncGenerator[WatchEvent]:
         """Stream the changes after a version, until the timeout or until the watch is cut."""
         self._begin(SentRequest("watch", resource, ObjectKey(namespace, "")))
         position, cuts, ends = int(resource_version), self._cuts, self.clock.monotonic() + lifetime.total_seconds()

@@ -51,7 +51,7 @@ def json_patched(target: JsonObject, operations: list[JsonObject]) -> JsonObject
         path = [part.replace("~1", "/").replace("~0", "~") for part in str(operation["path"]).split("/")[1:]]
         try:
             _operate(result, path, str(operation["op"]), operation.get("value"))
-        except (KeyError, IndexError, ValueError, TypeError):
+        except KeyError, IndexError, ValueError, TypeError:
             raise InvalidError(
                 422, "Invalid", "the server rejected our request due to an error in our request"
             ) from None

@@ -4,7 +4,6 @@ from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass, replace
 from functools import partial
 from http import HTTPStatus
-from typing import Generic, TypeVar
 from urllib.parse import parse_qsl, quote, urlsplit
 
 import msgspec
@@ -19,13 +18,12 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
-ResultT = TypeVar("ResultT")
 PUBLIC_VERSION, PRIVATE_VERSION = "2018-05-01", "2024-06-01"
 SIGNING_VERSION = "2023-07-01-preview"
 """The first version in which a zone shows its `signingKeys`."""
 
 
-class ApiPage(msgspec.Struct, Generic[ResultT], frozen=True, rename="camel"):
+class ApiPage[ResultT](msgspec.Struct, frozen=True, rename="camel"):
     """One page of a list."""
 
     value: tuple[ResultT, ...]
@@ -56,11 +54,13 @@ class AzureApi:
         """Return a zone's rate limit budget for one kind of Azure call."""
         return self.budgets.of(zone_id, operation, private=self.scope.private)
 
-    async def get(self, request: ApiRequest, kind: type[ResultT], operation: Operation = Operation.READ) -> ResultT:
+    async def get[ResultT](
+        self, request: ApiRequest, kind: type[ResultT], operation: Operation = Operation.READ
+    ) -> ResultT:
         """Call Azure and decode the response as `kind`. Raises ServiceError."""
         return await self._call(request, operation, partial(_decoded, request, kind))
 
-    async def find(self, request: ApiRequest, kind: type[ResultT], *absent: str) -> ResultT | None:
+    async def find[ResultT](self, request: ApiRequest, kind: type[ResultT], *absent: str) -> ResultT | None:
         """Read one object. Return None for a 404 with one of these codes, which metrics do not count as a failure."""
 
         def read(status: int, content: bytes) -> ResultT | None:
@@ -79,7 +79,7 @@ class AzureApi:
 
         return await self._call(request, Operation.WRITE, read)
 
-    async def pages(self, request: ApiRequest, kind: type[ResultT]) -> AsyncIterator[ApiPage[ResultT]]:
+    async def pages[ResultT](self, request: ApiRequest, kind: type[ResultT]) -> AsyncIterator[ApiPage[ResultT]]:
         """Yield the pages of a list. Only the query of a link is used, so the token never goes to another host."""
         seen: set[str] = set()
         while True:
@@ -93,7 +93,9 @@ class AzureApi:
             # A list that has begun is finished quickly, because edits of the zone wait for it.
             request = replace(request, query=dict(parse_qsl(urlsplit(page.next_link).query)), priority=Priority.USER)
 
-    async def _call(self, request: ApiRequest, operation: Operation, read: Callable[[int, bytes], ResultT]) -> ResultT:
+    async def _call[ResultT](
+        self, request: ApiRequest, operation: Operation, read: Callable[[int, bytes], ResultT]
+    ) -> ResultT:
         def answered(status: int, content: bytes) -> ResultT:
             self.budgets.heed(refused=status == HTTPStatus.TOO_MANY_REQUESTS)
             return read(status, content)
@@ -106,7 +108,7 @@ class AzureApi:
         return await client.call(request, answered)
 
 
-def _decoded(request: ApiRequest, kind: type[ResultT], status: int, content: bytes) -> ResultT:
+def _decoded[ResultT](request: ApiRequest, kind: type[ResultT], status: int, content: bytes) -> ResultT:
     if status >= HTTPStatus.MULTIPLE_CHOICES:
         raise call_error(problem(status, content), writes=request.writes)
     return decoded(content, kind)

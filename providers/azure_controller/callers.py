@@ -27,5 +27,5 @@ def _read_claims(token: str) -> _Claims:
     try:
         _header, payload, _signature = token.split(".")
         return msgspec.json.decode(base64.urlsafe_b64decode(f"{payload}=="), type=_Claims)
-    except (msgspec.MsgspecError, ValueError):
+    except msgspec.MsgspecError, ValueError:
         return _Claims()

@@ -59,7 +59,7 @@ _LONGEST = 200
 class _Error(msgspec.Struct, frozen=True):
     code: str = ""
     message: str = ""
-    error: "_Error | None" = None
+    error: _Error | None = None
     details: object = None
     """Any form is accepted, so that unexpected details cannot hide the code and the message."""
 
@@ -90,7 +90,7 @@ def problem(status: int, content: bytes) -> Problem:
     """Read an error. Azure DNS puts it at the top, Resource Manager below `error`."""
     try:
         found = msgspec.json.decode(content, type=_Error)
-    except (msgspec.MsgspecError, ValueError):
+    except msgspec.MsgspecError, ValueError:
         found = _Error()
     found = found.error or found
     code, message = (printable(_IDS.sub("…", text))[:_LONGEST] for text in (found.code, found.message))

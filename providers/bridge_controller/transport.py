@@ -48,7 +48,7 @@ class HttpTransport:
         except TimeoutError:
             message = f"the webhook provider did not answer within {self.timeout.total_seconds():g} s"
             raise ServiceError(Failure.UNKNOWN_OUTCOME, message, advice=f"{SEE_LOG}, or raise apiTimeout") from None
-        except (aiohttp.ClientError, OSError):
+        except aiohttp.ClientError, OSError:
             message = "the answer of the webhook provider did not arrive whole"
             raise ServiceError(Failure.UNKNOWN_OUTCOME, message, advice=SEE_LOG) from None
 

@@ -5,7 +5,6 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from http import HTTPStatus
-from typing import TypeVar
 
 import msgspec
 
@@ -19,7 +18,6 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.clock import Clock
 
-ResultT = TypeVar("ResultT")
 Changes = Mapping[str, Sequence[Entry]]
 """The lists `create`, `updateOld`, `updateNew` and `delete`."""
 
@@ -101,7 +99,7 @@ class Webhook:
         async with self._turn:
             await self._call(_APPLY, caller, changes, bytes)
 
-    async def _call(self, call: _Call, caller: str, body: object, read: Callable[[bytes], ResultT]) -> ResultT:
+    async def _call[ResultT](self, call: _Call, caller: str, body: object, read: Callable[[bytes], ResultT]) -> ResultT:
         self._permit()
         with self._metrics.counted(call.action, caller):
             content = await self._send(call, None if body is None else msgspec.json.encode(body))

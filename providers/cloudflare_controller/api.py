@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
 from itertools import count
-from typing import Generic, TypeVar
 
 import msgspec
 
@@ -14,7 +13,6 @@ from libdnsapi.engine.answers import UnexpectedAnswerError, decoded
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
-ResultT = TypeVar("ResultT")
 ErrorReader = Callable[[int, tuple[ApiProblem, ...]], ServiceError]
 
 
@@ -35,7 +33,7 @@ class Paging(msgspec.Struct, frozen=True):
         return self.count == 0 or self.page * self.per_page >= self.total_count
 
 
-class ApiAnswer(msgspec.Struct, Generic[ResultT], frozen=True):
+class ApiAnswer[ResultT](msgspec.Struct, frozen=True):
     """A successful response."""
 
     result: ResultT
@@ -47,14 +45,16 @@ class _Refused(msgspec.Struct, frozen=True):
     errors: tuple[ApiProblem, ...] = ()
 
 
-async def call(
+async def call[ResultT](
     api: RestClient, request: ApiRequest, kind: type[ResultT], read_error: ErrorReader | None = None
 ) -> ApiAnswer[ResultT]:
     """Call Cloudflare and decode the result as `kind`. Raises ServiceError."""
     return await api.call(request, partial(_read, kind, read_error or partial(call_error, in_zone=bool(request.zone))))
 
 
-async def pages(api: RestClient, request: ApiRequest, kind: type[ResultT]) -> AsyncIterator[ApiAnswer[ResultT]]:
+async def pages[ResultT](
+    api: RestClient, request: ApiRequest, kind: type[ResultT]
+) -> AsyncIterator[ApiAnswer[ResultT]]:
     """Yield the pages of a list."""
     for page in count(1):
         answer = await call(api, replace(request, query={**request.query, "page": str(page)}), kind)
@@ -63,7 +63,7 @@ async def pages(api: RestClient, request: ApiRequest, kind: type[ResultT]) -> As
             return
 
 
-def _read(kind: type[ResultT], read_error: ErrorReader, status: int, content: bytes) -> ApiAnswer[ResultT]:
+def _read[ResultT](kind: type[ResultT], read_error: ErrorReader, status: int, content: bytes) -> ApiAnswer[ResultT]:
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
         try:
             return _successful(decoded(content, ApiAnswer[kind]))  # type: ignore[valid-type]
@@ -76,7 +76,7 @@ def _read(kind: type[ResultT], read_error: ErrorReader, status: int, content: by
     raise read_error(status, problems)
 
 
-def _successful(answer: ApiAnswer[ResultT]) -> ApiAnswer[ResultT]:
+def _successful[ResultT](answer: ApiAnswer[ResultT]) -> ApiAnswer[ResultT]:
     """Raise for a refusal with the status 200, which must not count as an empty list."""
     if not answer.success:
         raise UnexpectedAnswerError("the field success is false")

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 from http import HTTPStatus
-from typing import Literal, TypeVar
+from typing import Literal
 
 import msgspec
 
@@ -14,7 +14,6 @@ from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 
-ResultT = TypeVar("ResultT")
 LARGEST_TTL = 86_400
 """The usual TTL of the apex NS, and Cloudflare's limit. So it also covers the SOA, automatic TTLs and mixed ones."""
 _ON = frozenset({"pending", "active"})
@@ -76,7 +75,7 @@ async def disable_signing(api: RestClient, zone_id: str) -> _Dnssec:
     return await _call(api, zone_id, "PATCH", _Dnssec, {"status": "disabled"})
 
 
-async def _call(
+async def _call[ResultT](
     api: RestClient, zone_id: str, method: str, kind: type[ResultT], body: JsonObject | None = None
 ) -> ResultT:
     """Make a call without the reservation of a record batch."""

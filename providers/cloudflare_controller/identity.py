@@ -6,7 +6,7 @@ from datetime import datetime
 
 import msgspec
 
-from cloudflare_controller.api import ResultT, call, pages
+from cloudflare_controller.api import call, pages
 from cloudflare_controller.discovery import discover
 from cloudflare_controller.service import CloudflareService, KnownZone
 from cloudflare_controller.settings import CloudflareSettings
@@ -99,7 +99,7 @@ async def _token(api: RestClient, path: str) -> Token:
     return (await call(api, ApiRequest("VerifyToken", "GET", path, priority=Priority.VERIFY), Token)).result
 
 
-async def _as_user(answer: Awaitable[ResultT]) -> ResultT | None:
+async def _as_user[ResultT](answer: Awaitable[ResultT]) -> ResultT | None:
     """Await a Cloudflare call that account-owned tokens may not make. Return None if it is refused."""
     try:
         return await answer

@@ -67,11 +67,11 @@ class ApiProblem(msgspec.Struct, frozen=True):
 
     code: int = 0
     message: str = ""
-    error_chain: "tuple[ApiProblem, ...]" = ()
+    error_chain: tuple[ApiProblem, ...] = ()
     source: ErrorSource | None = None
 
     @property
-    def innermost(self) -> "ApiProblem":
+    def innermost(self) -> ApiProblem:
         """The specific error inside a general one such as 1004."""
         return self.error_chain[0].innermost if self.error_chain else self
 

@@ -4,7 +4,6 @@ from collections.abc import AsyncIterator
 from dataclasses import replace
 from functools import partial
 from http import HTTPStatus
-from typing import TypeVar
 
 import msgspec
 
@@ -15,8 +14,6 @@ from google_controller.refusals import call_error, is_throttled
 from google_controller.zones import ApiZone
 from libdnsapi.engine.answers import decoded
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
-
-ResultT = TypeVar("ResultT")
 
 
 class ApiChange(msgspec.Struct, frozen=True):
@@ -38,7 +35,9 @@ class Listed(msgspec.Struct, frozen=True, rename="camel"):
     """Makes parsing fail for an error with the status 200, which must not count as an empty list."""
 
 
-async def call(api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None) -> ResultT:
+async def call[ResultT](
+    api: RestClient, request: ApiRequest, kind: type[ResultT], change: Change | None = None
+) -> ResultT:
     """Call Cloud DNS and decode the result as `kind`. `change` is the batch being sent. Raises ServiceError."""
     return await api.call(request, partial(_read, request, kind, change))
 
@@ -52,7 +51,9 @@ async def pages(api: RestClient, request: ApiRequest) -> AsyncIterator[Listed]:
         yield page
 
 
-def _read(request: ApiRequest, kind: type[ResultT], change: Change | None, status: int, content: bytes) -> ResultT:
+def _read[ResultT](
+    request: ApiRequest, kind: type[ResultT], change: Change | None, status: int, content: bytes
+) -> ResultT:
     """Decode a response of Cloud DNS. Raises ValueError if it does not say whether the call was carried out."""
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
         return decoded(content or b"null", kind)

@@ -49,7 +49,7 @@ def problems_of(body: bytes, *, with_details: bool = False) -> tuple[Problem, ..
     """
     try:
         error = msgspec.json.decode(body, type=_Answer).error
-    except (msgspec.MsgspecError, ValueError):
+    except msgspec.MsgspecError, ValueError:
         return ()
     reasons = [detail.reason for detail in error.details if detail.reason]
     reasons += [reason for words, reason in _IN_WORDS.items() if words in error.message]
@@ -61,7 +61,7 @@ def token_problems(body: bytes) -> tuple[Problem, ...]:
     """Return the problems in an answer of a token service, which can also have the form of RFC 6749, 5.2."""
     try:
         found = msgspec.json.decode(body, type=_OAuthError)
-    except (msgspec.MsgspecError, ValueError):
+    except msgspec.MsgspecError, ValueError:
         return problems_of(body, with_details=True)
     return (Problem(found.error, found.error_description),)
 

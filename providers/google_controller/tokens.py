@@ -113,7 +113,7 @@ class Login:
             transport.session.mount(prefix, _Adapter())
         try:
             credentials.refresh(transport)
-        except (GoogleAuthError, OSError):
+        except GoogleAuthError, OSError:
             # An impersonation is tried by the library's copy of the own credentials.
             own = getattr(credentials, "_source_credentials", credentials)
             raise replace(self._failure(transport, settings), caller=_name_principal(own)) from None
@@ -139,7 +139,7 @@ class Login:
                 return identity_pool.Credentials.from_file(settings.federation_file, scopes=[PLATFORM_SCOPE])
             info = {**msgspec.structs.asdict(self.key), "token_uri": settings.token_url}
             return service_account.Credentials.from_service_account_info(info, scopes=[DNS_SCOPE])
-        except (GoogleAuthError, OSError, ValueError):
+        except GoogleAuthError, OSError, ValueError:
             what = "private_key in the key file" if self.key else "the controller's --federation-file"
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, f"{what} cannot be read") from None
 

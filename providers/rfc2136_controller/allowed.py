@@ -23,7 +23,7 @@ class Rule:
     port: int | None
 
     @classmethod
-    def parse(cls, text: str) -> "Rule":
+    def parse(cls, text: str) -> Rule:
         """Parse one entry of `--allowed-servers`. Raises ValueError."""
         parts = _WITH_PORT.fullmatch(text)
         host, port = (parts[1], None if parts[2] == "*" else int(parts[2])) if parts else (text, DNS_PORT)
@@ -48,7 +48,7 @@ class AllowedServers:
     rules: tuple[Rule, ...] = ()
 
     @classmethod
-    def parse(cls, entries: Iterable[str]) -> "AllowedServers":
+    def parse(cls, entries: Iterable[str]) -> AllowedServers:
         """Parse all entries of `--allowed-servers`. Raises ValueError."""
         return cls(tuple(map(Rule.parse, entries)))
 

@@ -106,7 +106,7 @@ async def ask(
             async with asyncio.timeout(ANSWER_SECONDS):
                 await connection.send(wire)
                 answer = await connection.receive()
-        except (OSError, EOFError):
+        except OSError, EOFError:
             raise ServiceError(Failure.UNKNOWN_OUTCOME, "the DNS server did not answer in time") from None
     message = read(answer, query)
     if message.rcode() != Rcode.NOERROR:

@@ -110,7 +110,7 @@ class ZoneCopy:
             try:
                 async with deadline:
                     await self._receive(connection, server.key, zone)
-            except (OSError, EOFError):
+            except OSError, EOFError:
                 if not deadline.expired():
                     raise ServiceError(Failure.UNAVAILABLE, BROKEN_OFF) from None
                 message = f"the zone transfer took longer than {duration_text(self.limits.time)} (--transfer-timeout)"

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from itertools import zip_longest
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey
 from libdnsapi.engine.budget.account import Budgets
@@ -35,7 +35,6 @@ from route53_controller.aws.retries import RetryPolicy
 if TYPE_CHECKING:
     from types_aiobotocore_route53 import Route53Client as SdkClient
 
-R = TypeVar("R")
 
 TAGS_PER_CALL = 10
 Permit = Callable[[], None]
@@ -113,7 +112,7 @@ class AwsClient:
         """Return one hosted zone with its name servers."""
         call = AwsCall("GetHostedZone", zone_id, priority)
 
-        async def send(sdk: "SdkClient") -> HostedZone:
+        async def send(sdk: SdkClient) -> HostedZone:
             answer = await sdk.get_hosted_zone(Id=zone_id)
             delegation: Mapping[str, object] = answer.get("DelegationSet") or {}
             zone = shapes.hosted_zone(answer["HostedZone"], shapes.texts(delegation.get("NameServers")))
@@ -130,7 +129,7 @@ class AwsClient:
         start: dict[str, str] = {"DNSName": wire.name_to_wire(name)}
         while True:
 
-            async def send(sdk: "SdkClient", start: Mapping[str, str] = start) -> shapes.ZonePage:
+            async def send(sdk: SdkClient, start: Mapping[str, str] = start) -> shapes.ZonePage:
                 return shapes.named_zone_page(await sdk.list_hosted_zones_by_name(**start))
 
             page = await self._send(call, send)
@@ -155,7 +154,7 @@ class AwsClient:
         marker = ""
         while True:
 
-            async def send(sdk: "SdkClient", marker: str = marker) -> shapes.ZonePage:
+            async def send(sdk: SdkClient, marker: str = marker) -> shapes.ZonePage:
                 return shapes.zone_page(
                     await (sdk.list_hosted_zones(Marker=marker) if marker else sdk.list_hosted_zones())
                 )
@@ -172,7 +171,7 @@ class AwsClient:
         """Create a public hosted zone, or a private one for this VPC."""
         request = vpcs.creation_request(wire.name_to_wire(name), caller_reference, vpc)
 
-        async def send(sdk: "SdkClient") -> CreatedHostedZone:
+        async def send(sdk: SdkClient) -> CreatedHostedZone:
             answer = await sdk.create_hosted_zone(**request)
             if vpc is None:
                 zone = shapes.hosted_zone(answer["HostedZone"], answer["DelegationSet"]["NameServers"])
@@ -216,7 +215,7 @@ class AwsClient:
     async def delete_hosted_zone(self, zone_id: str) -> ChangeInfo:
         """Delete a hosted zone that has only its apex NS and SOA."""
 
-        async def send(sdk: "SdkClient") -> ChangeInfo:
+        async def send(sdk: SdkClient) -> ChangeInfo:
             return shapes.change_info((await sdk.delete_hosted_zone(Id=zone_id))["ChangeInfo"])
 
         call = AwsCall("DeleteHostedZone", zone_id, retry=retries.WRITE, changes=HOSTED_ZONE_CHANGES)
@@ -225,7 +224,7 @@ class AwsClient:
     async def list_tags(self, zone_id: str, *, priority: Priority = Priority.USER) -> dict[str, str]:
         """Return a hosted zone's tags."""
 
-        async def send(sdk: "SdkClient") -> dict[str, str]:
+        async def send(sdk: SdkClient) -> dict[str, str]:
             answer = await sdk.list_tags_for_resource(ResourceType="hostedzone", ResourceId=zone_id)
             return {tag["Key"]: tag.get("Value", "") for tag in answer["ResourceTagSet"].get("Tags", ())}
 
@@ -243,7 +242,7 @@ class AwsClient:
         """Return one page of record sets in Route 53's order, beginning at `start`."""
         request = shapes.page_request(zone_id, start, max_items)
 
-        async def send(sdk: "SdkClient") -> RecordPage:
+        async def send(sdk: SdkClient) -> RecordPage:
             return shapes.record_page(await sdk.list_resource_record_sets(**request))
 
         return await self._send(AwsCall("ListResourceRecordSets", zone_id, priority, retries.PAGE), send)
@@ -252,7 +251,7 @@ class AwsClient:
         """Send one atomic batch. Without a reservation, this waits for both budgets."""
         batch = [shapes.change_shape(change) for change in changes]
 
-        async def send(sdk: "SdkClient") -> ChangeInfo:
+        async def send(sdk: SdkClient) -> ChangeInfo:
             answer = await sdk.change_resource_record_sets(HostedZoneId=zone_id, ChangeBatch={"Changes": batch})
             return shapes.change_info(answer["ChangeInfo"])
 
@@ -286,7 +285,7 @@ class AwsClient:
     ) -> ChangeInfo:
         """Return whether a change has been propagated. For rate limiting, the call is queued under this hosted zone."""
 
-        async def send(sdk: "SdkClient") -> ChangeInfo:
+        async def send(sdk: SdkClient) -> ChangeInfo:
             return shapes.change_info((await sdk.get_change(Id=change_id))["ChangeInfo"])
 
         return await self._send(AwsCall("GetChange", zone_id, priority), send)
@@ -298,12 +297,12 @@ class AwsClient:
     async def _change_tags(self, zone_id: str, add: Sequence[tuple[str, str]], remove: Sequence[str]) -> None:
         request = shapes.tags_request(zone_id, add, remove)
 
-        async def send(sdk: "SdkClient") -> None:
+        async def send(sdk: SdkClient) -> None:
             await sdk.change_tags_for_resource(**request)
 
         await self._send(AwsCall("ChangeTagsForResource", zone_id, retry=retries.WRITE), send)
 
-    async def _send(self, call: AwsCall, send: "Callable[[SdkClient], Awaitable[R]]") -> R:
+    async def _send[R](self, call: AwsCall, send: Callable[[SdkClient], Awaitable[R]]) -> R:
         """Make a call, with retries if its policy allows them. Each try uses the budget."""
         failures = 0
         while True:
@@ -320,7 +319,7 @@ class AwsClient:
             await self.clock.sleep(pause)
             failures += 1
 
-    async def _attempt(self, call: AwsCall, send: "Callable[[SdkClient], Awaitable[R]]") -> R:
+    async def _attempt[R](self, call: AwsCall, send: Callable[[SdkClient], Awaitable[R]]) -> R:
         """Make a call once, count it, and adjust the budgets after the answer."""
         try:
             with self.account.meter.counted(call.action) as counted:
@@ -341,5 +340,5 @@ class AwsClient:
             raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "the credentials belong to another AWS account")
 
 
-def _chunks(items: list[R]) -> list[list[R]]:
+def _chunks[R](items: list[R]) -> list[list[R]]:
     return [items[start : start + TAGS_PER_CALL] for start in range(0, len(items), TAGS_PER_CALL)]

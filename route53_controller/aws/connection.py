@@ -35,8 +35,8 @@ _MESSAGES_EVENT = "before-parse.route-53.ChangeResourceRecordSets"
 class Clients:
     """The two SDK clients of a source, and the credentials that both use. The credentials may renew themselves."""
 
-    route53: "Route53Client"
-    sts: "STSClient"
+    route53: Route53Client
+    sts: STSClient
     credentials: AioCredentials | None
 
     async def key_id(self) -> str:

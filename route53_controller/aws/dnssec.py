@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from types_aiobotocore_route53 import Route53Client
 
 
-async def read(sdk: "Route53Client", zone_id: str) -> Dnssec:
+async def read(sdk: Route53Client, zone_id: str) -> Dnssec:
     """Return the status and the keys."""
     answer = await sdk.get_dnssec(HostedZoneId=zone_id)
     keys = (
@@ -20,7 +20,7 @@ async def read(sdk: "Route53Client", zone_id: str) -> Dnssec:
     return Dnssec(answer["Status"]["ServeSignature"], tuple(keys))
 
 
-async def change(sdk: "Route53Client", zone_id: str, step: DnssecChange) -> ChangeInfo:
+async def change(sdk: Route53Client, zone_id: str, step: DnssecChange) -> ChangeInfo:
     """Make one change."""
     match step.action:
         case DnssecAction.CREATE:

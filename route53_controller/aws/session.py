@@ -157,7 +157,7 @@ class RoleChain:
                 return await _assumed(sts, step)
 
 
-async def _assumed(sts: "STSClient", step: RoleStep) -> tuple[StaticKeys, str]:
+async def _assumed(sts: STSClient, step: RoleStep) -> tuple[StaticKeys, str]:
     request: AssumeRoleRequestTypeDef = {"RoleArn": step.role_arn, "RoleSessionName": step.session_name}
     if step.external_id:
         request["ExternalId"] = step.external_id

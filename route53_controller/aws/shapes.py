@@ -39,7 +39,7 @@ if TYPE_CHECKING:
 ZONES_PER_PAGE = 100
 
 
-def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) -> HostedZone:
+def hosted_zone(shape: HostedZoneTypeDef, name_servers: Sequence[str] = ()) -> HostedZone:
     """Read a hosted zone. Its name servers are in the delegation set next to it."""
     config: Mapping[str, object] = shape.get("Config") or {}
     linked = shape.get("LinkedService")
@@ -54,14 +54,14 @@ def hosted_zone(shape: "HostedZoneTypeDef", name_servers: Sequence[str] = ()) ->
     )
 
 
-def change_info(shape: "ChangeInfoTypeDef") -> ChangeInfo:
+def change_info(shape: ChangeInfoTypeDef) -> ChangeInfo:
     """Read whether a change has been propagated."""
     if shape["Status"] not in tuple(ChangeStatus):
         raise KeyError("Status")
     return ChangeInfo(wire.id_from_wire(shape["Id"]), ChangeStatus(shape["Status"]), shape.get("SubmittedAt"))
 
 
-def record_page(shape: "ListResourceRecordSetsResponseTypeDef") -> RecordPage:
+def record_page(shape: ListResourceRecordSetsResponseTypeDef) -> RecordPage:
     """Read one page of record sets and where the next one starts."""
     record_sets = tuple(record_set(item) for item in shape["ResourceRecordSets"])
     if not _is_truncated(shape, "NextRecordName", "NextRecordType"):
@@ -81,7 +81,7 @@ def _is_truncated(shape: Mapping[str, object], *markers: str) -> bool:
     return is_truncated
 
 
-def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
+def record_set(shape: ResourceRecordSetOutputTypeDef) -> RecordSet:
     """Read one record set. Its texts stay exactly as they were listed."""
     alias = shape.get("AliasTarget")
     listed = shape["Name"]
@@ -104,12 +104,12 @@ def record_set(shape: "ResourceRecordSetOutputTypeDef") -> RecordSet:
     )
 
 
-def change_shape(change: RecordSetChange) -> "ChangeTypeDef":
+def change_shape(change: RecordSetChange) -> ChangeTypeDef:
     """Convert one change of a batch to botocore's dictionary."""
     return {"Action": change.action.value, "ResourceRecordSet": record_set_shape(change.record_set)}
 
 
-def record_set_shape(record_set: RecordSet) -> "ResourceRecordSetTypeDef":
+def record_set_shape(record_set: RecordSet) -> ResourceRecordSetTypeDef:
     """Convert a record set to botocore's dictionary."""
     key = record_set.key
     shape: ResourceRecordSetTypeDef = {
@@ -159,13 +159,13 @@ class ZonePage:
     next_id: str = ""
 
 
-def zone_page(shape: "ListHostedZonesResponseTypeDef") -> ZonePage:
+def zone_page(shape: ListHostedZonesResponseTypeDef) -> ZonePage:
     """Read one page of ListHostedZones."""
     zones = tuple(hosted_zone(zone) for zone in shape["HostedZones"])
     return ZonePage(zones, next_id=wire.id_from_wire(shape["NextMarker"]) if _is_truncated(shape, "NextMarker") else "")
 
 
-def named_zone_page(shape: "ListHostedZonesByNameResponseTypeDef") -> ZonePage:
+def named_zone_page(shape: ListHostedZonesByNameResponseTypeDef) -> ZonePage:
     """Read one page of ListHostedZonesByName. A page with room left needs no IsTruncated, which moto omits."""
     zones = tuple(hosted_zone(zone) for zone in shape["HostedZones"])
     has_room = len(zones) < int(shape.get("MaxItems") or ZONES_PER_PAGE)
@@ -174,7 +174,7 @@ def named_zone_page(shape: "ListHostedZonesByNameResponseTypeDef") -> ZonePage:
     return ZonePage(zones, wire.name_from_wire(shape["NextDNSName"]), wire.id_from_wire(shape["NextHostedZoneId"]))
 
 
-def page_request(zone_id: str, start: RecordKey | None, max_items: int) -> "ListResourceRecordSetsRequestTypeDef":
+def page_request(zone_id: str, start: RecordKey | None, max_items: int) -> ListResourceRecordSetsRequestTypeDef:
     """Write the request for one page of record sets."""
     request: ListResourceRecordSetsRequestTypeDef = {"HostedZoneId": zone_id, "MaxItems": str(max_items)}
     if start is None:
@@ -189,7 +189,7 @@ def page_request(zone_id: str, start: RecordKey | None, max_items: int) -> "List
 
 def tags_request(
     zone_id: str, add: Sequence[tuple[str, str]], remove: Sequence[str]
-) -> "ChangeTagsForResourceRequestTypeDef":
+) -> ChangeTagsForResourceRequestTypeDef:
     """Write one group of tag changes. Empty lists are left out, because the API refuses them."""
     request: ChangeTagsForResourceRequestTypeDef = {"ResourceType": "hostedzone", "ResourceId": zone_id}
     if add:

@@ -12,7 +12,7 @@ def cluster_domain(resolver: Path = RESOLVER) -> str:
     """Return the domain, or cluster.local if the resolver's configuration does not have it."""
     try:
         lines = resolver.read_text().splitlines()
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return CLUSTER_DOMAIN
     searched = (word for line in lines if line.startswith("search") for word in line.split()[1:])
     found = (word.removeprefix(_SERVICES).strip(".").lower() for word in searched if word.startswith(_SERVICES))

@@ -3,13 +3,9 @@
 from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Generic, TypeVar
 
 from libdnsapi._sources.objects.waits import Wait
 from libdnsapi.runtime.clock import Clock
-
-K = TypeVar("K", bound=Hashable)
-C = TypeVar("C", bound=Hashable)
 
 _MINUTE = 60
 
@@ -27,7 +23,7 @@ class End:
         return self.left <= timedelta()
 
 
-class Grace(Generic[K, C]):
+class Grace[K: Hashable, C: Hashable]:
     """The grace times by key and cause. They restart with each process."""
 
     def __init__(self, clock: Clock, length: timedelta) -> None:

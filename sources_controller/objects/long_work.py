@@ -6,11 +6,8 @@ from collections import Counter
 from collections.abc import AsyncIterator, Callable
 from concurrent import futures
 from contextlib import asynccontextmanager
-from typing import TypeVar
 
 from libdnsapi.runtime.workers import worker_released
-
-T = TypeVar("T")
 
 SLICE_SECONDS = 0.02
 """How long the thread computes alone before the event loop has its next turn."""
@@ -55,7 +52,7 @@ class LongWork:
                     del self._lengths[namespace]
                     del self._lines[namespace]
 
-    async def compute(self, prepare: Callable[[], Callable[[], T]]) -> T:
+    async def compute[T](self, prepare: Callable[[], Callable[[], T]]) -> T:
         """Call `prepare` on the event loop, and the function that it returns in a thread. That must read no cache."""
         # One at a time, because each needs much memory, and Python runs only one thread at a time anyway.
         async with self._computing:

@@ -40,7 +40,7 @@ class _SortedNames:
 class _LeftOut:
     """The names that are left out of one object's evaluation."""
 
-    hashes: "array[int]"
+    hashes: array[int]
     """Sorted. A name needs eight bytes here, and more than a kilobyte while it is planned."""
     unpublished: int
     """How many of them count as names without a RecordSet."""

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Iterable
 from contextvars import Context
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from libdnsapi._sources.objects.installed import KindTable
 from libdnsapi._sources.objects.watches import Watch, WatchedKind
@@ -17,8 +17,7 @@ from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change
 from sources_controller.objects.removals import RemovalCheck
 
-T = TypeVar("T", bound=KubernetesObject)
-Listener = Callable[[Change[T]], None]
+type Listener[T: KubernetesObject] = Callable[[Change[T]], None]
 
 
 class Tasks:
@@ -45,7 +44,7 @@ class Tasks:
             await asyncio.gather(*self._tasks, return_exceptions=True)
 
 
-class ClusterWatch(Watch[T]):
+class ClusterWatch[T: KubernetesObject](Watch[T]):
     """The watch of one kind. It has no informer while the kind is not served."""
 
     def __init__(self, kind: WatchedKind[T], manager: Manager, tasks: Tasks) -> None:

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 from libdnsapi._sources.kinds.gateway.source import GATEWAYS
 from libdnsapi._sources.kinds.gateway.targets import through
@@ -12,8 +12,6 @@ from libdnsapi._sources.objects.watches import Watch, WatchedKind
 from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.runtime.clock import Clock
-
-T = TypeVar("T", bound=KubernetesObject)
 
 DELAY = timedelta(seconds=2)
 
@@ -98,5 +96,5 @@ class Selectable:
             if pipeline.selection.gateways is not None or pipeline.selection.ingress_classes is not None:
                 self._look(key, DELAY)
 
-    def _seen(self, kind: WatchedKind[T]) -> Watch[T] | None:
+    def _seen[T: KubernetesObject](self, kind: WatchedKind[T]) -> Watch[T] | None:
         return next((watch for watch in self._watches if watch.kind is kind and watch.seen), None)

@@ -30,7 +30,7 @@ PROVIDER_FILE = Path(__file__).parents[2] / "charts/dnsapi/charts/cloudflare/fil
 class Running:
     """The process and its surroundings."""
 
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
     log: Path
     kube: Kube
     remote: Remote

@@ -33,7 +33,7 @@ PROGRAMMED = {"Accepted": "Accepted", "Programmed": "Programmed"}
 class Running:
     """The process, and a namespace of its own for each test."""
 
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
     kube: Kube
     log: Path
     namespace: str

@@ -32,7 +32,7 @@ PROVIDER_FILE = Path(__file__).parents[2] / "charts/dnsapi/charts/route53/files/
 class Running:
     """The process and its surroundings."""
 
-    process: "subprocess.Popen[bytes]"
+    process: subprocess.Popen[bytes]
     directory: Path
     kube: Kube
     remote: Remote

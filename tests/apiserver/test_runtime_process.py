@@ -26,7 +26,7 @@ sys.exit(launch("process-test", settings, lambda manager: manager.informer(NAMES
 
 
 @contextmanager
-def started(kubeconfig: Path, tmp_path: Path, more: Sequence[str] = ()) -> Iterator["subprocess.Popen[bytes]"]:
+def started(kubeconfig: Path, tmp_path: Path, more: Sequence[str] = ()) -> Iterator[subprocess.Popen[bytes]]:
     options = ["--kubeconfig", str(kubeconfig), "--health-host", "127.0.0.1", "--health-port", "0"]
     options += ["--ports-file", str(tmp_path / "ports"), "--lease-namespace", "default", *more]
     with (tmp_path / "log").open("wb") as log:
@@ -39,7 +39,7 @@ def started(kubeconfig: Path, tmp_path: Path, more: Sequence[str] = ()) -> Itera
 
 
 @pytest.fixture
-def process(kubeconfig: Path, tmp_path: Path) -> Iterator["subprocess.Popen[bytes]"]:
+def process(kubeconfig: Path, tmp_path: Path) -> Iterator[subprocess.Popen[bytes]]:
     with started(kubeconfig, tmp_path) as running:
         yield running
 
@@ -58,7 +58,7 @@ def holder(kube: Kube) -> str | None:
     return str(lease["spec"].get("holderIdentity", "")) if lease else None
 
 
-def test_it_starts_leads_and_ends_as_told(process: "subprocess.Popen[bytes]", kube: Kube, tmp_path: Path) -> None:
+def test_it_starts_leads_and_ends_as_told(process: subprocess.Popen[bytes], kube: Kube, tmp_path: Path) -> None:
     eventually(lambda: get(tmp_path, "/readyz"), lambda text: text == "ok\n")
     eventually(lambda: holder(kube), bool)
     assert get(tmp_path, "/debug") == ""

@@ -5,7 +5,6 @@ import uuid
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 
@@ -22,8 +21,6 @@ from sources_controller.settings import SourcesSettings
 from tests.apiserver import definitions
 from tests.apiserver.manifests import API, Document
 from tests.series import list_series
-
-T = TypeVar("T")
 
 GROUP = "traefik.io"
 NAME = f"ingressroutes.{GROUP}"
@@ -62,7 +59,7 @@ def list_records(kube: Kube, namespace: str) -> set[str]:
     return {f"{found['spec']['name']} {found['spec']['type']}" for found in kube.list(API, "RecordSet", namespace)}
 
 
-async def wait_for(read: Callable[[], T], wanted: T) -> None:
+async def wait_for[T](read: Callable[[], T], wanted: T) -> None:
     await asyncio.to_thread(eventually, read, lambda found: found == wanted, what=str(wanted))
 
 

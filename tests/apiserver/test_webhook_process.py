@@ -82,7 +82,7 @@ def webhook(kube: Kube, control_plane: ControlPlane, tmp_path_factory: pytest.Te
         assert [process.wait(timeout=90) for process in processes] == [0, 0]
 
 
-def _start(rendered: charts.Rendered, account: Path, folder: Path) -> "subprocess.Popen[bytes]":
+def _start(rendered: charts.Rendered, account: Path, folder: Path) -> subprocess.Popen[bytes]:
     folder.mkdir()
     kept = [argument for argument in rendered.arguments("webhook") if not argument.startswith(REPLACED)]
     options = ["--kubeconfig", str(account), "--address=127.0.0.1:0", "--self-signed-names=127.0.0.1"]
@@ -92,7 +92,7 @@ def _start(rendered: charts.Rendered, account: Path, folder: Path) -> "subproces
         return subprocess.Popen(command, stderr=log)  # noqa: S603 — our own module
 
 
-def _port(folder: Path, process: "subprocess.Popen[bytes]") -> int:
+def _port(folder: Path, process: subprocess.Popen[bytes]) -> int:
     ports = folder / "ports.json"
     eventually(lambda: ports.exists() or process.poll() is not None, bool, what="the webhook is up")
     assert process.poll() is None, (folder / "log").read_text()[-2000:]

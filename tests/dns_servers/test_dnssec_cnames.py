@@ -128,7 +128,7 @@ async def test_one_batch_has_edits_changes_of_type_and_new_names(server: NameSer
     aliases = [record_set(f"batch-{number}", "CNAME", BLUE) for number in range(5)]
     await publish(server, *map(create, addresses), create(aliases[3]))
     edit = replace(aliases[3], with_fields(aliases[3], values=(GREEN,)))
-    await publish(server, *map(replace, addresses, aliases), edit, create(aliases[4]))
+    await publish(server, *map(replace, addresses, aliases, strict=False), edit, create(aliases[4]))
 
 
 @pytest.mark.parametrize("server", SIGNING, indirect=True)

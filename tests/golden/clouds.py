@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import AbstractAsyncContextManager, AsyncExitStack, closing, contextmanager
 from copy import deepcopy
 from dataclasses import replace
-from typing import ClassVar, Self, TypeVar
+from typing import ClassVar, Self
 from urllib.parse import urlsplit
 
 from e2e import releases
@@ -24,8 +24,6 @@ from e2e.stack.stack import Stack
 from tests.azure_controller.builders import PROFILE
 from tests.golden.backends import Backend, with_options
 from tests.golden.cluster import claim
-
-T = TypeVar("T")
 
 
 class Google(Backend):
@@ -192,7 +190,7 @@ def _with_variables(stack: Stack, service: Service, **variables: str) -> Stack:
 
 
 @contextmanager
-def in_a_thread(serving: AbstractAsyncContextManager[T]) -> Iterator[T]:
+def in_a_thread[T](serving: AbstractAsyncContextManager[T]) -> Iterator[T]:
     with closing(asyncio.new_event_loop()) as loop:
         served, thread = AsyncExitStack(), threading.Thread(target=loop.run_forever, daemon=True)
         addresses = loop.run_until_complete(served.enter_async_context(serving))

@@ -29,7 +29,7 @@ class Relay(ThreadingTCPServer):
         self.open.set()
 
     @contextmanager
-    def running(self) -> Iterator["Relay"]:
+    def running(self) -> Iterator[Relay]:
         """Serve for a while."""
         threading.Thread(target=self.serve_forever, daemon=True).start()
         with self:

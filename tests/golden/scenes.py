@@ -144,7 +144,7 @@ class Call:
         """All of them, sorted."""
         return sorted((*self.written, *self.deleted, *self.copies))
 
-    def at(self, site: str) -> "Call":
+    def at(self, site: str) -> Call:
         """Return it without the copies of RecordSets that a site lacks."""
         lacking = LACKING.get(site, ())
         return replace(self, copies=tuple(name for name in self.copies if name.removeprefix("copy-") not in lacking))

@@ -44,7 +44,7 @@ class Failure:
         actions = sorted(step.action for step in self.story.steps if step.action != "time.wait")
         return rule, bool(self.story.options.get("protected")), *actions
 
-    def shorten(self, seconds: float = inf) -> "Failure":
+    def shorten(self, seconds: float = inf) -> Failure:
         """Return the shortest story found in this time that breaks this promise."""
         if self.error.promise == TOO_LONG:  # each attempt would take as long
             return self

@@ -122,7 +122,7 @@ class Story:
             return error
         return None
 
-    def shortest(self, promise: str, seconds: float = inf) -> "Story":
+    def shortest(self, promise: str, seconds: float = inf) -> Story:
         """Leave out all steps without which the same promise breaks: those of a name or an action, many, each."""
         story, until = self, time.monotonic() + seconds
         for name in MORE_NAMES:
@@ -137,7 +137,7 @@ class Story:
                 story = story._with([*story.steps[: max(0, end - size)], *story.steps[end:]], promise)
         return story
 
-    def _with(self, steps: list[Step], promise: str) -> "Story":
+    def _with(self, steps: list[Step], promise: str) -> Story:
         """Return the story with only these steps if it still breaks the promise, or else as it is."""
         shorter = replace(self, steps=steps)
         is_possible = steps != self.steps and shorter._list_restore() in ([], self._list_restore())

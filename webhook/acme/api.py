@@ -58,7 +58,7 @@ def solver_application(solver: Solver, allows: Callable[[str], bool], measures: 
             return _refused(HTTPStatus.REQUEST_ENTITY_TOO_LARGE, f"the body must be at most {MAX_PAYLOAD} bytes")
         try:
             call, payload = _Payload.model_validate_json(body).request, orjson.loads(body)
-        except (ValidationError, orjson.JSONDecodeError):
+        except ValidationError, orjson.JSONDecodeError:
             return _refused(HTTPStatus.BAD_REQUEST, "the body must be a ChallengePayload for Present or CleanUp")
         failure = await solver.failure(call)
         result = "success" if failure is None else "refused" if isinstance(failure, Unsolvable) else "waiting"

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from libdnsapi._acme.caches import PolicyCaches
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
@@ -28,10 +28,6 @@ from webhook.lookup import trims
 from webhook.lookup.tallies import KnownRecordSets, Tally, known_record_set, provider_version
 from webhook.validators.pipelines import PipelineObject, known_pipeline
 from webhook.validators.snapshot import KnownPipeline, Usage
-
-User = TypeVar("User", Zone, ZoneUnit)
-Counted = TypeVar("Counted", ZoneClass, RecordSet)
-D = TypeVar("D")
 
 _UNITS_A_PAGE = 10
 """Until it is trimmed, a ZoneUnit with a hundred items is a hundred times larger than other objects."""
@@ -121,7 +117,7 @@ def caches(manager: Manager) -> Caches:
     return found
 
 
-def _note(known: dict[ObjectKey, D], news: News[D]) -> None:
+def _note[D](known: dict[ObjectKey, D], news: News[D]) -> None:
     """Store the part of an object that rules for others need. None: the object was deleted."""
     if news.after is None:
         known.pop(news.key, None)
@@ -129,7 +125,7 @@ def _note(known: dict[ObjectKey, D], news: News[D]) -> None:
         known[news.key] = news.after
 
 
-def _users(informer: Informer[User]) -> Tally[tuple[str, str]]:
+def _users[User: (Zone, ZoneUnit)](informer: Informer[User]) -> Tally[tuple[str, str]]:
     tally: Tally[tuple[str, str]] = Tally()
 
     def note(change: Change[User]) -> None:
@@ -139,7 +135,9 @@ def _users(informer: Informer[User]) -> Tally[tuple[str, str]]:
     return tally
 
 
-def _counted(informer: SummaryInformer[Counted, D], version: Callable[[D], tuple[str, str]]) -> Tally[tuple[str, str]]:
+def _counted[Counted: (ZoneClass, RecordSet), D](
+    informer: SummaryInformer[Counted, D], version: Callable[[D], tuple[str, str]]
+) -> Tally[tuple[str, str]]:
     tally: Tally[tuple[str, str]] = Tally()
 
     def note(news: News[D]) -> None:

@@ -110,7 +110,7 @@ class ClusterLookup:
             return zone
         try:
             return Zone.model_validate_json(await self._client.get(ZONES, zone.key))
-        except (KubernetesError, ValidationError):
+        except KubernetesError, ValidationError:
             return None
 
     def _cached_zone(self, review: Review) -> Zone | None:
@@ -178,7 +178,7 @@ class ClusterLookup:
             return Zone.model_validate_json(await self._client.get(ZONES, key))
         except NotFoundError:
             return None
-        except (KubernetesError, ValidationError):
+        except KubernetesError, ValidationError:
             return self._caches.zones.fitting(key)
 
     async def _contract(self, review: Review) -> Snapshot:

@@ -3,7 +3,6 @@
 from collections.abc import Hashable, Iterable
 from functools import lru_cache
 from itertools import chain
-from typing import Generic, TypeVar
 
 from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._waits import WaitCause
@@ -17,8 +16,6 @@ from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.dns.name_order import NameOrder
 from webhook.validators.snapshot import KnownRecordSet, Usage
 
-V = TypeVar("V", bound=Hashable)
-
 SHARED = 4096
 """How many Zone keys and Provider versions are cached, so that equal ones share one object.
 
@@ -26,7 +23,7 @@ If there are more, the least used ones are no longer shared.
 """
 
 
-class Tally(Generic[V]):
+class Tally[V: Hashable]:
     """Stores which objects have which value. Every operation takes constant time."""
 
     def __init__(self) -> None:

@@ -36,7 +36,7 @@ class Authority:
         """True if the authority can issue certificates: its name is readable, and its key fits its certificate."""
         try:
             return bool(leaf(self.certificate).subject.rdns) and key_fits(self.certificate, self.key)
-        except (CertificateError, ValueError):
+        except CertificateError, ValueError:
             return False
 
 
@@ -80,7 +80,7 @@ def issued(authority: Authority, pair: Pair) -> bool:
     """Return True if this authority issued the certificate and the key fits it. Raises CertificateError."""
     try:
         leaf(pair.certificate).verify_directly_issued_by(leaf(authority.certificate))
-    except (ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm):
+    except ValueError, TypeError, InvalidSignature, UnsupportedAlgorithm:
         return False
     return key_fits(pair.certificate, pair.key)
 
@@ -99,7 +99,7 @@ def names_of(certificate: bytes) -> frozenset[str]:
     """Return the DNS names and addresses in a certificate. Raises CertificateError."""
     try:
         extension = leaf(certificate).extensions.get_extension_for_class(x509.SubjectAlternativeName)
-    except (x509.ExtensionNotFound, x509.DuplicateExtension, x509.UnsupportedGeneralNameType, ValueError):
+    except x509.ExtensionNotFound, x509.DuplicateExtension, x509.UnsupportedGeneralNameType, ValueError:
         return frozenset()
     return frozenset(str(name.value) for name in extension.value)
 
@@ -107,7 +107,7 @@ def names_of(certificate: bytes) -> frozenset[str]:
 def _certificates(pem: bytes) -> list[x509.Certificate]:
     try:
         return x509.load_pem_x509_certificates(pem)
-    except (ValueError, x509.InvalidVersion):
+    except ValueError, x509.InvalidVersion:
         return []
 
 

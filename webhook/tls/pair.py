@@ -49,7 +49,7 @@ def leaf(certificate: bytes) -> x509.Certificate:
     """Return the first certificate of a PEM chain. Raises CertificateError."""
     try:
         return x509.load_pem_x509_certificate(certificate)
-    except (ValueError, x509.InvalidVersion):
+    except ValueError, x509.InvalidVersion:
         raise CertificateError("the certificate is not valid PEM") from None
 
 
@@ -57,7 +57,7 @@ def key_fits(certificate: bytes, key: bytes) -> bool:
     """Return True if a private key fits the first certificate of a chain. Raises CertificateError if there is none."""
     try:
         return load_pem_private_key(key, password=None).public_key() == leaf(certificate).public_key()
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         return False
 
 
@@ -82,7 +82,7 @@ def _verify_clients(context: ssl.SSLContext, authorities: str) -> None:
     try:
         if authorities:
             context.load_verify_locations(cadata=authorities.encode("ascii", "ignore").decode())
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         raise CertificateError("the client authorities are not valid PEM") from None
 
 

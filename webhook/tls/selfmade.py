@@ -84,7 +84,7 @@ class SelfMadeSource:
         for _ in range(ATTEMPTS):
             try:
                 return await self._read_or_write()
-            except (AlreadyExistsError, ConflictError):
+            except AlreadyExistsError, ConflictError:
                 continue
         raise CertificateError(f"Secret {self._secret} has too many concurrent writers")
 
@@ -117,7 +117,7 @@ def _material(document: JsonObject) -> Material | None:
 def _is_readable(pair: Pair) -> bool:
     try:
         return isinstance(pair.expires, datetime)
-    except (CertificateError, ValueError):
+    except CertificateError, ValueError:
         return False
 
 

@@ -1,15 +1,11 @@
 """Checks whether an object fits its model, and describes the problems if it does not."""
 
-from typing import TypeVar
-
 from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from libdnsapi.api.meta import JsonObject, KubernetesObject
 from libdnsapi.dns.problems import Problem
 from webhook.validators.outline import first_problem, written
-
-T = TypeVar("T", bound=KubernetesObject)
 
 MAX_PROBLEMS = 50
 
@@ -42,7 +38,7 @@ _WITH_LIMIT = {
 }
 
 
-def read(model: type[T], document: JsonObject, *, bulky: bool = False) -> T | tuple[Problem, ...]:
+def read[T: KubernetesObject](model: type[T], document: JsonObject, *, bulky: bool = False) -> T | tuple[Problem, ...]:
     """Return the object as its model, or its problems (at most MAX_PROBLEMS).
 
     A bulky document may have a hundred thousand problems, and the model would describe all of them. It is therefore

@@ -26,7 +26,7 @@ class Usage:
     count: int = 0
     example: str = ""
 
-    def plus(self, other: "Usage") -> "Usage":
+    def plus(self, other: Usage) -> Usage:
         """Return the sum of both counts, with the first available example."""
         return Usage(self.count + other.count, self.example or other.example)
 
@@ -63,7 +63,7 @@ class KnownRecordSet:
         """True if it has a record, or is about to get one. Only then can it hide others, or end a wildcard."""
         return self.held and not self.only_waits
 
-    def gives_way_to(self, other: "KnownRecordSet") -> bool:
+    def gives_way_to(self, other: KnownRecordSet) -> bool:
         """Return True if the other RecordSet's namespace may replace this one: a copy, or a team that only waits."""
         if self.only_waits:
             return other.key.namespace == self.zone.namespace

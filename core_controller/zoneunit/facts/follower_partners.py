@@ -72,7 +72,7 @@ class ServingPartner:
         """Its provider's own name servers. Empty while they are not reported."""
         return server_names(self.report.name_servers) - server_names(self.additional)
 
-    def servers_beside(self, other: "ServingPartner") -> frozenset[str]:
+    def servers_beside(self, other: ServingPartner) -> frozenset[str]:
         """Return its servers without those that are evidently the other's.
 
         A DNS server reports all of its apex NS that its ledger has not added, so after a lost ledger also the other's.
@@ -82,7 +82,7 @@ class ServingPartner:
         other_primary = {other.answers.primary} - {self.answers.primary}
         return self.servers if self.servers < other.servers else self.servers.difference(other_primary)
 
-    def lists(self, other: "ServingPartner") -> bool:
+    def lists(self, other: ServingPartner) -> bool:
         """Return True if its apex has the other Zone's name servers, and keeps them."""
         kept = server_names(self.apex.added) & server_names(self.additional)
         return bool(other.servers) and other.servers <= self.servers | kept

@@ -49,17 +49,17 @@ class LedgerEntries:
         """Return every owner name in the ledger, object by object."""
         return dict.fromkeys(name for ledger in self._whole() for name in ledger.names()).keys()
 
-    def _whole(self) -> Iterator["_SplitObject"]:
+    def _whole(self) -> Iterator[_SplitObject]:
         refs = [LedgerRef(self._unit)]
         refs += [LedgerRef(key, is_slice=True) for key in self._caches.slices.by_index(BY_UNIT, str(self._unit))]
         return self._read(refs)
 
-    def _indexed(self, index: str, value: str) -> Iterator["_SplitObject"]:
+    def _indexed(self, index: str, value: str) -> Iterator[_SplitObject]:
         refs = [LedgerRef(key) for key in self._caches.units.by_index(index, value)]
         refs += [LedgerRef(key, is_slice=True) for key in self._caches.slices.by_index(index, value)]
         return self._read(ref for ref in refs if self._caches.usages.has(self._unit, ref))
 
-    def _read(self, refs: Iterable[LedgerRef]) -> Iterator["_SplitObject"]:
+    def _read(self, refs: Iterable[LedgerRef]) -> Iterator[_SplitObject]:
         for ref in refs:
             known = self._objects.get(ref)
             if known is None:

@@ -16,7 +16,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 import structlog
 
@@ -39,7 +39,6 @@ from libdnsapi.runtime.store import Store
 BULK_REASON = "RecordSetsProgress"
 """Reason of the Events on a Zone that report the progress of a bulk of its record sets."""
 
-C = TypeVar("C", Zone, RecordSet)
 _KEPT_AS_JSON = RecordSetStatus()
 
 log = structlog.get_logger(__name__)
@@ -264,7 +263,7 @@ def _as_long_as(before: Condition | None, condition: Condition) -> Condition:
     return condition.model_copy(update={"last_transition_time": before.last_transition_time})
 
 
-def emit(recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C]) -> None:
+def emit[C: (Zone, RecordSet)](recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C]) -> None:
     """Emit Events. A delayed Event is emitted only if its object still has the condition by then."""
     for event in events:
         written = Event(
@@ -281,6 +280,6 @@ def emit(recorder: EventRecorder, events: Sequence[EmitEvent], claims: Store[C])
             recorder.emit_if_it_stays(written, partial(_still_has, claims, event.regarding, event.waits_for))
 
 
-def _still_has(claims: Store[C], regarding: ObjectReference, condition: Condition) -> bool:
+def _still_has[C: (Zone, RecordSet)](claims: Store[C], regarding: ObjectReference, condition: Condition) -> bool:
     claim = claims.fitting(ObjectKey(regarding.namespace, regarding.name))
     return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, condition)

@@ -52,7 +52,7 @@ def _from_data(type_: str, data: JsonObject) -> JsonObject:
     try:
         content = _FORMS[type_].format_map(whole | {name: _quoted(str(data[name])) for name in _STRINGS.get(type_, ())})
         dns.rdata.from_text("IN", type_, content)
-    except (KeyError, TypeError, ValueError, dns.exception.DNSException):
+    except KeyError, TypeError, ValueError, dns.exception.DNSException:
         raise invalid(9101, f"The data of the {type_} record is invalid.") from None
     if type_ == "SRV":
         # The priority is a field of its own, and is not in the content. Source: "DNS record types".

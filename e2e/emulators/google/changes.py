@@ -92,7 +92,7 @@ def _is_valid(type_: str, value: str) -> bool:
     """Values are zone-file text (discovery), and names need their final dot (DNSControl/dnscontrol#349)."""
     try:
         dns.rdata.from_text("IN", "CNAME" if type_ == "ALIAS" else type_, value).to_wire()
-    except (dns.exception.DNSException, ValueError):
+    except dns.exception.DNSException, ValueError:
         return False
     return True
 

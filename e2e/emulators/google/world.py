@@ -55,7 +55,7 @@ class World:
     """Errors have `additions[NAME][TYPE]` (kubernetes-sigs/external-dns#3885) instead of `additions[0]`."""
     apex_ttl: int = 0
     """If set, it replaces the TTLs of NS, SOA and DNSKEY at the apex."""
-    _numbers: "count[int]" = field(default_factory=lambda: count(4_000_000_000_000_000_001))
+    _numbers: count[int] = field(default_factory=lambda: count(4_000_000_000_000_000_001))
 
     def issue(self, principal: str) -> str:
         """Return a new access token."""

@@ -33,14 +33,14 @@ def respond(zones: Zones, wire: bytes, limit: int, vpc_id: str = "") -> bytes | 
     """Answer a query in wire form with at most `limit` octets (or what EDNS allows); None for what is no query."""
     try:
         query = dns.message.from_wire(wire)
-    except (dns.exception.DNSException, ValueError):
+    except dns.exception.DNSException, ValueError:
         return None
     if query.flags & dns.flags.QR:
         return None
     response = dns.message.make_response(query, our_payload=1232)
     try:
         _fill(zones, query, response, vpc_id)
-    except (SyntaxProblemError, dns.exception.DNSException, ValueError):
+    except SyntaxProblemError, dns.exception.DNSException, ValueError:
         response.set_rcode(dns.rcode.SERVFAIL)
     return _fitted(response, max(limit, query.payload))
 
@@ -184,7 +184,7 @@ class DnsServer:
                     break
                 writer.write(struct.pack("!H", len(answer)) + answer)
                 await writer.drain()
-        except (asyncio.IncompleteReadError, ConnectionError):
+        except asyncio.IncompleteReadError, ConnectionError:
             pass
         finally:
             writer.close()

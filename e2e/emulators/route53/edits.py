@@ -43,7 +43,7 @@ class RecordDocument(RecordKey):
     alias: AliasDocument | None = None
 
     @classmethod
-    def of(cls, record: RecordSet) -> "RecordDocument":
+    def of(cls, record: RecordSet) -> RecordDocument:
         """Show a record set. Policies other than weights show as their set identifier only."""
         weight = record.routing.value if record.routing and record.routing.kind == "Weight" else None
         return cls(
@@ -89,7 +89,7 @@ class ChangeDocument(ControlModel):
     record_set: RecordDocument
 
     @classmethod
-    def of(cls, change: Change) -> "ChangeDocument":
+    def of(cls, change: Change) -> ChangeDocument:
         """Show a change."""
         return cls(action=change.action, record_set=RecordDocument.of(change.record_set))
 

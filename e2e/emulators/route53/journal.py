@@ -54,7 +54,7 @@ class Journal:
     """The last calls."""
 
     _entries: deque[Entry] = field(default_factory=lambda: deque(maxlen=LENGTH))
-    _sequence: "count[int]" = field(default_factory=lambda: count(1))
+    _sequence: count[int] = field(default_factory=lambda: count(1))
 
     def arrived(self, action: str, account_id: str, zone_id: str, now: float) -> Entry:
         """Note a call whose outcome is still open."""

@@ -14,7 +14,7 @@ class TokenBucket:
     refilled_at: float
 
     @classmethod
-    def full(cls, limit: RateLimit, now: float) -> "TokenBucket":
+    def full(cls, limit: RateLimit, now: float) -> TokenBucket:
         """Return a full bucket."""
         return cls(limit, float(limit.burst), now)
 

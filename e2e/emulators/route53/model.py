@@ -46,7 +46,7 @@ class RecordSet:
         """The key inside its name: type and set identifier (empty for a simple record set)."""
         return (self.type, self.set_identifier)
 
-    def matches(self, other: "RecordSet") -> bool:
+    def matches(self, other: RecordSet) -> bool:
         """Whether a DELETE that names `other` may remove this one: everything is equal but the order of values."""
         return (
             self.ttl == other.ttl

@@ -120,7 +120,7 @@ def _library(type_: str, value: str) -> None:
         dns.rdata.from_text(
             dns.rdataclass.IN, dns.rdatatype.from_text(type_), to_decimal_escapes(value), relativize=False
         )
-    except (dns.exception.DNSException, ValueError, UnicodeError):
+    except dns.exception.DNSException, ValueError, UnicodeError:
         raise SyntaxProblemError(f"{type_}RRDATAIllegalFormat", f"Value is not valid {type_} data", value) from None
 
 

@@ -78,6 +78,6 @@ class Settings(ControlModel):
     max_hosted_zones: int = 500
     max_record_sets_per_zone: int | None = None
 
-    def patched(self, patch: dict[str, JsonValue]) -> "Settings":
+    def patched(self, patch: dict[str, JsonValue]) -> Settings:
         """Return settings with some fields replaced. Raises pydantic.ValidationError."""
         return Settings.model_validate(self.model_dump(by_alias=True) | patch)

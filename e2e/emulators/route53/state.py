@@ -79,8 +79,8 @@ class State:
     identities: Identities = field(default_factory=Identities)
     busy_zones: set[str] = field(default_factory=set)
     buckets: dict[tuple[str, str], TokenBucket] = field(default_factory=dict)
-    _sequence: "itertools.count[int]" = field(default_factory=itertools.count)
-    _batches: "itertools.count[int]" = field(default_factory=lambda: itertools.count(1))
+    _sequence: itertools.count[int] = field(default_factory=itertools.count)
+    _batches: itertools.count[int] = field(default_factory=lambda: itertools.count(1))
 
     @staticmethod
     def monotonic() -> float:

@@ -43,7 +43,7 @@ class Reader:
         self._root = root
 
     @classmethod
-    def parse(cls, body: bytes) -> "Reader":
+    def parse(cls, body: bytes) -> Reader:
         """Read a request body. Raises AwsError InvalidInput."""
         try:
             root = ET.fromstring(body)  # noqa: S314 — loopback test tool, its only clients are our own tests
@@ -62,12 +62,12 @@ class Reader:
         """Whether there is such an element."""
         return self._root.find(path) is not None
 
-    def child(self, path: str) -> "Reader | None":
+    def child(self, path: str) -> Reader | None:
         """Return the element at a path."""
         found = self._root.find(path)
         return None if found is None else Reader(found)
 
-    def children(self, path: str) -> "list[Reader]":
+    def children(self, path: str) -> list[Reader]:
         """Return all elements at a path."""
         return [Reader(found) for found in self._root.findall(path)]
 

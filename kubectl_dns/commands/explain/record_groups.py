@@ -35,7 +35,7 @@ class Explained(NamedTuple):
     """The explanation of a record set, and what the name servers have answered."""
 
     explanation: Explanation
-    heard: Sequence["DnsAnswer"] = ()
+    heard: Sequence[DnsAnswer] = ()
 
 
 def explain_group(
@@ -147,7 +147,7 @@ def _asks_for(request: Request, record: ClaimedRecord) -> bool:
 
 def _ask_dns(
     group: Group, own: Sequence[Explanation], view: View, servers: Sequence[str] | None
-) -> tuple[list[Step], list["DnsAnswer"]]:
+) -> tuple[list[Step], list[DnsAnswer]]:
     """Return the steps and answers of DNS. Query it once for all RecordSets of a group, unless `servers` is None."""
     if servers is None or not group.first.has_full_name:
         return [], []
@@ -164,7 +164,7 @@ def _ask_dns(
     return steps, heard
 
 
-def _is_answered(record: ClaimedRecord, heard: Sequence["DnsAnswer"]) -> bool:
+def _is_answered(record: ClaimedRecord, heard: Sequence[DnsAnswer]) -> bool:
     from kubectl_dns.shared.diagnosis.answers import is_right  # noqa: PLC0415 — slow imports that --no-dns does not need
 
     return any(is_right([record], answer.values) for answer in heard if not (answer.error or answer.problem))

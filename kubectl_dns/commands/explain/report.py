@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "warn": "warn", "info": "info", "unknown": "?"}
 
 
-def as_json(explanation: Explanation, heard: Sequence["DnsAnswer"]) -> Document:
+def as_json(explanation: Explanation, heard: Sequence[DnsAnswer]) -> Document:
     """Return the fields that scripts read."""
     stopped = explanation.stopped
     return {

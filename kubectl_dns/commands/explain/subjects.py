@@ -60,7 +60,7 @@ class Subject:
         """Return True if a RecordSet at a request's name was made for it."""
         return any(marks.is_made_for(claim, request) for claim, _ in self.find_serving(request))
 
-    def without_foreign_records(self, requests: Sequence[Request]) -> "Subject":
+    def without_foreign_records(self, requests: Sequence[Request]) -> Subject:
         """Leave out these requests, and the RecordSets that others have in their place."""
         lost = _group_requests(requests)
         found = []

@@ -78,7 +78,7 @@ def read_parts(parts: Iterable[tuple[str, Mapping[str, Any]]], options: ReadOpti
     return _result(reader, found, options, "folder")
 
 
-def _result(reader: "_Reader", found: list[ImportedRecordSet], options: ReadOptions, what: str) -> Read:
+def _result(reader: _Reader, found: list[ImportedRecordSet], options: ReadOptions, what: str) -> Read:
     domain = reader.options.domain
     notes = [] if options.domain else [f"the domain {domain} is taken from the {what}'s name; --domain sets another"]
     if reader.defaulted:

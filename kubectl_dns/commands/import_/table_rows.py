@@ -4,7 +4,6 @@ import json
 import re
 from collections.abc import Callable, Container, Mapping
 from dataclasses import dataclass, replace
-from typing import TypeVar
 
 import dns.name
 
@@ -19,7 +18,6 @@ from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.dns import _quoting
 
-T = TypeVar("T")
 _RUINED = re.compile(r"#[A-Z/0]+[?!]|#N/?[AV]|#{3,}|Err:\d+|-?\d([.,]\d+)?[Ee]\+\d+")
 _NOTHING = {"", "-", "--", "n/a", "default"}
 _FIELDS = {"MX": ("priority",), "SRV": ("priority", "weight", "port"), "CAA": ("flags", "tag")}
@@ -65,7 +63,7 @@ class TableRow:
         """Return the record's full name."""
         return self._read_cell("name", self._complete_name)
 
-    def _read_cell(self, role: str, read: Callable[[str], T]) -> T:
+    def _read_cell[T](self, role: str, read: Callable[[str], T]) -> T:
         cell = re.sub("[\u00a0\u202f]", " ", self.cells[role])
         try:
             if role == "value":

@@ -1,6 +1,7 @@
 """`kubectl dns init`: the manifests that set up a zone. It connects to nothing."""
 
 import sys
+from collections.abc import Callable
 from typing import Any
 
 import click
@@ -8,7 +9,7 @@ import click
 from kubectl_dns.commands.init.layout import MAX_WIDTH, lay_out_advice
 from kubectl_dns.commands.init.manifests import manifests
 from kubectl_dns.commands.init.reading import InitOptions, read
-from kubectl_dns.inputs.options import NAMESPACE, F
+from kubectl_dns.inputs.options import NAMESPACE
 from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
 from kubectl_dns.start.help_layout import CommandWithExamples
@@ -24,7 +25,7 @@ class _Suggested(click.Choice):  # type: ignore[type-arg]  # generic in new rele
         return value
 
 
-def _provider_options(function: F) -> F:
+def _provider_options[F: Callable[..., Any]](function: F) -> F:
     for key, (row, option) in reversed(OPTIONS.items()):
         kind: dict[str, Any] = (
             {"metavar": option.metavar, "multiple": option.is_repeatable} if option.metavar else {"is_flag": True}

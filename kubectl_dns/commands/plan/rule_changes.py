@@ -45,7 +45,7 @@ class ZoneRules:
         after = {rule.model_dump_json(): rule for rule in self.after}
         return [rule for text, rule in (today | after).items() if (text in today) != (text in after)]
 
-    def select(self, labels: NamespaceLabels) -> "TeamRules | None":
+    def select(self, labels: NamespaceLabels) -> TeamRules | None:
         """Return the rules for one namespace, or None if it has the same ones as today."""
         # Rules add up. So the unchanged ones matter only to a namespace that a changed rule or label concerns.
         if not labels.changed and not _select_possible(self.differing, labels):

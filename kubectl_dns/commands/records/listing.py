@@ -110,7 +110,7 @@ def _set_copies_aside(
     return [record for record in records if not record.is_copy], copies
 
 
-def keep_problems(found: RecordList, troubles: "ProblemList") -> RecordList:
+def keep_problems(found: RecordList, troubles: ProblemList) -> RecordList:
     """Return only the records that the list of problems counts."""
     items = [record for record in troubles.correct(found.items) if record.problem]
     copies = [record for record in troubles.correct(found.copies) if record.problem]

@@ -37,7 +37,7 @@ class Answer:
     unmanaged: Sequence[ClaimedRecord] = ()
     notes: Sequence[str] = ()
     """Sentences about what is not listed."""
-    troubles: "ProblemList | None" = None
+    troubles: ProblemList | None = None
     """None without --problems, and with a filter that fits only RecordSets."""
     failures: Sequence[str] = ()
     """The sentences about kinds that the API server did not list."""
@@ -48,7 +48,7 @@ class Answer:
         return [*self.unmanaged] if self.only_unmanaged else [*self.found.items, *self.unmanaged]
 
     @property
-    def requests(self) -> list["Problem"]:
+    def requests(self) -> list[Problem]:
         """The problems that have no RecordSet."""
         if self.troubles is None:
             return []
@@ -93,7 +93,7 @@ def print_answer(answer: Answer, shape: str, *, is_search: bool, is_filtered: bo
         output.say(active_passive.advise_on_left_overs(left_over))
 
 
-def _say_no_problems(troubles: "ProblemList | None", namespace: str, *, is_filtered: bool) -> None:
+def _say_no_problems(troubles: ProblemList | None, namespace: str, *, is_filtered: bool) -> None:
     what = "problems"
     if is_filtered:
         what = f"matching {what}"
@@ -102,7 +102,7 @@ def _say_no_problems(troubles: "ProblemList | None", namespace: str, *, is_filte
     output.say(f"No {what} in {namespace or 'any namespace'}.")
 
 
-def _say_next_steps(troubles: "ProblemList") -> None:
+def _say_next_steps(troubles: ProblemList) -> None:
     """Say what to do for source objects. Many of them often lack the same thing."""
     of_sources = [problem for problem in troubles.items if problem.is_about_sources]
     steps = {problem.next_step: problem for problem in reversed(of_sources) if problem.next_step}
@@ -202,7 +202,7 @@ def _find_cause_of_record(record: ClaimedRecord) -> tuple[object, ...]:
     return record.zone, record.owner.namespace, record.summary.state, record.problem, message
 
 
-def _find_cause_of_request(problem: "Problem") -> tuple[object, ...]:
+def _find_cause_of_request(problem: Problem) -> tuple[object, ...]:
     return problem.subject, problem.reason, strip_name(problem.message, problem.name)
 
 
@@ -212,7 +212,7 @@ def _print_names(cases: Sequence[Case[Any]]) -> None:
             output.paragraph(f"{case.names[0]}: {case.describe_names()}")
 
 
-def _make_request_row(problem: "Problem") -> tuple[str, ...]:
+def _make_request_row(problem: Problem) -> tuple[str, ...]:
     return problem.name, problem.type, str(problem.subject), problem.actor, f"{problem.reason}: {problem.message}"
 
 

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
 from dataclasses import dataclass
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from kubectl_dns.commands.records.listing import KEPT_UNSEEN, RecordList, read_records
 from kubectl_dns.commands.ui.clusters import MOST_RECORDS, CachingCluster, Lists
@@ -23,7 +23,6 @@ from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
 
-T = TypeVar("T")
 LIFETIME_IN_READS = 40
 """A snapshot is used this many times as long as it took to read, so that large clusters are read rarely."""
 LONGEST_LIFETIME = 300.0
@@ -147,7 +146,7 @@ def _no_zone(key: ObjectKey) -> CommandError:
     return CommandError(f"you can see no Zone {key}", f"To list your Zones: {spell_dns('zones')}")
 
 
-def _unless_forbidden(attempt: Callable[[], T]) -> T | None:
+def _unless_forbidden[T](attempt: Callable[[], T]) -> T | None:
     try:
         return attempt()
     except RequestError as error:

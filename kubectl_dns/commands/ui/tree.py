@@ -22,7 +22,7 @@ class Node:
     label: str
     name: str
     records: list[ClaimedRecord] = field(default_factory=list)
-    children: list["Node"] = field(default_factory=list)
+    children: list[Node] = field(default_factory=list)
     omitted: int = 0
     """The number of records below it that are not in `children`."""
 

@@ -3,7 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from http import HTTPStatus
-from typing import Generic, TypeVar
 from urllib.parse import urlencode
 
 from kubectl_dns.client.cluster import Cluster
@@ -15,7 +14,6 @@ from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.dns.references import is_namespace_name, is_object_name
 from libdnsapi.api.meta import ObjectKey
 
-T = TypeVar("T")
 ROWS = 100
 TEXT = "text/plain"
 
@@ -41,7 +39,7 @@ class Page:
 
 
 @dataclass(frozen=True, slots=True)
-class Rows(Generic[T]):
+class Rows[T]:
     """One page of a list. `before` and `after` are links, or ""."""
 
     shown: Sequence[T]
@@ -91,7 +89,7 @@ class Visit:
         """Return a command line with those options that have a value. The namespace "" means all."""
         return spell_dns(command, *arguments, **options, all_namespaces=options.get("namespace") == "")
 
-    def rows(self, items: Sequence[T], name: str = "page") -> Rows[T]:
+    def rows[T](self, items: Sequence[T], name: str = "page") -> Rows[T]:
         """Return the part of a list that the field `name` asks for."""
         last = max(len(items) - 1, 0) // ROWS + 1
         asked = self.text(name)[:9]

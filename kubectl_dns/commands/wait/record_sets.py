@@ -101,7 +101,7 @@ def _is_refused_host(row: Row, claim: RecordSet) -> bool:
     return row.reason == Reason.NOT_ALLOWED_BY_ZONE and bool(marks.contributors(claim))
 
 
-def _describe_fully(claim: RecordSet, view: "View") -> ClaimedRecord:
+def _describe_fully(claim: RecordSet, view: View) -> ClaimedRecord:
     domains = {place.zone: place.domain for place in view.known}
     return marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
 

@@ -55,7 +55,7 @@ class ExplainContext:
         return self.index.listed.read_samples(except_zones={zone.key for zone in self.zones})
 
     @cached_property
-    def forecaster(self) -> "Forecaster":
+    def forecaster(self) -> Forecaster:
         """The sources' planner for these objects."""
         from kubectl_dns.shared.sources.forecasts import Forecaster, index_generated  # noqa: PLC0415 — slow imports for source objects only
 

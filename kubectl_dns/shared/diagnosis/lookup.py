@@ -59,7 +59,7 @@ class PublishedZone:
         self,
         place: Place,
         records: Iterable[ClaimedRecord],
-        index: "RecordIndex | None" = None,
+        index: RecordIndex | None = None,
         unmanaged: StoredInventory | None = None,
     ) -> None:
         """Use the published ones among these records. Those of `index` and `unmanaged` are read when needed."""

@@ -67,7 +67,7 @@ class Surroundings:
         self._zone_reader = reading.ModelReader(self.cluster, Zone)
         self._places = availability.PlaceReader(self.cluster)
 
-    def view(self, namespace: str) -> "View":
+    def view(self, namespace: str) -> View:
         """Return all that decides about the names of a namespace. That is much, so RecordSets seldom ask for it."""
         from kubectl_dns.shared.diagnosis.view import read_narrow_view, read_view  # noqa: PLC0415 — slow imports that a live RecordSet does not need
 
@@ -136,7 +136,7 @@ def _find_cause(problem: str, claim: RecordSet, zone: Zone | None) -> str:
     return zone_facts.warnings(zone).get(problem) or summarise(zone.document, CONDITIONS["Zone"]).message
 
 
-def _is_name_changing(record: ClaimedRecord, view: "View") -> bool:
+def _is_name_changing(record: ClaimedRecord, view: View) -> bool:
     """Return True if another record of the name is being written, such as that of a child Zone, or a leaving CNAME."""
     others = [other for _, other in view.index.find_at(record.name) if other.owner != record.owner]
     return any(map(_is_being_written, others))
@@ -147,7 +147,7 @@ def _is_being_written(record: ClaimedRecord) -> bool:
     return record.summary.state in {State.PENDING, State.LEAVING} and not record.problem and not is_delayed
 
 
-def _await_targets(claim: RecordSet, targets: Sequence[Target], view: "View") -> Outlook:
+def _await_targets(claim: RecordSet, targets: Sequence[Target], view: View) -> Outlook:
     """Return the outlook of a record without a problem. The controller is slow to call a target missing."""
     is_unchecked = False
     for target in targets:
@@ -160,6 +160,6 @@ def _await_targets(claim: RecordSet, targets: Sequence[Target], view: "View") ->
     return Outlook(is_unchecked=is_unchecked)
 
 
-def _is_just_written(claim: RecordSet, view: "View") -> bool:
+def _is_just_written(claim: RecordSet, view: View) -> bool:
     times = [write.time for write in list_managed_fields(claim.document) if write.time is not None]
     return bool(times) and view.context.reader.now() - max(times) < TARGET_CHECK_NEEDS

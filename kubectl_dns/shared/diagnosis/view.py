@@ -42,7 +42,7 @@ class View:
     """The Zone of `--zone`."""
     _stored_inventories: dict[tuple[ObjectKey, bool], StoredInventory] = field(default_factory=dict)
     _inventories: dict[tuple[ObjectKey, bool], Inventory] = field(default_factory=dict)
-    _published: dict[ObjectKey, "PublishedZone"] = field(default_factory=dict)
+    _published: dict[ObjectKey, PublishedZone] = field(default_factory=dict)
     silent_zones: set[ObjectKey] = field(default_factory=set)
     """The Zones whose name servers did not answer. Behind a firewall, each further name would cost seconds."""
 
@@ -96,7 +96,7 @@ class View:
         at_same_names = self.index.find_at(*(record.name for record in stored.records))
         return stored.without(pair.record for pair in at_same_names)
 
-    def published(self, place: Place) -> "PublishedZone":
+    def published(self, place: Place) -> PublishedZone:
         """Return the records that a Zone is known to have at its provider."""
         from kubectl_dns.shared.diagnosis.lookup import PublishedZone  # noqa: PLC0415 — slow imports that a live name does not need
 
@@ -108,7 +108,7 @@ class View:
         """Return True if the user can see every record of a Zone."""
         return self.whole and not self.doubt and not self.stored_inventory(place.zone).doubt
 
-    def through(self, cluster: Cluster) -> "View":
+    def through(self, cluster: Cluster) -> View:
         """Return the view for a later question, which reads source objects and Events anew."""
         context = replace(self.context, reader=SourceReader(cluster, skips_failed_kinds=True))
         page_reader = inventory.make_page_reader(cluster)

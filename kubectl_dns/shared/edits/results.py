@@ -3,7 +3,7 @@
 import json
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 import click
 
@@ -17,8 +17,6 @@ from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import GROUP
 from libdnsapi.api.states import State, summarise
-
-F = TypeVar("F", bound=Callable[..., Any])
 
 VERDICT_SECONDS = 5.0
 """Without --wait, how long the Zone may take to accept or refuse the RecordSet."""
@@ -62,7 +60,7 @@ def read_options(given: Document) -> WriteOptions:
     return WriteOptions(given["dry_run"], given["wait"], patience, given["shape"], consent)
 
 
-def options(command: F) -> F:
+def options[F: Callable[..., Any]](command: F) -> F:
     """Add the options that `read_options` takes to a command."""
     for option in reversed(_OPTIONS):
         command = option(command)

@@ -40,7 +40,7 @@ def full_name(text: str) -> str:
     try:
         name = canonical(text)
         dns.name.from_text(name)
-    except (ValueError, dns.exception.DNSException):
+    except ValueError, dns.exception.DNSException:
         raise CommandError(f"{text} is not a domain name") from None
     if not name or "@" in name.split("."):
         raise CommandError(f"`{text}` is not a full name", "Write it with its domain, such as www.example.com.")
@@ -148,7 +148,7 @@ def _check_names(type_: str, words: Sequence[str]) -> None:
     """Refuse `@` and `www`. A zone file would add its origin to them, but names in values are always full names."""
     try:
         rdata = dns.rdata.from_text(IN, type_, " ".join(words))
-    except (dns.exception.DNSException, ValueError):
+    except dns.exception.DNSException, ValueError:
         return  # the importer's reader has judged it
     for name in (getattr(rdata, field, None) for field in _NAME_FIELDS):
         if isinstance(name, dns.name.Name) and not name.is_absolute() and len(name) <= 1:

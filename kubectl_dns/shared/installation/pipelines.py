@@ -8,7 +8,7 @@ from urllib.parse import quote
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.objects import origins, reading, zone_facts
-from kubectl_dns.objects.models import RecordSet, Zone
+from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.externaldns.names import (
@@ -70,7 +70,7 @@ def list_readable_pipelines(cluster: Cluster) -> list[Pipeline]:
     return [*list_if_served(cluster, ClusterDNSProvider), *list_if_served(cluster, DNSProvider)]
 
 
-def list_if_served(cluster: Cluster, model: type[reading.S]) -> list[reading.S]:
+def list_if_served[S: Stored](cluster: Cluster, model: type[S]) -> list[S]:
     """Return the objects of all namespaces, or none if the kind is not installed or may not be listed."""
     try:
         return reading.list_objects(cluster, model)

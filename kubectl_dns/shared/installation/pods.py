@@ -90,7 +90,7 @@ def _read_authority_days(configurations: Sequence[WebhookConfiguration], now: fl
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     try:
         context.load_verify_locations(cadata=base64.b64decode(bundle).decode())
-    except (ssl.SSLError, ValueError):
+    except ssl.SSLError, ValueError:
         return None
     ends = [ssl.cert_time_to_seconds(str(certificate["notAfter"])) for certificate in context.get_ca_certs()]
     return (max(ends) - now) / DAY if ends else None

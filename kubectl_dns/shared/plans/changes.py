@@ -207,23 +207,23 @@ class PlannedChange:
         """The action for people and scripts. An adoption creates a RecordSet, but no record."""
         return ADOPT if self.adoption and self.action is not PlannedAction.NONE else self.action.value
 
-    def in_file(self, file: str) -> "PlannedChange":
+    def in_file(self, file: str) -> PlannedChange:
         """Return a copy that names the manifest's file, unless it names one already."""
         return replace(self, file=self.file or file)
 
-    def refused(self, *reasons: str) -> "PlannedChange":
+    def refused(self, *reasons: str) -> PlannedChange:
         """Return a copy of the change that is marked as refused, with the reasons before its other notes."""
         return replace(self, verdict=PlanVerdict.REFUSED, notes=(*reasons, *self.notes))
 
-    def untried(self) -> "PlannedChange":
+    def untried(self) -> PlannedChange:
         """Return a copy without the result of the dry run."""
         return replace(self, verdict=PlanVerdict.ACCEPTED, notes=())
 
-    def warned(self, *notes: str) -> "PlannedChange":
+    def warned(self, *notes: str) -> PlannedChange:
         """Return the change with these warnings added, and with `needs_care` set if there are any."""
         return replace(self, needs_care=True).with_notes(*notes) if notes else self
 
-    def with_notes(self, *notes: str) -> "PlannedChange":
+    def with_notes(self, *notes: str) -> PlannedChange:
         """Return a copy with more notes."""
         return replace(self, notes=tuple(dict.fromkeys((*self.notes, *notes))))
 

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from enum import Enum, auto
 from functools import cache
-from typing import TypeVar
 
 from kubectl_dns.client.cluster import DNS, Cluster, Document
 from kubectl_dns.client.kind_reader import KindReader
@@ -23,8 +22,6 @@ from libdnsapi.dns._waiting_teams import yields_to_zone_owner
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""
-
-S = TypeVar("S", bound=Stored)
 
 
 class Absent(Enum):
@@ -219,7 +216,7 @@ class PlanContext:
             self._listed[scope] = by_place
         return self._listed[scope]
 
-    def _get_model(self, model: type[S], key: ObjectKey) -> S | Absent:
+    def _get_model[S: Stored](self, model: type[S], key: ObjectKey) -> S | Absent:
         resource = model.resource
         known = self._models.get((resource.plural, key))
         if isinstance(known, model):

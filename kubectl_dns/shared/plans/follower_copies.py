@@ -3,7 +3,7 @@
 from collections.abc import Container, Iterator
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.claimed_record import as_reference
@@ -23,7 +23,7 @@ from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.policy import policy_refusal
 
-Specs: TypeAlias = dict[str, dict[ManifestKey, RecordSetSpec]]
+type Specs = dict[str, dict[ManifestKey, RecordSetSpec]]
 """The RecordSets of one Zone, by owner name."""
 
 

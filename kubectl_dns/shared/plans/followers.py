@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
-from typing import TypeAlias
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, models
@@ -29,7 +28,7 @@ NO_LEADER = "Zone {} is not in these files, so its records were not checked for 
 SKIPS_ALIASES = "With spec.follows.aliases: CNAME, most aliases get their CNAMEs by themselves, and these follow edits."
 EDITS_COPY = "It is a copy of RecordSet {}, so core takes this edit back. Edit the original."
 FREEZES = "Zone {} follows it, and keeps its copies as they are."
-Zones: TypeAlias = Mapping[ObjectKey, Zone]
+type Zones = Mapping[ObjectKey, Zone]
 
 
 def drop_pruned_copies(changes: Iterable[PlannedChange]) -> list[PlannedChange]:

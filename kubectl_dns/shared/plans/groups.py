@@ -1,7 +1,7 @@
 """Checks how the members of a group affect each other after the plan."""
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, members
@@ -23,7 +23,7 @@ class _Member(NamedTuple):
     routing: Document
 
 
-Group: TypeAlias = dict[ObjectKey, _Member]
+type Group = dict[ObjectKey, _Member]
 
 
 def add_group_notes(draft: PlanDraft) -> None:

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import cache
-from typing import Generic, TypeVar
 
 from kubectl_dns.objects import models
 from kubectl_dns.objects.claimed_record import as_reference
@@ -19,11 +18,9 @@ FIELDS = {"Zone": "spec.zoneRef", "ZoneClass": "spec.zoneClassRef"}
 """The field that refers to each kind."""
 _NEARLY_EQUAL = 0.88
 
-K = TypeVar("K", Zone, ZoneClass)
-
 
 @dataclass(frozen=True, slots=True)
-class Referent(Generic[K]):
+class Referent[K: (Zone, ZoneClass)]:
     """An object as it is after the plan. If there is neither the object nor a problem, it is unknown."""
 
     found: K | None = None
@@ -55,7 +52,7 @@ class References:
         """Return the ZoneClass that a change refers to. Raises ValueError if its spec does not fit the model."""
         return self._find(ZoneClass, ManifestKey("ZoneClass", *key), self._context.stored_class, referrer)
 
-    def _find(
+    def _find[K: (Zone, ZoneClass)](
         self, model: type[K], key: ManifestKey, read_stored: Callable[[ObjectKey], K | Absent], referrer: PlannedChange
     ) -> Referent[K]:
         change = self._planned.get(key)

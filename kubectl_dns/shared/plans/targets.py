@@ -4,7 +4,7 @@ Only the RecordSets in the files and those that the user may list count.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from kubectl_dns.objects import claims, zone_facts
 from kubectl_dns.objects.models import RecordSet
@@ -27,8 +27,8 @@ class _Owner(NamedTuple):
     place: Place
 
 
-Domains: TypeAlias = Mapping[ObjectKey, str]
-Names: TypeAlias = dict[str, list[_Owner]]
+type Domains = Mapping[ObjectKey, str]
+type Names = dict[str, list[_Owner]]
 """The RecordSets at each full name."""
 
 

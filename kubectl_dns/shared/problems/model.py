@@ -97,9 +97,9 @@ class ProblemList:
     """The sentences about kinds that the API server did not list. With one, the list is no answer."""
     limits: Sequence[str] = ()
     """The sentences about what only a Zone's owner can check. A team cannot act on them, so only scripts get them."""
-    verdicts: Sequence["Verdict"] = ()
+    verdicts: Sequence[Verdict] = ()
     """What becomes of each request of a source object."""
-    excuses: Mapping[ObjectKey, "Excuse"] = field(default_factory=dict)
+    excuses: Mapping[ObjectKey, Excuse] = field(default_factory=dict)
     """The RecordSets that are not live, and not among the problems."""
     unowned: Sequence[ClaimedRecord] = ()
     """Those of them that only an unmanaged record answers for. They work today, and follow no change."""
@@ -148,7 +148,7 @@ class ProblemList:
         way = "To ask DNS" if first.needs_dns else "To see why"
         return [f"Cannot tell whether DNS gives what objects ask for at {shown}. {way}: {command}", *unread]
 
-    def of_object(self, key: SourceName) -> "ProblemList":
+    def of_object(self, key: SourceName) -> ProblemList:
         """Return the part about one source object with its RecordSets, or about one RecordSet."""
         return replace(
             self,
@@ -159,7 +159,7 @@ class ProblemList:
             left_over={},
         )
 
-    def at_name(self, name: str) -> "ProblemList":
+    def at_name(self, name: str) -> ProblemList:
         """Return the part about one full name."""
         return replace(
             self,

@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from datetime import datetime
 from functools import cached_property
-from typing import TypeVar
 from urllib.parse import urlencode
 
 from kubectl_dns.client.cluster import KIND_SECONDS, Cluster, Document, collection, list_path
@@ -23,7 +22,6 @@ from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSI
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP, VERSION
 
-T = TypeVar("T")
 MAX_LOOKUPS = 20
 """The maximum number of requests for the Events of objects."""
 _EVENTS = 500
@@ -62,7 +60,7 @@ class SourceReader:
         self.failed: dict[Kind, RequestError] = {}
         """The kinds that were skipped, because the API server did not list them."""
 
-    def renew(self, cluster: Cluster) -> "SourceReader":
+    def renew(self, cluster: Cluster) -> SourceReader:
         """Return a reader for the next poll. It knows the kinds, because a starting API server may omit some."""
         reader = SourceReader(cluster, skips_failed_kinds=self._skips_failed_kinds)
         reader._versions = {key: version for key, version in self._versions.items() if version}
@@ -241,7 +239,7 @@ class SourceReader:
         kind = self._open_kind(resource, version)
         return kind.list_namespace(namespace) if namespace else kind.list_all(exact=False)
 
-    def _read_in_time(self, read: Callable[[], T]) -> T:
+    def _read_in_time[T](self, read: Callable[[], T]) -> T:
         """Failed kinds share their time, because one webhook can serve several of them."""
         started = time.monotonic()
         try:

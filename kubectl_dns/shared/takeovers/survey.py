@@ -53,7 +53,7 @@ class Survey:
     superseded: Mapping[ObjectKey, str] = field(default_factory=dict)
     """The Zones without spec.activePassive whose zone another cluster publishes, each with its warning."""
 
-    def keep_staying_at(self, rows: Sequence[Takeover]) -> "Survey":
+    def keep_staying_at(self, rows: Sequence[Takeover]) -> Survey:
         """Return a copy with only those records of other types that stay at the names of these rows."""
         places = {(takeover.zone, takeover.name) for takeover in rows}
         staying = {}

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from itertools import chain
-from typing import Any, Generic, Protocol, TypeVar
+from typing import Any, Protocol
 
 from pydantic import ValidationError
 
@@ -21,7 +21,6 @@ from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import JsonObject, KubernetesObject, Namespace, ObjectKey
 from libdnsapi.api.selectors import LabelSelector
 
-T = TypeVar("T", bound=KubernetesObject)
 Edits = Mapping[tuple[str, str], Mapping[ObjectKey, JsonObject | None]]
 """Objects that replace the cluster's, by group and plural. None is a deleted one."""
 NAMESPACES = WatchedKind("Namespace", "", "namespaces", Namespace)
@@ -37,7 +36,7 @@ class ClusterReader(Protocol):
         """Return a list with this object if it exists, or None if it may not be read."""
 
 
-class ReadObjects(Generic[T]):
+class ReadObjects[T: KubernetesObject]:
     """The objects of one kind. Those that may not be read count as missing, and `refused` is told."""
 
     def __init__(
@@ -160,7 +159,7 @@ class SourceObjects:
         )
         self.adapters = {flag: adapters_of(flag, watches) for flag in KINDS}
 
-    def store(self, kind: WatchedKind[T]) -> ReadObjects[T]:
+    def store[T: KubernetesObject](self, kind: WatchedKind[T]) -> ReadObjects[T]:
         """Return the objects of a kind."""
         if (kind.group, kind.plural) not in self._stores:
             self._stores[kind.group, kind.plural] = ReadObjects(kind, self._reader, self._edits, self._refusals.add)

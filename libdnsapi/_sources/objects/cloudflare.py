@@ -34,7 +34,7 @@ class CloudflareOptions:
         tags = (tag.strip() for tag in (get(TAGS) or "").split(","))
         return cls(yes_or_no(get(PROXIED)), (get(COMMENT) or "").strip(), tuple(dict.fromkeys(filter(None, tags))))
 
-    def over(self, other: "CloudflareOptions") -> "CloudflareOptions":
+    def over(self, other: CloudflareOptions) -> CloudflareOptions:
         """Return these Cloudflare settings, with `other` as the default for unset fields."""
         proxied = other.proxied if self.proxied is None else self.proxied
         return CloudflareOptions(proxied, self.comment or other.comment, self.tags or other.tags)

@@ -59,7 +59,7 @@ class RoutingOptions:
         settings = tuple((name, text.strip()) for name, text in given if text is not None)
         return cls(identifier, tuple((name, text) for name, text in settings if text or name == _MULTIVALUE), prefix)
 
-    def over(self, other: "RoutingOptions") -> "RoutingOptions":
+    def over(self, other: RoutingOptions) -> RoutingOptions:
         """Return these routing settings, with `other` as the default for unset fields."""
         if not self.identifier and not self.settings:
             return other

@@ -3,17 +3,14 @@
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 from libdnsapi._sources.objects.installed import KindTable
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType
 
-T = TypeVar("T", bound=KubernetesObject)
-T_co = TypeVar("T_co", bound=KubernetesObject, covariant=True)
-
 
 @dataclass(frozen=True)
-class WatchedKind(Generic[T]):
+class WatchedKind[T: KubernetesObject]:
     """A kind to be watched while the cluster serves it, in the version that it prefers."""
 
     kind: str
@@ -26,7 +23,7 @@ class WatchedKind(Generic[T]):
     """The version to try if no CRD defines the kind, because an aggregated API server may serve it."""
 
 
-class Change(Protocol[T_co]):
+class Change[T: KubernetesObject](Protocol):
     """A change of one object."""
 
     @property
@@ -34,21 +31,21 @@ class Change(Protocol[T_co]):
         """The object's key."""
 
     @property
-    def old(self) -> T_co | None:
+    def old(self) -> T | None:
         """None for a new object."""
 
     @property
-    def new(self) -> T_co | None:
+    def new(self) -> T | None:
         """None for a removed object."""
 
 
-class Objects(Protocol[T_co]):
+class Objects[T: KubernetesObject](Protocol):
     """Objects of one kind by key, as the runtime's `Store` has them."""
 
-    def get(self, key: ObjectKey) -> T_co | None:
+    def get(self, key: ObjectKey) -> T | None:
         """Return an object. Raises an error if it does not fit its model."""
 
-    def fitting(self, key: ObjectKey) -> T_co | None:
+    def fitting(self, key: ObjectKey) -> T | None:
         """Return an object, or None if it is missing or does not fit its model."""
 
     def raw(self, key: ObjectKey) -> bytes | None:
@@ -61,7 +58,7 @@ class Objects(Protocol[T_co]):
         """Return the sorted keys of the objects that have a value in an index."""
 
 
-class Watch(Generic[T]):
+class Watch[T: KubernetesObject]:
     """The objects of one kind. These never change; a subclass follows the cluster."""
 
     def __init__(self, kind: WatchedKind[T], store: Objects[T] | None = None) -> None:

@@ -34,7 +34,7 @@ class SetKey(NamedTuple):
         """Return the key with a record name, as a text for messages."""
         return f"{self.type} {name} (member {self.identifier!r})" if self.identifier else f"{self.type} {name}"
 
-    def excludes(self, other: "SetKey") -> bool:
+    def excludes(self, other: SetKey) -> bool:
         """Return True if two record sets exclude each other: a CNAME and another type, or a simple one and a member."""
         return self != other and RecordSetKey(*self).conflicts_with(RecordSetKey(*other))
 

@@ -1,7 +1,5 @@
 """The parts of a parsed template. Offsets point into the source."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

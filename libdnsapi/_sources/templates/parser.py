@@ -1,7 +1,6 @@
 """Parses tokens into nodes by recursive descent over Go's text/template grammar. Unsupported parts are refused."""
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from libdnsapi._sources.templates import constants
 from libdnsapi._sources.templates.errors import ParseError
@@ -24,8 +23,6 @@ from libdnsapi._sources.templates.nodes import (
     Text,
     Variable,
 )
-
-T = TypeVar("T")
 
 MAX_DEPTH = 32
 MAX_NODES = 2000
@@ -269,7 +266,7 @@ class _TemplateParser:
 
     # Tokens.
 
-    def _nested(self, token: TemplateToken, parse: Callable[[], T]) -> T:
+    def _nested[T](self, token: TemplateToken, parse: Callable[[], T]) -> T:
         self._depth += 1
         if self._depth > MAX_DEPTH:
             raise self._error(token, f"nested more than {MAX_DEPTH} deep")

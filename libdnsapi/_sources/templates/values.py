@@ -5,13 +5,13 @@ gives. In Go a null inside of data and a missing value differ in one place only,
 null is always an error, a field of nothing is one with `missingkey=error` only.
 """
 
-from typing import Final, TypeAlias, cast
+from typing import Final, cast
 
 from libdnsapi._sources.templates.errors import EvaluationError, LimitError
 from libdnsapi.api.meta import JsonObject
 
-Scalar: TypeAlias = bool | int | float | str | None
-Value: TypeAlias = "Scalar | list[Value] | dict[str, Value] | Nothing"
+type Scalar = bool | int | float | str | None
+type Value = Scalar | list[Value] | dict[str, Value] | Nothing
 
 MAX_STEPS = 10_000
 MAX_VALUE = 64 * 1024

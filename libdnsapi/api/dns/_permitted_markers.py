@@ -66,7 +66,7 @@ def read_permitted_markers(annotations: Mapping[str, str]) -> PermittedMarkers:
 def _parse_value(text: str) -> PermittedMarkers:
     try:
         value = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return NO_MARKERS
 
     found = []

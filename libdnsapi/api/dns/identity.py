@@ -3,7 +3,6 @@
 from abc import abstractmethod
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Generic, TypeVar
 
 from pydantic import Field
 
@@ -81,11 +80,8 @@ class Identity(KubernetesObject):
         return (accepted.observed_generation or 0) < self.metadata.generation
 
 
-IdentityT = TypeVar("IdentityT", bound=Identity)
-
-
 @dataclass(frozen=True, slots=True)
-class IdentityKind(Generic[IdentityT]):
+class IdentityKind[IdentityT: Identity]:
     """One kind of identity: its resource at the API server, and its model."""
 
     resource: ResourceType

@@ -68,5 +68,5 @@ def _webhook_problems(webhook: ConversionWebhook) -> Iterator[Problem]:
 def _is_bundle(text: str | None) -> bool:
     try:
         return _CERTIFICATE in base64.b64decode(text or "", validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return False

@@ -23,7 +23,7 @@ _UNEXPECTED = (ArithmeticError, AttributeError, LookupError, RecursionError, Typ
 class InterpretingEngine:
     """Compiles to Python functions. Never raises."""
 
-    def compile(self, expression: str, environment: Environment) -> "InterpretedProgram | CelProblem":
+    def compile(self, expression: str, environment: Environment) -> InterpretedProgram | CelProblem:
         """Parse and type-check an expression in an environment."""
         slots = Slots()
         names = {name: (slots.take(), DYN) for name in environment.variables}

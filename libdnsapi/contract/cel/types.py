@@ -11,7 +11,7 @@ class Type:
     """
 
     name: str
-    args: tuple["Type", ...] = ()
+    args: tuple[Type, ...] = ()
 
     def __str__(self) -> str:
         """Return the type as CEL writes it, such as list(string)."""
@@ -64,7 +64,7 @@ MAP = map_of(DYN)
 OPTIONAL = optional_of(DYN)
 
 
-def join(types: "list[Type]") -> Type:
+def join(types: list[Type]) -> Type:
     """Return the common type of all, or dyn."""
     distinct = list(dict.fromkeys(types))
     return distinct[0] if len(distinct) == 1 else DYN

@@ -105,7 +105,7 @@ def holds_more_than(value: JsonValue, limit: int) -> bool:
 def _is_base64(text: str) -> bool:
     try:
         base64.b64decode(text, validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         return False
     return True
 

@@ -104,7 +104,7 @@ class HistoryWriter:
             try:
                 await self._list()
                 await self._store(key)
-            except (ForbiddenError, NotFoundError):
+            except ForbiddenError, NotFoundError:
                 return
             except KubernetesError:
                 await self._clock.sleep(FIRST_RETRY)

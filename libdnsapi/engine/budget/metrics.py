@@ -35,7 +35,7 @@ class BudgetMetrics:
             registry=registry,
         )
 
-    def of(self, budget: str) -> "BudgetGauges":
+    def of(self, budget: str) -> BudgetGauges:
         """Return the metrics of one budget."""
         return BudgetGauges(self, budget)
 

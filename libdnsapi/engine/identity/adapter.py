@@ -8,9 +8,9 @@ from datetime import datetime
 from typing import Protocol
 
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.identity import IdentityStatus
+from libdnsapi.api.dns.identity import Identity, IdentityStatus
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.adapter import IdentityT_contra, ServiceSource
+from libdnsapi.engine.adapter import ServiceSource
 from libdnsapi.engine.errors import ServiceError
 
 
@@ -30,13 +30,13 @@ class CheckedCredentials:
     listing_error: ServiceError | None = field(default=None, kw_only=True)
 
 
-class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra]):
+class IdentityAdapter[IdentityT: Identity](ServiceSource[IdentityT], Protocol):
     """The identities of one provider. The process has one such object and uses it from one event loop.
 
     Inherit from this class. Only `check` and `service` have no default.
     """
 
-    def serves(self, identity: IdentityT_contra) -> bool:
+    def serves(self, identity: IdentityT) -> bool:
         """Return False if the identity is for another process. Pure.
 
         This process then writes no status for it, and never passes it to the other methods.
@@ -44,12 +44,12 @@ class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra
         del identity
         return True
 
-    def served(self, other: IdentityT_contra) -> str:
+    def served(self, other: IdentityT) -> str:
         """Return which identities `serves` accepts, unlike `other`. The text completes "It serves only ..."."""
         del other
         return "other ones"
 
-    def refusal(self, identity: IdentityT_contra) -> Verdict | None:
+    def refusal(self, identity: IdentityT) -> Verdict | None:
         """Return why this spec can never work (`api.verdicts.refused`), or None. Pure: it makes no call.
 
         The engine itself checks whether the Secrets of this namespace may be read.
@@ -57,7 +57,7 @@ class IdentityAdapter(ServiceSource[IdentityT_contra], Protocol[IdentityT_contra
         del identity
         return None
 
-    async def check(self, identity: IdentityT_contra) -> CheckedCredentials:
+    async def check(self, identity: IdentityT) -> CheckedCredentials:
         """Test the credentials at the provider. The engine calls this only if `refusal` returned None.
 
         Raises ServiceError. Its `failure` becomes the reason, and its message is shown.

@@ -4,7 +4,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from http import HTTPStatus
-from typing import TypeVar
 
 import aiohttp
 
@@ -18,7 +17,6 @@ from libdnsapi.engine.rest.tokens import TokenSource
 from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.proxies import proxy_for, through
 
-ResultT = TypeVar("ResultT")
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password
 """The outcome in metrics of a request that was repeated with a new token. It causes no alert."""
 _BAD_CREDENTIALS = frozenset({Failure.ACCESS_DENIED, Failure.CREDENTIALS_UNAVAILABLE})
@@ -71,7 +69,7 @@ class RestClient:
     doubt: Callable[[], None] = field(default=lambda: None, kw_only=True)
     """Called if a request about a zone shows that the credentials of a `TokenSource` no longer work."""
 
-    async def call(self, request: ApiRequest, read: Callable[[int, bytes], ResultT]) -> ResultT:
+    async def call[ResultT](self, request: ApiRequest, read: Callable[[int, bytes], ResultT]) -> ResultT:
         """Make a call, and return what `read` makes of status and body. Raises ServiceError.
 
         `read` raises ServiceError for a refusal. After a ValueError, the answer counts as lost. With a `TokenSource`,
@@ -81,7 +79,9 @@ class RestClient:
             return await self._try(request, read, is_first=True)
         return await self._try(request, read, is_first=False)
 
-    async def _try(self, request: ApiRequest, read: Callable[[int, bytes], ResultT], *, is_first: bool) -> ResultT:
+    async def _try[ResultT](
+        self, request: ApiRequest, read: Callable[[int, bytes], ResultT], *, is_first: bool
+    ) -> ResultT:
         await self._await_turn(request)
         token = await self._token(request)
         self.permit()
@@ -141,9 +141,9 @@ class RestClient:
             message = f"{self._unreachable}: its TLS certificate is not trusted"
             advice = "if a proxy inspects TLS, add its CA to the controller's trust store"
             raise ServiceError(Failure.UNAVAILABLE, message, advice=advice) from None
-        except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError, aiohttp.ClientHttpProxyError):
+        except aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError, aiohttp.ClientHttpProxyError:
             raise ServiceError(Failure.UNAVAILABLE, self._unreachable) from None
-        except (aiohttp.ClientError, TimeoutError, OSError, ValueError):
+        except aiohttp.ClientError, TimeoutError, OSError, ValueError:
             # Their texts may hold the request with its headers.
             raise self._lost(request, "did not arrive whole") from None
 

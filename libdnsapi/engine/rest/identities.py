@@ -10,7 +10,6 @@ import aiohttp
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.adapter import IdentityT_contra
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import IdentityAdapter
@@ -28,7 +27,7 @@ if TYPE_CHECKING:
 CONNECT_SECONDS = 5
 
 
-class RestIdentities(IdentityAdapter[IdentityT_contra]):
+class RestIdentities[IdentityT: Identity](IdentityAdapter[IdentityT]):
     """The base class for identities with an API token. A provider adds `metrics_prefix`, `check` and `service`."""
 
     metrics_prefix: ClassVar[str]

@@ -134,7 +134,7 @@ class TestTraits:
             page = await service.catch_up(world.zone_id)
             listed = tuple(record_set for record_set in page.record_sets if record_set.key == read.key)
             assert found[read.key.name] == listed
-            stored = map(world.as_stored, after, found[read.key.name] or after)
+            stored = map(world.as_stored, after, found[read.key.name] or after, strict=False)
             assert [*map(world.dialect.digest, found[read.key.name])] == [*map(world.dialect.digest, stored)]
             read = next(iter(found[read.key.name]), read)
 

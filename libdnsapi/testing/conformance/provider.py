@@ -75,12 +75,12 @@ class TestedZone(ZoneWorld):
         )
 
     @classmethod
-    async def begin(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> "TestedZone":
+    async def begin(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> TestedZone:
         """Return a tested zone that the controller has not reconciled yet."""
         return cls(provider, await provider.service.account(), deletes=deletes, **settings)
 
     @classmethod
-    async def open(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> "TestedZone":
+    async def open(cls, provider: ProviderSetup, *, deletes: bool = False, **settings: object) -> TestedZone:
         """Return a tested zone once it exists at the provider. `settings` are fields of `ZoneUnitSettings`."""
         world = await cls.begin(provider, deletes=deletes, **settings)
         await world.run()

@@ -64,7 +64,7 @@ class WildcardReconciler:
         for action in [*plan_copies(self._gather(running))]:
             try:
                 await self._apply(action)
-            except (AlreadyExistsError, ConflictError, NotFoundError):
+            except AlreadyExistsError, ConflictError, NotFoundError:
                 is_behind = True  # The cache's next event queues this again, unless the answer was false.
             except (ForbiddenError, InvalidError) as error:
                 refused[action.key] = "a quota or policy" if isinstance(error, ForbiddenError) else "as invalid"

@@ -7,7 +7,6 @@ until nothing changes any more.
 import asyncio
 from collections.abc import Callable
 from datetime import timedelta
-from typing import TypeVar
 
 import orjson
 
@@ -49,8 +48,6 @@ from tests.core_controller.zoneunit.provider import FakeProvider
 
 ROUNDS = 200
 Answering = Callable[[WebhookCall], ConversionAnswer]
-
-T = TypeVar("T", bound=KubernetesObject)
 
 
 class Recorder:
@@ -289,7 +286,7 @@ class World:
         """Return one of an object's conditions."""
         return find_condition(obj.status.conditions, type_)
 
-    def _read(self, resource: ResourceType, key: ObjectKey, model: type[T]) -> T:
+    def _read[T: KubernetesObject](self, resource: ResourceType, key: ObjectKey, model: type[T]) -> T:
         document = self.api.read(resource, key)
         assert document is not None, f"{resource.kind} {key} is gone"
         return model.model_validate_json(orjson.dumps(document))

@@ -42,7 +42,7 @@ async def stack() -> AsyncIterator[AsyncExitStack]:
 
 
 @pytest.fixture
-def connect(remote: Remote, session: AioSession, stack: AsyncExitStack) -> "Callable[..., object]":
+def connect(remote: Remote, session: AioSession, stack: AsyncExitStack) -> Callable[..., object]:
     """Open a client of a service; keyword arguments go to botocore."""
 
     async def connected(
@@ -63,16 +63,16 @@ def connect(remote: Remote, session: AioSession, stack: AsyncExitStack) -> "Call
 
 
 @pytest.fixture
-async def route53(connect: "Callable[..., object]") -> "Route53Client":
+async def route53(connect: Callable[..., object]) -> Route53Client:
     return await connect("route53")
 
 
 @pytest.fixture
-async def sts(connect: "Callable[..., object]") -> "STSClient":
+async def sts(connect: Callable[..., object]) -> STSClient:
     return await connect("sts")
 
 
 @pytest.fixture
-async def zone(route53: "Route53Client") -> str:
+async def zone(route53: Route53Client) -> str:
     created = await route53.create_hosted_zone(Name="example.com", CallerReference="the zone")
     return created["HostedZone"]["Id"].removeprefix("/hostedzone/")

@@ -20,7 +20,7 @@ def change(action: str, name: str, type_: str = "A", *values: str, **fields: Any
     return {"Action": action, "ResourceRecordSet": record}
 
 
-async def send(route53: "Route53Client", zone: str, *changes: dict[str, Any]) -> str:
+async def send(route53: Route53Client, zone: str, *changes: dict[str, Any]) -> str:
     """Send a batch; return an empty text, or the code and message of its refusal."""
     try:
         await route53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch={"Changes": list(changes)})
@@ -29,11 +29,11 @@ async def send(route53: "Route53Client", zone: str, *changes: dict[str, Any]) ->
     return ""
 
 
-async def listed(route53: "Route53Client", zone: str, **start: str) -> list[dict[str, Any]]:
+async def listed(route53: Route53Client, zone: str, **start: str) -> list[dict[str, Any]]:
     return (await route53.list_resource_record_sets(HostedZoneId=zone, **start))["ResourceRecordSets"]
 
 
-async def test_records_of_every_kind_come_back_as_they_were_sent(route53: "Route53Client", zone: str) -> None:
+async def test_records_of_every_kind_come_back_as_they_were_sent(route53: Route53Client, zone: str) -> None:
     sent = [
         change("CREATE", "www.example.com.", "A", "192.0.2.2", "192.0.2.1"),
         change("CREATE", "www.example.com.", "TXT", '"a < b & \\"c\\""', '"x" "y"'),
@@ -56,13 +56,13 @@ async def test_records_of_every_kind_come_back_as_they_were_sent(route53: "Route
     assert by_key == {(record["Name"], record["Type"]): record for record in expected}
 
 
-async def test_a_wildcard_is_returned_with_its_octal_escape(route53: "Route53Client", zone: str) -> None:
+async def test_a_wildcard_is_returned_with_its_octal_escape(route53: Route53Client, zone: str) -> None:
     await send(route53, zone, change("CREATE", "*.example.com", "A", "192.0.2.1"))
     assert (await listed(route53, zone))[-1]["Name"] == "\\052.example.com."
     assert await send(route53, zone, change("DELETE", "\\052.example.com", "A", "192.0.2.1")) == ""
 
 
-async def test_a_refused_batch_names_its_offenders_in_one_bracket(route53: "Route53Client", zone: str) -> None:
+async def test_a_refused_batch_names_its_offenders_in_one_bracket(route53: Route53Client, zone: str) -> None:
     refused = await send(
         route53,
         zone,
@@ -79,7 +79,7 @@ async def test_a_refused_batch_names_its_offenders_in_one_bracket(route53: "Rout
 
 @pytest.mark.parametrize(("messages", "count"), [("all", 2), ("first", 1), ("vague", 1)])
 async def test_the_reference_form_of_the_error_carries_a_list(
-    route53: "Route53Client", remote: Remote, zone: str, messages: str, count: int
+    route53: Route53Client, remote: Remote, zone: str, messages: str, count: int
 ) -> None:
     bodies: list[bytes] = []
     route53.meta.events.register(
@@ -109,11 +109,11 @@ async def test_the_reference_form_of_the_error_carries_a_list(
         ),
     ],
 )
-async def test_a_malformed_request_is_invalid_input(route53: "Route53Client", zone: str, wrong: dict[str, Any]) -> None:
+async def test_a_malformed_request_is_invalid_input(route53: Route53Client, zone: str, wrong: dict[str, Any]) -> None:
     assert (await send(route53, zone, wrong)).startswith("InvalidInput: ")
 
 
-async def test_a_list_pages_through_names_types_and_identifiers(route53: "Route53Client", zone: str) -> None:
+async def test_a_list_pages_through_names_types_and_identifiers(route53: Route53Client, zone: str) -> None:
     weighted = [
         change("CREATE", "w.example.com", "A", f"192.0.2.{index}", SetIdentifier=f"s{index}", Weight=1)
         for index in range(3)
@@ -137,9 +137,7 @@ async def test_a_list_pages_through_names_types_and_identifiers(route53: "Route5
     )
 
 
-async def test_a_batch_is_refused_while_another_is_worked_on(
-    route53: "Route53Client", remote: Remote, zone: str
-) -> None:
+async def test_a_batch_is_refused_while_another_is_worked_on(route53: Route53Client, remote: Remote, zone: str) -> None:
     remote.settings(priorRequestNotComplete=True, batchSeconds=2)
     results = await asyncio.gather(
         *(send(route53, zone, change("CREATE", f"h{index}.example.com", "A", "192.0.2.1")) for index in range(3))
@@ -153,7 +151,7 @@ async def test_a_batch_is_refused_while_another_is_worked_on(
     assert await send(route53, zone, change("CREATE", "later.example.com", "A", "192.0.2.1")) == ""
 
 
-async def test_the_log_holds_applied_batches_in_order(route53: "Route53Client", remote: Remote, zone: str) -> None:
+async def test_the_log_holds_applied_batches_in_order(route53: Route53Client, remote: Remote, zone: str) -> None:
     await send(route53, zone, change("CREATE", "a.example.com", "A", "192.0.2.1"))
     await send(route53, zone, change("CREATE", "a.example.com", "A", "192.0.2.1"))
     await send(route53, zone, change("DELETE", "a.example.com", "A", "192.0.2.1"))
@@ -167,7 +165,7 @@ async def test_the_log_holds_applied_batches_in_order(route53: "Route53Client", 
 
 
 async def test_records_are_edited_behind_the_api_without_a_call(
-    route53: "Route53Client", remote: Remote, zone: str
+    route53: Route53Client, remote: Remote, zone: str
 ) -> None:
     await send(route53, zone, change("CREATE", "a.example.com", "A", "192.0.2.1"))
     remote.reset_counters()
@@ -178,7 +176,7 @@ async def test_records_are_edited_behind_the_api_without_a_call(
     assert [record["Name"] for record in await listed(route53, zone)][2:] == ["b.example.com."]
 
 
-async def test_changes_can_be_finished_in_any_order(route53: "Route53Client", remote: Remote, zone: str) -> None:
+async def test_changes_can_be_finished_in_any_order(route53: Route53Client, remote: Remote, zone: str) -> None:
     remote.settings(insyncDelaySeconds=600)
     for name in ("a", "b"):
         assert await send(route53, zone, change("CREATE", f"{name}.example.com", "A", "192.0.2.1")) == ""
@@ -200,7 +198,7 @@ async def test_changes_can_be_finished_in_any_order(route53: "Route53Client", re
     ],
 )
 async def test_a_member_that_cannot_exist_is_refused(
-    route53: "Route53Client", zone: str, type_: str, value: str, more: dict[str, Any], code: str
+    route53: Route53Client, zone: str, type_: str, value: str, more: dict[str, Any], code: str
 ) -> None:
     wrong = change("CREATE", "x.example.com", type_, value, **{"SetIdentifier": "x", **more})
     assert (await send(route53, zone, wrong)).startswith(f"{code}: ")

@@ -33,7 +33,7 @@ IMPATIENT = AioConfig(read_timeout=1, retries={"total_max_attempts": 1})
 """For the call that gets no answer; every other one may take as long as a slow machine needs."""
 
 
-async def code_of(call: "Awaitable[object]") -> str:
+async def code_of(call: Awaitable[object]) -> str:
     try:
         await call
     except ClientError as error:
@@ -42,7 +42,7 @@ async def code_of(call: "Awaitable[object]") -> str:
 
 
 async def test_calls_beyond_the_rate_of_an_account_are_throttled(
-    route53: "Route53Client", remote: Remote, connect: "Connect", zone: str
+    route53: Route53Client, remote: Remote, connect: Connect, zone: str
 ) -> None:
     remote.settings(accounts={"AKIDOTHER": "222222222222"}, rateLimit={"perSecond": 0.01, "burst": 3})
     remote.reset_counters()
@@ -67,7 +67,7 @@ async def test_calls_beyond_the_rate_of_an_account_are_throttled(
     ],
 )
 async def test_a_scripted_refusal_answers_once(
-    route53: "Route53Client", remote: Remote, zone: str, fault: Fault, code: str, status: int
+    route53: Route53Client, remote: Remote, zone: str, fault: Fault, code: str, status: int
 ) -> None:
     remote.arm(fault)
     with pytest.raises(ClientError) as caught:
@@ -88,7 +88,7 @@ async def test_a_scripted_refusal_answers_once(
     ],
 )
 async def test_a_call_can_end_without_an_answer(
-    connect: "Connect",
+    connect: Connect,
     remote: Remote,
     zone: str,
     kind: FaultKind,
@@ -106,7 +106,7 @@ async def test_a_call_can_end_without_an_answer(
 
 
 async def test_the_journal_holds_every_call_in_its_order_with_what_came_of_it(
-    route53: "Route53Client", connect: "Connect", remote: Remote, zone: str
+    route53: Route53Client, connect: Connect, remote: Remote, zone: str
 ) -> None:
     before = remote.journal()[-1].sequence
     impatient = await connect("route53", config=IMPATIENT)
@@ -132,7 +132,7 @@ async def test_the_journal_holds_every_call_in_its_order_with_what_came_of_it(
 
 
 async def test_a_held_call_shows_in_the_journal_once_it_was_applied(
-    connect: "Connect", remote: Remote, zone: str
+    connect: Connect, remote: Remote, zone: str
 ) -> None:
     client = await connect("route53")
     remote.arm(Fault(action="ChangeResourceRecordSets", kind="timeout-after-apply"))
@@ -143,13 +143,13 @@ async def test_a_held_call_shows_in_the_journal_once_it_was_applied(
     sent.cancel()
 
 
-async def test_a_page_in_the_middle_of_a_list_can_fail(route53: "Route53Client", remote: Remote, zone: str) -> None:
+async def test_a_page_in_the_middle_of_a_list_can_fail(route53: Route53Client, remote: Remote, zone: str) -> None:
     remote.arm(Fault(action="ListResourceRecordSets", kind="throttle", nth=2, count=2))
     calls = [await code_of(route53.list_resource_record_sets(HostedZoneId=zone)) for _ in range(4)]
     assert calls == ["", "Throttling", "Throttling", ""]
 
 
-async def test_a_stranger_can_write_just_before_a_call(route53: "Route53Client", remote: Remote, zone: str) -> None:
+async def test_a_stranger_can_write_just_before_a_call(route53: Route53Client, remote: Remote, zone: str) -> None:
     put = RecordDocument(name="www.example.com", type="A", ttl=5, values=("192.0.2.99",))
     edit = RecordEdits(hosted_zone_id=zone, put=(put,))
     remote.arm(Fault(action="ChangeResourceRecordSets", kind="edit", records=edit))
@@ -159,7 +159,7 @@ async def test_a_stranger_can_write_just_before_a_call(route53: "Route53Client",
 
 
 async def test_a_role_of_another_account_acts_as_that_account(
-    sts: "STSClient", connect: "Connect", remote: Remote, zone: str
+    sts: STSClient, connect: Connect, remote: Remote, zone: str
 ) -> None:
     assert (await sts.get_caller_identity())["Account"] == "111111111111"
     granted = (await sts.assume_role(RoleArn=ROLE, RoleSessionName="session"))["Credentials"]
@@ -175,7 +175,7 @@ async def test_a_role_of_another_account_acts_as_that_account(
     assert {record["accountId"] for record in remote.zones()} == {"111111111111", "222222222222"}
 
 
-async def test_a_role_is_refused_as_the_settings_say(sts: "STSClient", remote: Remote) -> None:
+async def test_a_role_is_refused_as_the_settings_say(sts: STSClient, remote: Remote) -> None:
     async def assumed(**fields: str) -> str:
         return await code_of(sts.assume_role(RoleArn=ROLE, RoleSessionName="session", **fields))
 
@@ -188,7 +188,7 @@ async def test_a_role_is_refused_as_the_settings_say(sts: "STSClient", remote: R
 
 
 async def test_expired_and_unknown_credentials_are_refused(
-    sts: "STSClient", connect: "Connect", remote: Remote, zone: str
+    sts: STSClient, connect: Connect, remote: Remote, zone: str
 ) -> None:
     remote.settings(sessionSeconds=0.001)
     granted = (await sts.assume_role(RoleArn=ROLE, RoleSessionName="session"))["Credentials"]
@@ -205,7 +205,7 @@ async def test_a_misspelt_setting_is_refused_by_name(remote: Remote) -> None:
         remote.settings(insyncDelay=1)
 
 
-async def test_a_reset_forgets_everything(route53: "Route53Client", remote: Remote, zone: str) -> None:
+async def test_a_reset_forgets_everything(route53: Route53Client, remote: Remote, zone: str) -> None:
     remote.settings(latencySeconds=0.01)
     remote.arm(Fault(action="*", kind="deny"))
     remote.reset()

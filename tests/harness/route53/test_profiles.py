@@ -73,7 +73,7 @@ def test_the_profile_is_chosen_on_the_command_line() -> None:
     assert options(["--profile", "aws"]).settings == PROFILES[AWS]
 
 
-async def test_changes_run_short_while_requests_do_not(remote: Remote, route53: "Route53Client", zone: str) -> None:
+async def test_changes_run_short_while_requests_do_not(remote: Remote, route53: Route53Client, zone: str) -> None:
     remote.settings(changeLimit={"perSecond": 0.001, "burst": 3})
     await route53.change_resource_record_sets(HostedZoneId=zone, ChangeBatch=batch("CREATE", "a"))
     with pytest.raises(ClientError) as caught:
@@ -87,7 +87,7 @@ async def test_changes_run_short_while_requests_do_not(remote: Remote, route53: 
         await route53.create_hosted_zone(Name="example.org", CallerReference="another")
 
 
-def batch(action: str, *names: str) -> "ChangeBatchTypeDef":
+def batch(action: str, *names: str) -> ChangeBatchTypeDef:
     records = [
         {"Name": f"{name}.example.com", "Type": "A", "TTL": 60, "ResourceRecords": [{"Value": "192.0.2.1"}]}
         for name in names

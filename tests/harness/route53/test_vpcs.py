@@ -32,7 +32,7 @@ async def code(call: Awaitable[object]) -> str:
 
 
 @pytest.fixture
-async def private(remote: Remote, route53: "Route53Client") -> str:
+async def private(remote: Remote, route53: Route53Client) -> str:
     vpcs: Any = {id_: {"accountId": owner, "region": "eu-west-1"} for id_, owner in OWNERS.items()}
     remote.settings(vpcs=vpcs, strictVpcs=True, accounts={"AKIDTHEIRS": THEIRS})
     created = await route53.create_hosted_zone(Name="example.com", CallerReference="private", VPC=vpc("vpc-1"))
@@ -51,7 +51,7 @@ async def private(remote: Remote, route53: "Route53Client") -> str:
 )
 @pytest.mark.parametrize("creates", [True, False])
 async def test_a_vpc_must_be_the_callers_and_have_no_zone_of_the_name(
-    route53: "Route53Client",
+    route53: Route53Client,
     private: str,
     wanted: dict[str, str],
     expected: str,
@@ -64,7 +64,7 @@ async def test_a_vpc_must_be_the_callers_and_have_no_zone_of_the_name(
 
 
 async def test_another_account_associates_only_after_an_authorization(
-    route53: "Route53Client", private: str, connect: "Callable[..., Any]"
+    route53: Route53Client, private: str, connect: Callable[..., Any]
 ) -> None:
     other, request = await connect("route53", "AKIDTHEIRS"), {"HostedZoneId": private, "VPC": vpc("vpc-theirs")}
     assert await code(other.associate_vpc_with_hosted_zone(**request)) == "NotAuthorizedException"
@@ -77,7 +77,7 @@ async def test_another_account_associates_only_after_an_authorization(
 
 
 async def test_associations_and_authorizations_have_quotas(
-    route53: "Route53Client", private: str, remote: Remote
+    route53: Route53Client, private: str, remote: Remote
 ) -> None:
     remote.settings(maxVpcsPerZone=1, maxVpcAuthorizations=0)
     request = {"HostedZoneId": private, "VPC": vpc("vpc-2")}

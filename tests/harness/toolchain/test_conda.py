@@ -137,7 +137,7 @@ CondaPackage("api", "server", "<=1.36.3").get()
 """
 
 
-def start() -> "subprocess.Popen[bytes]":
+def start() -> subprocess.Popen[bytes]:
     return subprocess.Popen([sys.executable, "-c", WORK], cwd=ROOT, stderr=subprocess.DEVNULL)  # noqa: S603 — our text
 
 

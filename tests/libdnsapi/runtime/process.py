@@ -57,7 +57,7 @@ class Process:
         self.touch = Touch(self.manager)
         self.manager.controller("widget", self.touch, queue)
 
-    def start(self) -> "asyncio.Task[int]":
+    def start(self) -> asyncio.Task[int]:
         return asyncio.create_task(self.manager.run())
 
     async def get(self, path: str) -> tuple[int, str]:

@@ -27,7 +27,7 @@ def reset_watches(scene: Scene, monkeypatch: pytest.MonkeyPatch, seconds: float)
     """Let each watch break after some seconds without an event. Return the times at which watches begin."""
     began: list[float] = []
 
-    async def watch(*_: object, **__: object) -> AsyncGenerator[WatchEvent, None]:
+    async def watch(*_: object, **__: object) -> AsyncGenerator[WatchEvent]:
         began.append(scene.clock.monotonic())
         await scene.clock.sleep(timedelta(seconds=seconds))
         raise UnavailableError(0, "Disconnected", "reset")
@@ -40,7 +40,7 @@ def reset_watches(scene: Scene, monkeypatch: pytest.MonkeyPatch, seconds: float)
 async def test_a_watch_that_is_dropped_without_a_word_delays_a_change_by_two_minutes(
     scene: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def dropped(*_: object, lifetime: timedelta, **__: object) -> AsyncGenerator[WatchEvent, None]:
+    async def dropped(*_: object, lifetime: timedelta, **__: object) -> AsyncGenerator[WatchEvent]:
         monkeypatch.undo()  # new connections work
         await scene.clock.sleep(lifetime + SILENCE_MARGIN)
         raise UnavailableError(0, "Timeout", "silent")

@@ -205,7 +205,7 @@ class LateWatch(FakeKubernetes):
         self.breaks = False
         self._is_first = True
 
-    async def watch(self, resource: ResourceType, **options: Any) -> AsyncGenerator[WatchEvent, None]:  # noqa: ANN401 — passed on
+    async def watch(self, resource: ResourceType, **options: Any) -> AsyncGenerator[WatchEvent]:  # noqa: ANN401 — passed on
         if self._is_first:
             self._is_first = False
             await self.goes_on.wait()

@@ -39,7 +39,7 @@ class Amazon:
         self.route53 = self
 
     @asynccontextmanager
-    async def use(self, operation: str, own_names: Collection[str] = ()) -> AsyncIterator["Amazon"]:
+    async def use(self, operation: str, own_names: Collection[str] = ()) -> AsyncIterator[Amazon]:
         yield self
 
     async def account(self, *, fresh: bool = False) -> str:

@@ -47,7 +47,7 @@ class Read:
 class Ledger:
     """One Zone in one cluster. The judge keeps its conclusions about it here too."""
 
-    def __init__(self, label: str, cluster_name: str, network: Network, siblings: list["Ledger"]) -> None:
+    def __init__(self, label: str, cluster_name: str, network: Network, siblings: list[Ledger]) -> None:
         self.label, self.cluster_name, self.network = label, cluster_name, network
         self.siblings = siblings
         """All Zones of the cluster, with this one."""

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator
 from itertools import product
 from random import Random
-from typing import TypeVar
 
 from tests.simulation.actors.contents import DELEGATING_TYPES, NAMES, NAMESPACES, TYPES, label
 from tests.simulation.actors.stranger import ACTIONS, THEIRS
@@ -12,7 +11,6 @@ from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
 from tests.simulation.world.process import MOST_DELETIONS
 
-T = TypeVar("T")
 ROUTES = ("write", "write", "write", "engine", "engine", "read", "core")
 LEDGER = ("ZoneUnit", "ZoneUnitSlice", "ZoneUnitSlice")
 WATCHES = (*product(("engine", "core"), LEDGER), *product(["core"], ("RecordSet", "RecordSet", "Zone", "Namespace")))
@@ -37,7 +35,7 @@ class Author:
         self._slow_watch = self.one(None, None, None, self.one(*WATCHES))
         self.options: dict[str, object] = {"deletes_zones": self.one(False, True)}
 
-    def one(self, *values: T) -> T:
+    def one[T](self, *values: T) -> T:
         return self._random.choice(values)
 
     def steps(self, objects: Objects) -> Iterator[Step]:

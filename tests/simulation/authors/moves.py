@@ -2,14 +2,12 @@
 
 from collections.abc import Mapping
 from random import Random
-from typing import TypeVar
 
 from tests.simulation.authors.groups import MEMBERS, SETTINGS
 from tests.simulation.judge.objects import Claim, Objects
 from tests.simulation.story import Step, step
 from tests.simulation.world.records import MISSING_CHECK, full_name
 
-T = TypeVar("T")
 MOVES = {
     # move: its weight while the name has a live RecordSet, and while it has none
     "create": (0, 10),
@@ -61,7 +59,7 @@ class Name:
     def _turn_to(self, claim: Claim) -> None:
         self._claim, self._type, self._member = str(claim), claim.key.type, claim.key.member
 
-    def _one(self, *values: T) -> T:
+    def _one[T](self, *values: T) -> T:
         return self._random.choice(values)
 
     def _creation(self, namespace: str, type_: str, member: str, twin: str = "", series: int = 1) -> tuple[Step, Step]:

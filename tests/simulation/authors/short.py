@@ -218,4 +218,4 @@ class OrdersAuthor(ShortAuthor):
     def _plot(self) -> Iterator[Step]:
         yield from self._publication(self._names)
         for moves in zip(*self._orders, strict=True):
-            yield from self._round(map(Name.make, self._names, moves))
+            yield from self._round(map(Name.make, self._names, moves, strict=False))

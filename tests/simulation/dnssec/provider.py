@@ -157,7 +157,7 @@ class Remote:
     network: Network
     log: Callable[[str, Sequence[object], float], None]
 
-    def service(self, *_: object, **__: object) -> "Remote":
+    def service(self, *_: object, **__: object) -> Remote:
         return self
 
     def __getattr__(self, name: str) -> Callable[..., object]:

@@ -50,7 +50,7 @@ class Permission(NamedTuple):
     everything: bool = False
     marker_owners: tuple[str, ...] = ()
 
-    def covers(self, claim: "Claim") -> bool:
+    def covers(self, claim: Claim) -> bool:
         return self.everything or claim.marked_by in self.marker_owners
 
 
@@ -168,7 +168,7 @@ class Claim:
     def is_challenge(self) -> bool:
         return self.key.type == "TXT" and self.key.name.startswith("_acme-challenge.")
 
-    def shares_clients_with(self, other: "Claim") -> bool:
+    def shares_clients_with(self, other: Claim) -> bool:
         """For a follower's copy, the judge of the pair looks at the original instead."""
         if any(is_copy(each.document) for each in (self, other)):
             return False

@@ -1,7 +1,5 @@
 """Where "No gap" for another namespace gives way to a promise of a higher rank: one owner, then an explicit order."""
 
-from __future__ import annotations
-
 from math import inf
 from typing import TYPE_CHECKING
 

@@ -3,14 +3,11 @@
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from math import inf, nextafter
-from typing import TypeVar
 
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.world.network import Network
 from tests.simulation.world.records import Key, Records
 from tests.simulation.world.zone import Log, Write, Zone
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -24,12 +21,12 @@ class Calls:
     def log(self) -> Log:
         return self.zone.logs[self.network]
 
-    async def ask(self, answer: Callable[[], T]) -> T:
+    async def ask[T](self, answer: Callable[[], T]) -> T:
         """Make a call that changes nothing."""
         await self.network.budget.acquire()
         return await self.network.send("read", self._request(answer, is_read=True))
 
-    async def tell(self, act: Callable[[], T]) -> T:
+    async def tell[T](self, act: Callable[[], T]) -> T:
         """Make a call that changes something."""
         return await self.network.send("write", self._request(act))
 
@@ -71,7 +68,7 @@ class Calls:
 
         return await self.tell(act)
 
-    def _request(self, function: Callable[[], T], *, is_read: bool = False) -> Callable[[], Awaitable[T]]:
+    def _request[T](self, function: Callable[[], T], *, is_read: bool = False) -> Callable[[], Awaitable[T]]:
         async def call() -> T:
             if self.zone.is_hidden and not (is_read and self.zone.empty_until == self.zone.hidden_until):
                 raise ServiceError(Failure.NO_SUCH_ZONE, "no such zone")

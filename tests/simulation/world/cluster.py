@@ -157,7 +157,7 @@ class Connection:
         lifetime: timedelta,
         metadata_only: bool = False,
         **_: object,
-    ) -> AsyncGenerator[WatchEvent, None]:
+    ) -> AsyncGenerator[WatchEvent]:
         if self._network.intercept:
             await self._network.intercept(f"{self._route}: watch {resource.plural}", partial(asyncio.sleep, 0))
         start, stops = int(resource_version), self._server.stops

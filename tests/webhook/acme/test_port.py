@@ -56,7 +56,7 @@ async def send(webhook: Running, context: ssl.SSLContext, body: object = None) -
     try:
         async with webhook.session.request(method, url, data=body, ssl=context) as answer:
             return answer.status, await answer.json()
-    except (aiohttp.ClientError, ssl.SSLError):
+    except aiohttp.ClientError, ssl.SSLError:
         return DISCONNECTED, None
 
 

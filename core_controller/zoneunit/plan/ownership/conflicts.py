@@ -54,7 +54,7 @@ class ItemOwner:
         """The namespace whose claims may replace the record set while it is being deleted."""
         return self.item.successor_namespace
 
-    def yielding_to(self, namespace: str) -> "ItemOwner":
+    def yielding_to(self, namespace: str) -> ItemOwner:
         """Return the owner as one that blocks no claim of this namespace."""
         return replace(self, item=transitions.hand_over(self.item, namespace))
 

@@ -5,7 +5,6 @@ Each repeats the first of Accepted and Programmed that is not True.
 
 from dataclasses import replace
 from datetime import datetime
-from typing import TypeVar
 
 from core_controller.zoneunit.plan.actions import Action, UnitPlan, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict, name_owners
@@ -18,8 +17,6 @@ from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import WAITING_REASONS
-
-S = TypeVar("S", ZoneStatus, RecordSetStatus)
 
 
 def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
@@ -38,7 +35,9 @@ def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
     return replace(plan, actions=tuple(map(completed, plan.actions)))
 
 
-def _status(claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool) -> S:
+def _status[S: (ZoneStatus, RecordSetStatus)](
+    claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool
+) -> S:
     if _is_only_reworded(claim.status, status):
         return status
     conditions = tuple(condition for condition in status.conditions if condition.type not in KSTATUS_TYPES)

@@ -42,7 +42,7 @@ def list_authors(claim: RecordSet, requests: Sequence[Request], reader: SourceRe
 
 
 def list_findings(
-    claim: RecordSet, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+    claim: RecordSet, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]
 ) -> Iterator[Finding]:
     """Yield the steps before a RecordSet. `verdicts` are those of the requests.
 
@@ -68,7 +68,7 @@ def list_findings(
 
 
 def _explain_author(
-    key: SourceName, own: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
+    key: SourceName, own: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]
 ) -> Finding:
     """Return the step for an object that a RecordSet was made for. Its first fault counts."""
     diagnoses = [statuses.diagnose_object(request, reader) for request in own if request.source.key == key]
@@ -81,13 +81,13 @@ def _explain_author(
     return _beside_a_record(key, worst)
 
 
-def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence["Verdict"]) -> bool:
+def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence[Verdict]) -> bool:
     """Return True if the sources refuse what an object asks for now."""
     missing = [verdict.request for verdict in verdicts if verdict.result is Result.MISSING and not verdict.passes]
     return any(request.source.key == key and request in own for request in missing)
 
 
-def _explain_other_object(key: SourceName, verdicts: Sequence["Verdict"]) -> Finding:
+def _explain_other_object(key: SourceName, verdicts: Sequence[Verdict]) -> Finding:
     """Return the step for an object that asks for the name of a RecordSet which was made without it."""
     for verdict in verdicts:
         if verdict.request.source.key == key and verdict.result is Result.MISSING and verdict.finding:
@@ -96,9 +96,7 @@ def _explain_other_object(key: SourceName, verdicts: Sequence["Verdict"]) -> Fin
     return fine(f"{key} asks for this name too, but this RecordSet was not made for it", ExplanationResult.INFO)
 
 
-def _explain_updates(
-    sound: Sequence[Request], reader: SourceReader, verdicts: Sequence["Verdict"]
-) -> Iterator[Finding]:
+def _explain_updates(sound: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]) -> Iterator[Finding]:
     """Yield at most one step that says whether the pipeline follows objects which have no fault of their own."""
     for verdict in verdicts:
         if verdict.request in sound and verdict.finding is not None:

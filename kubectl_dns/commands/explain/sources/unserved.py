@@ -60,7 +60,7 @@ class Unserved:
         return next((step for step in self.steps if step.stops), None)
 
 
-def explain_request(request: Request, context: ExplainContext, verdict: "Verdict | None" = None) -> Unserved:
+def explain_request(request: Request, context: ExplainContext, verdict: Verdict | None = None) -> Unserved:
     """Return the steps from an object to the first thing that it lacks."""
     source = request.source
     own = statuses.diagnose_object(request, context.reader)
@@ -85,7 +85,7 @@ def explain_request(request: Request, context: ExplainContext, verdict: "Verdict
     return Unserved(request.name, request.type, source.key, found)
 
 
-def explain_loss(verdict: "Verdict") -> Unserved:
+def explain_loss(verdict: Verdict) -> Unserved:
     """Return the steps for a request whose name is published, but not for its object."""
     request = verdict.request
     is_new = Step("pipeline", ExplanationResult.WAIT, "the sources have not added this new object to the RecordSet yet")
@@ -162,7 +162,7 @@ def _if_ours(finding: Finding, *, is_issued: bool) -> Finding:
 
 
 def _explain_pipeline(
-    request: Request, context: ExplainContext, verdict: "Verdict | None", *, has_fault: bool, is_outside: bool
+    request: Request, context: ExplainContext, verdict: Verdict | None, *, has_fault: bool, is_outside: bool
 ) -> Finding:
     """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
     if not context.may_list:
@@ -184,7 +184,7 @@ def _explain_pipeline(
     return _explain_unwritten(request, context, verdict)
 
 
-def _explain_unwritten(request: Request, context: ExplainContext, verdict: "Verdict | None") -> Finding:
+def _explain_unwritten(request: Request, context: ExplainContext, verdict: Verdict | None) -> Finding:
     """Return the step for a request against which nothing is known for certain."""
     forecaster = context.forecaster
     message = "no pipeline has made a RecordSet for it"
@@ -199,7 +199,7 @@ def _explain_unwritten(request: Request, context: ExplainContext, verdict: "Verd
     return Finding(step, setup.advise_unwritten(request.source.kind, _find_place(request, context), forecaster))
 
 
-def _find_pipeline_cause(request: Request) -> "SourceFinding | None":
+def _find_pipeline_cause(request: Request) -> SourceFinding | None:
     """Return what the forecast has against a request, unless that is a fault of the object itself."""
     outcome = request.outcome
     return outcome.cause if outcome is not None and outcome.cause != outcome.fault else None

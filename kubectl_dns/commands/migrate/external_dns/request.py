@@ -52,7 +52,7 @@ class Request:
         texts = (*self.variables, *self.flags, *self.aws_account_ids, *self.zones, *self.witnesses)
         return {scoped(text).scope for text in texts} - {""}
 
-    def select_options(self, *names: str) -> "Request":
+    def select_options(self, *names: str) -> Request:
         """Return the options for one deployment. Those prefixed with one of its names override the general ones."""
 
         def own(texts: Iterable[str]) -> dict[str, str]:

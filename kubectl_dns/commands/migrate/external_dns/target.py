@@ -8,7 +8,7 @@ from kubectl_dns.client.cluster import DNS, Cluster
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION
 from kubectl_dns.objects import discovery, reading
 from kubectl_dns.objects.leases import CORE, Lease
-from kubectl_dns.objects.models import Zone
+from kubectl_dns.objects.models import Stored, Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.kinds import Pod, Provider
@@ -63,7 +63,7 @@ def look(cluster: Cluster) -> Target:
         return Target(unchecked=[f"dnsapi is not installed (see {page}), so this was not checked: {UNSEEN}"])
     found = Target(is_installed=True)
 
-    def list_allowed(model: type[reading.S], selector: str = "") -> list[reading.S]:
+    def list_allowed[S: Stored](model: type[S], selector: str = "") -> list[S]:
         try:
             return reading.list_objects(cluster, model, selector=selector)
         except RequestError as error:

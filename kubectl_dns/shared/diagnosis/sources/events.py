@@ -85,7 +85,8 @@ def _list_concerning(request: Request, reader: SourceReader) -> list[Event]:
     index = _index_events(request.source.key.namespace, request.source.uid, names, reader)
 
     entries = request.outcome.entries if request.outcome else ()
-    subjects = [_Scope.ALL_NAMES, request.name, *_list_beginnings(request.name), *(entries or [_Scope.OBJECT])]
+    subjects: list[_Scope | int | str] = [_Scope.ALL_NAMES, request.name, *_list_beginnings(request.name)]
+    subjects += entries or [_Scope.OBJECT]
     found: dict[int, Event] = {}
     for subject in subjects:
         found |= index.get(subject, {})

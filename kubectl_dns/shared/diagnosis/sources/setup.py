@@ -29,7 +29,7 @@ def name_chart_values(kind: Kind) -> str:
     return f"the chart value sources.enabled=true, with {kind.flag} in sources.settings.source"
 
 
-def _name_missing_values(kind: Kind, forecaster: "Forecaster | None") -> str:
+def _name_missing_values(kind: Kind, forecaster: Forecaster | None) -> str:
     """Return the chart values that may be missing for a kind, or "". RecordSets of the sources show what is set."""
     if forecaster is None:
         return name_chart_values(kind)
@@ -41,7 +41,7 @@ def _name_missing_values(kind: Kind, forecaster: "Forecaster | None") -> str:
     return name_chart_values(kind)
 
 
-def advise_unwritten(kind: Kind, place: Place | None, forecaster: "Forecaster") -> Action:
+def advise_unwritten(kind: Kind, place: Place | None, forecaster: Forecaster) -> Action:
     """Return the step for an object that has neither a RecordSet nor an Event that says why."""
     missing = _name_missing_values(kind, forecaster)
     checks = "check their rights and the filters in sources.settings"
@@ -54,7 +54,7 @@ def advise_unwritten(kind: Kind, place: Place | None, forecaster: "Forecaster") 
     return Action(OPERATOR, f"The sources have published other objects of this kind. If they still run, {checks}.")
 
 
-def explain_lack(kind: Kind, outcome: "Outcome", place: Place | None, forecaster: "Forecaster") -> Finding:
+def explain_lack(kind: Kind, outcome: Outcome, place: Place | None, forecaster: Forecaster) -> Finding:
     """Return the failed step for a name that no pipeline takes."""
     step = Step("pipeline", ExplanationResult.FAIL, "no pipeline covers this name", "NoPipeline")
     if outcome.passed_by:
@@ -64,9 +64,7 @@ def explain_lack(kind: Kind, outcome: "Outcome", place: Place | None, forecaster
     return Finding(step, advise_pipeline(kind, outcome, place, forecaster))
 
 
-def advise_pipeline(
-    kind: Kind, outcome: "Outcome", place: Place | None, forecaster: "Forecaster | None" = None
-) -> Action:
+def advise_pipeline(kind: Kind, outcome: Outcome, place: Place | None, forecaster: Forecaster | None = None) -> Action:
     """Return the step for a name that no pipeline takes."""
     missing = _name_missing_values(kind, forecaster)
     if not outcome.passed_by:
@@ -88,7 +86,7 @@ def advise_pipeline(
     return Action(OPERATOR, f"{goal}: {_spell_patch(pipeline, additions)}")
 
 
-def _advise_marks(kind: Kind, pipeline: "Pipeline") -> Action:
+def _advise_marks(kind: Kind, pipeline: Pipeline) -> Action:
     """Return the step for an object that lacks the labels or annotations which a pipeline selects by."""
     objects = pipeline.selection.objects
     wanted = []
@@ -110,7 +108,7 @@ def _describe_selector(selector: LabelSelector) -> str:
     return ", ".join(terms)
 
 
-def _spell_patch(pipeline: "Pipeline", additions: dict[str, str]) -> str:
+def _spell_patch(pipeline: Pipeline, additions: dict[str, str]) -> str:
     patch = [{"op": "add", "path": f"/spec/{field}/-", "value": value} for field, value in additions.items()]
     words = ["patch", pipeline.kind.lower(), pipeline.key.name]
     if pipeline.key.namespace:

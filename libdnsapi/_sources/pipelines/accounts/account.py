@@ -2,11 +2,11 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Generic, NamedTuple
+from typing import NamedTuple
 
 from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.api.dns.identity import IdentityKind, IdentityT
+from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
 
@@ -24,7 +24,7 @@ class FoundZone(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class AccountType(Generic[IdentityT]):
+class AccountType[IdentityT: Identity]:
     """How a pipeline of one type becomes an identity, a class and Zones."""
 
     identities: IdentityKind[IdentityT]

@@ -37,7 +37,7 @@ def compile_ident(node: Ident, scope: Scope) -> Typed:
     raise CompileError(node.position, f"undeclared reference to {node.name}")
 
 
-def _variable(slot: int, name: str) -> "_Variable":
+def _variable(slot: int, name: str) -> _Variable:
     return _Variable(slot, name)
 
 

@@ -56,14 +56,14 @@ class Scope:
 
     library: Library
     slots: Slots
-    build: Callable[[Node, "Scope"], Typed]
+    build: Callable[[Node, Scope], Typed]
     names: dict[str, tuple[int, Type]] = field(default_factory=dict)
 
     def compile(self, node: Node) -> Typed:
         """Compile a child node in this scope."""
         return self.build(node, self)
 
-    def with_variable(self, name: str, type_: Type) -> tuple["Scope", int]:
+    def with_variable(self, name: str, type_: Type) -> tuple[Scope, int]:
         """Return a scope with one more variable, and the number of its place."""
         slot = self.slots.take()
         return replace(self, names={**self.names, name: (slot, type_)}), slot

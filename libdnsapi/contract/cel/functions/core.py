@@ -1,7 +1,6 @@
 """Core CEL functions: sizes, string tests and conversions (CEL language definition)."""
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from libdnsapi.contract.cel.functions.elements import type_of
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
@@ -10,7 +9,6 @@ from libdnsapi.contract.cel.types import BOOL, BYTES, DOUBLE, DYN, INT, LIST, MA
 from libdnsapi.contract.cel.types import DURATION as DURATION_TYPE
 from libdnsapi.contract.cel.values import INT_MAX, CelError, Timestamp, UInt, Value, int_of, uint_of
 
-N = TypeVar("N")
 _TRUE = frozenset({"1", "t", "T", "TRUE", "true", "True"})
 _FALSE = frozenset({"0", "f", "F", "FALSE", "false", "False"})
 _INT_EDGE = float(INT_MAX + 1)
@@ -50,7 +48,7 @@ def _to_double(value: Value) -> float:
     return _number(value, float) if isinstance(value, str) else float(value)  # type: ignore[arg-type]  # a number
 
 
-def _number(text: str, read: Callable[[str], N]) -> N:
+def _number[N](text: str, read: Callable[[str], N]) -> N:
     # Python also accepts underscores, white space and digits of other scripts. CEL does not.
     if "_" in text or not text.isascii() or text != text.strip():
         raise CelError("the text is not a number")

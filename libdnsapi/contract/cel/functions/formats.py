@@ -68,7 +68,7 @@ def _reads(read: Callable[[str], object]) -> Callable[[str], bool]:
     def test(text: str) -> bool:
         try:
             read(text)
-        except (CelError, ValueError, binascii.Error):
+        except CelError, ValueError, binascii.Error:
             return False
         return True
 

@@ -33,7 +33,7 @@ async def remember_replacement(
         return
     try:
         await kubernetes.merge_patch(PROVIDERS, key, {"metadata": {"annotations": changes}})
-    except (ForbiddenError, NotFoundError):
+    except ForbiddenError, NotFoundError:
         # The role must be stored anyway. While the ledger exists, it stands in for the annotation.
         log.warning("cannot note in the Provider whether this cluster was replaced", provider=key.name)
 

@@ -5,7 +5,6 @@ Each version of a ledger object is parsed once. After a change of one slice, onl
 
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import TypeVar
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.dns.identity import Identity
@@ -34,7 +33,6 @@ from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.runtime._turns import interrupt_computation
 from libdnsapi.runtime.store import Store
 
-L = TypeVar("L", ZoneUnit, ZoneUnitSlice)
 EPOCH = datetime.fromtimestamp(0, UTC)
 
 
@@ -226,7 +224,7 @@ def _age(unit: KubernetesObject) -> tuple[datetime, ObjectKey]:
     return unit.metadata.creation_timestamp or EPOCH, unit.key
 
 
-def _facts(
+def _facts[L: (ZoneUnit, ZoneUnitSlice)](
     store: Store[L], key: ObjectKey, domain: str, reader: LedgerReader, memory: ZoneMemory, now: datetime
 ) -> LedgerObject | None:
     version = store.version(key)

@@ -102,7 +102,7 @@ class Waiting:
     few: int
     """The number of waiting changes from namespaces with only a few. They can go before the rest."""
     managed: int
-    notices: Mapping[str, "Notice"] = field(default_factory=dict, kw_only=True)
+    notices: Mapping[str, Notice] = field(default_factory=dict, kw_only=True)
     """By name: the Event to emit when its change is sent."""
 
 

@@ -26,7 +26,7 @@ class ActiveLedger(NamedTuple):
     name: str = ""
 
     @classmethod
-    def parse(cls, found: Sequence[RecordSet]) -> "ActiveLedger | None":
+    def parse(cls, found: Sequence[RecordSet]) -> ActiveLedger | None:
         """Return None unless there is exactly one value of the known form."""
         if len(found) != 1 or len(found[0].values) != 1 or found[0].foreign or found[0].key.set_identifier:
             return None
@@ -89,7 +89,7 @@ class StoredRole(WireModel):
         """Return True if another cluster of this one's name is active. In a planned switch, the names differ."""
         return self.role is Role.PASSIVE and bool(own_name) and self.active == own_name
 
-    def suspects_writes(self, old: "StoredRole") -> bool:
+    def suspects_writes(self, old: StoredRole) -> bool:
         """Return True if another cluster may have changed many records since the role was `old`."""
         return (self.role is Role.PASSIVE and self.since != old.since) or (old.is_unclear and not self.is_unclear)
 

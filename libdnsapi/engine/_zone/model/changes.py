@@ -142,7 +142,7 @@ class ChangeGroup:
         return tuple(dict.fromkeys(record_set.key.set_key for record_set in self.record_sets))
 
     @property
-    def parts(self) -> tuple["ChangeGroup", ...]:
+    def parts(self) -> tuple[ChangeGroup, ...]:
         """The changes that are independent of each other: those of one record set, or of one shift."""
         if self.other_types:
             return (self,)
@@ -152,7 +152,7 @@ class ChangeGroup:
         return (self,) if len(parts) == 1 or self.bound else tuple(self._part(*keys) for keys in parts.values())
 
     @property
-    def steps(self) -> tuple["ChangeGroup", ...]:
+    def steps(self) -> tuple[ChangeGroup, ...]:
         """The changes of each record set, in an order in which they can be sent one after the other."""
         going = {record_set.key.set_key for record_set in self.before}
         signers = {record_set.key.set_key for record_set in self.after if record_set.key.type == "DS"}
@@ -161,7 +161,7 @@ class ChangeGroup:
         return tuple(map(self._part, keys))
 
     @property
-    def guarded_part(self) -> "ChangeGroup":
+    def guarded_part(self) -> ChangeGroup:
         """The group without the deletions that the guard ignores."""
         keys = {affected.set_key for affected in self.affected if affected.unguarded}
         if not keys:
@@ -170,19 +170,19 @@ class ChangeGroup:
         keys -= {affected.set_key for affected in self.affected if not affected.unguarded}
         return self.omit_keys(keys.intersection(record_set.key.set_key for record_set in self.gone))
 
-    def omit_keys(self, keys: Container[RecordSetKey]) -> "ChangeGroup":
+    def omit_keys(self, keys: Container[RecordSetKey]) -> ChangeGroup:
         """Return the group without the changes of these record sets."""
         before = tuple(record_set for record_set in self.before if record_set.key.set_key not in keys)
         after = tuple(record_set for record_set in self.after if record_set.key.set_key not in keys)
         affected = tuple(affected_item for affected_item in self.affected if affected_item.set_key not in keys)
         return replace(self, before=before, after=after, affected=affected)
 
-    def join_parts(self, parts: Iterable["ChangeGroup"]) -> "ChangeGroup":
+    def join_parts(self, parts: Iterable[ChangeGroup]) -> ChangeGroup:
         """Return the group with only these of its parts."""
         keys = [key for part in parts for key in part.set_keys]
         return self if len(keys) == len(self.set_keys) else self._part(*keys)
 
-    def _part(self, *keys: RecordSetKey) -> "ChangeGroup":
+    def _part(self, *keys: RecordSetKey) -> ChangeGroup:
         before = tuple(record_set for record_set in self.before if record_set.key.set_key in keys)
         after = tuple(record_set for record_set in self.after if record_set.key.set_key in keys)
         beside = tuple(record_set for record_set in self.before + self.beside if record_set not in before)

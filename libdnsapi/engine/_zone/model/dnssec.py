@@ -70,7 +70,7 @@ class RelatedZone:
         return self.has_dnssec or bool(self.signing and self.signing.had_spec)
 
     @classmethod
-    def of(cls, unit: ZoneUnit) -> "RelatedZone":
+    def of(cls, unit: ZoneUnit) -> RelatedZone:
         """Summarise a ZoneUnit."""
         zone, status = unit.spec.zone, unit.status.zone or ZoneTargetStatus()
         children = {child.domain_name: child for child in status.child_zones or () if child.dnssec is not None}
@@ -99,7 +99,7 @@ class Chain:
 class ObservedSigning:
     """The result of a `SigningCall`. `signing` is None if the read has failed, or the provider cannot tell."""
 
-    call: "SigningCall"
+    call: SigningCall
     signing: Signing | None
     read_error: ServiceError | None = None
     switch_error: ServiceError | None = None

@@ -36,7 +36,7 @@ class ConditionValue:
     cause: WaitCause | None = field(default=None, compare=False)
     """What the condition waits for. Comparisons ignore it, so it is never the only reason for a write."""
 
-    def says(self, other: "ConditionValue | None") -> bool:
+    def says(self, other: ConditionValue | None) -> bool:
         """Return True if another condition is equivalent to this one, so that no status write is needed.
 
         A condition that stays True is not written again only because its message is different.
@@ -47,7 +47,7 @@ class ConditionValue:
             return False
         return self.status == _TRUE or self.message == other.message
 
-    def because(self, cause: WaitCause | None) -> "ConditionValue":
+    def because(self, cause: WaitCause | None) -> ConditionValue:
         """Return an equal condition with this cause."""
         return ConditionValue(self.status, self.reason, self.message, self.generation, cause)
 

@@ -31,5 +31,5 @@ def read_restored(item: RecordSetItem, domain: str, dialect: Dialect) -> Restore
         saved = RecordSetItem.model_validate(item.to_json() | dict.fromkeys(CONTENT_FIELDS) | restored.content)
         overwrote = (saved.adoption or {}).get("whenDifferent") == "Overwrite"
         return Restored(restored.at, restored.confirmed, dialect.desired(saved, domain), overwrote)
-    except (ValidationError, UnwritableError):
+    except ValidationError, UnwritableError:
         return Restored(restored.at, restored.confirmed)

@@ -49,7 +49,7 @@ class Answer(Enum):
     WITH_ID = "an id of the provider, for asking whether the change is complete"
 
     @classmethod
-    def of(cls, change_id: str) -> "Answer":
+    def of(cls, change_id: str) -> Answer:
         """Return the kind of provider answer that a stored change id stands for."""
         return cls(change_id) if change_id in WITHOUT_ID else cls.WITH_ID
 

@@ -8,12 +8,11 @@ Results are stored by function. So pass a function of a module, never a lambda, 
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
 from itertools import chain
-from typing import TypeVar, cast
+from typing import cast
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._zone.model.items import Item, LedgerObject
 
-T = TypeVar("T")
 Items = Mapping[ObjectKey, Item]
 ItemTest = Callable[[Item], bool]
 
@@ -28,7 +27,7 @@ class UnsettledItems(dict[ObjectKey, Item]):
             self.update(ledger_object.unsettled_by_key)
 
 
-def summaries(unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
+def summaries[T](unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
     """Split the items into parts, and yield a summary of each. The caller must not change it."""
     return _once(unsettled_items, summarise, summarise)
 
@@ -48,7 +47,7 @@ def short_hashes(unsettled_items: Items, test: ItemTest) -> dict[ObjectKey, str]
     return found
 
 
-def _once(unsettled_items: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
+def _once[T](unsettled_items: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
     if not isinstance(unsettled_items, UnsettledItems):
         yield compute(unsettled_items.values())
         return

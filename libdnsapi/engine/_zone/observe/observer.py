@@ -146,7 +146,7 @@ class Observer:
                 await _see_doubtful(snapshot, memory, service, look, Priority.VERIFY)
         memory.polling.went_first()
 
-    async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: "Look") -> None:
+    async def _refresh(self, snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, look: Look) -> None:
         """Read the whole zone. The first read has the priority of users, regular ones have the lowest."""
         first = memory.content.records is None
         is_requested = memory.comparison.request != snapshot.reconcile_request

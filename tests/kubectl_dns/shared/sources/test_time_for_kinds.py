@@ -27,7 +27,7 @@ class Socket:
         monkeypatch.setattr(time, "sleep", self.stopwatch.sleep)
         monkeypatch.setattr(time, "monotonic", lambda: self.stopwatch.seconds)
 
-    def _open(self, _path: Path, timeout: float) -> "Socket":
+    def _open(self, _path: Path, timeout: float) -> Socket:
         self.limit(timeout)
         return self
 

@@ -48,7 +48,7 @@ def fail(name: str, failure: Failure) -> Hook:
 
 
 class Cluster(ZoneWorld):
-    def __init__(self, name: str, site: "Site", cluster_name: str | None = None) -> None:
+    def __init__(self, name: str, site: Site, cluster_name: str | None = None) -> None:
         self.calls = Calls(site.service)
         settings = replace(SETTINGS, cluster_name=name if cluster_name is None else cluster_name)
         identity = {"account": ACCOUNT}

@@ -93,7 +93,7 @@ class World:
         self.events += [event for event, stands in self.patient if stands()]
         self.patient.clear()
 
-    def put(self, *found: ZoneClass | Provider | Route53Identity) -> "World":
+    def put(self, *found: ZoneClass | Provider | Route53Identity) -> World:
         for each in found:
             match each:
                 case ZoneClass():

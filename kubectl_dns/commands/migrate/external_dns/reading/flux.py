@@ -104,7 +104,7 @@ class _Source:
     content: str | None
 
     @classmethod
-    def read(cls, entry: Document, namespace: str, finder: ObjectFinder) -> "_Source":
+    def read(cls, entry: Document, namespace: str, finder: ObjectFinder) -> _Source:
         kind = text(entry, "kind")
         name = text(entry, "name")
         key = text(entry, "valuesKey") or "values.yaml"

@@ -24,7 +24,7 @@ class Origin:
     """True if the chart's own values.yaml is read with the release."""
     is_folder: bool = False
     """True if the chart is not a package, so its users may have written or changed it."""
-    dependencies: tuple["Origin", ...] = ()
+    dependencies: tuple[Origin, ...] = ()
     """The charts of ExternalDNS that it depends on."""
 
     @property

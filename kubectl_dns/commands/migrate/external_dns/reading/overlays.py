@@ -27,7 +27,7 @@ class Kustomization:
     is_flux: bool
 
     @classmethod
-    def read(cls, file: Path, document: Document, root: Path) -> "Kustomization":
+    def read(cls, file: Path, document: Document, root: Path) -> Kustomization:
         """Read a document. Flux's paths begin at `root`."""
         spec = mapping(document, "spec")
         folder = root / text(spec, "path").lstrip("/") if spec else file.parent
@@ -82,7 +82,7 @@ def in_file(path: Path, root: Path) -> list[Kustomization] | list[Unreadable]:
             for _, document in read
             if is_named or at(document, "kind") == "Kustomization"
         ]
-    except (OSError, CommandError):
+    except OSError, CommandError:
         return [Unreadable(path, content)]
 
 

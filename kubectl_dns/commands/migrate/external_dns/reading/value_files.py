@@ -60,7 +60,7 @@ def inside(folder: Path | None, relative: str) -> Path | None:
     try:
         found = (folder / relative).resolve() if folder else None
         return found if folder and found and found.is_relative_to(folder) and found.is_file() else None
-    except (OSError, RuntimeError, ValueError):
+    except OSError, RuntimeError, ValueError:
         return None
 
 

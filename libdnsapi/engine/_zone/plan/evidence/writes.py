@@ -53,7 +53,7 @@ class Evidence:
         """True if the ledger item has stored writes, and none of them is still in progress."""
         return (self.has_deletion or bool(self.contents)) and self.open is None
 
-    def after(self, write: Write) -> "Evidence":
+    def after(self, write: Write) -> Evidence:
         """Return the evidence with one more write."""
         is_certain = write.phase in CERTAIN
         contents = self.contents
