@@ -1,5 +1,6 @@
 """Compares DS records with the keys of a zone (RFC 4034, section 5). All values are zone-file text."""
 
+import warnings
 from collections.abc import Iterable
 from functools import lru_cache
 
@@ -19,7 +20,8 @@ def canonical(values: Iterable[str]) -> tuple[str, ...]:
 @lru_cache(maxsize=4096)
 def ds_of(domain: str, key: str, digest_type: int = SHA256) -> str:
     """Return the DS of a DNSKEY, or "" if the key cannot be read or the digest type is unknown."""
-    from dns import dnssec, rdata  # noqa: PLC0415 — it loads a cryptographic library, which only signed zones need
+    with warnings.catch_warnings(action="ignore"):  # dnspython loads the deprecated DSA, which users cannot change
+        from dns import dnssec, rdata  # noqa: PLC0415 — it loads a cryptographic library, which only signed zones need
 
     try:
         parsed, digest = rdata.from_text("IN", "DNSKEY", key), DSDigest(digest_type)

@@ -31,5 +31,5 @@ def test_growth_needs_two_sizes(points: list[tuple[float, float]]) -> None:
 
 @pytest.mark.parametrize("figure", [0.0, -1.0])
 def test_a_figure_without_a_logarithm_is_refused(figure: float) -> None:
-    with pytest.raises(ValueError, match="domain"):
+    with pytest.raises(ValueError, match="expected a positive input"):
         exponent([(10.0, figure), (100.0, 1.0)])

@@ -2,7 +2,7 @@
 
 from types import ModuleType
 
-import aiobotocore.httpsession
+import aiobotocore.aiohttpsession
 import aiohttp
 import botocore.exceptions
 import botocore.parsers
@@ -13,7 +13,7 @@ from route53_controller.aws.credentials import RoleStep
 from route53_controller.aws.translation import translated
 from tests.route53_controller.aws.adapter import Adapter, failure
 
-MODULES: tuple[ModuleType, ...] = (botocore.exceptions, botocore.parsers, aiobotocore.httpsession, aiohttp)
+MODULES: tuple[ModuleType, ...] = (botocore.exceptions, botocore.parsers, aiobotocore.aiohttpsession, aiohttp)
 
 
 def raised_by_the_sdk() -> list[type[Exception]]:

@@ -46,7 +46,7 @@ async def webhook(world: AcmeWorld, tmp_path: Path) -> AsyncIterator[Running]:
 
 def client(webhook: Running, authority: trustme.CA = PROXY, name: str = "proxy") -> ssl.SSLContext:
     context = webhook.trust
-    authority.issue_cert(common_name=name).configure_cert(context)
+    authority.issue_cert("client.example", common_name=name).configure_cert(context)
     return context
 
 
