@@ -37,7 +37,7 @@ class User:
 
     def run(self, *arguments: object) -> tuple[int, Document]:
         """Run a command, and return its exit status and its JSON."""
-        with mock.patch("kubectl_dns.client.cluster.proxy", return_value=nullcontext(self.socket)):
+        with mock.patch("kubectl_dns.client.cluster.take_proxy", return_value=nullcontext(self.socket)):
             ended = called(*arguments, *self.flags, "--output=json")
         assert ended.out, ended.err
         return ended.status, json.loads(ended.out)

@@ -1,11 +1,9 @@
 """Two replicas of each controller, kept running as a kubelet would: what ends is started again."""
 
-import http.client
 import json
 import os
 import signal
 import sys
-import urllib.request
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -16,7 +14,7 @@ from prometheus_client.parser import text_string_to_metric_families
 from e2e.kube import Document
 from e2e.stack import CORE, ROUTE53, WEBHOOK, Service, Stack
 from e2e.stack.layout import ROOT
-from e2e.stack.services import replaced
+from e2e.stack.services import read_page, replaced
 from e2e.toolchain import daemons
 
 SECOND = "-second"
@@ -167,10 +165,9 @@ class Replicas:
             return ""
         try:
             address = f"http://127.0.0.1:{self._health_port(replica)}{path}"
-            with urllib.request.urlopen(address, timeout=ASK_SECONDS) as answer:
-                return str(answer.read().decode())
-        except OSError, http.client.HTTPException, ValueError, KeyError:
+        except OSError, ValueError, KeyError:
             return ""
+        return read_page(address, ASK_SECONDS) or ""
 
     def _health_port(self, replica: Replica) -> int:
         if not replica.is_second:

@@ -1,5 +1,6 @@
 """The three services as local processes: the chart's own command line, with only the addresses replaced."""
 
+import http.client
 import sys
 import urllib.error
 import urllib.request
@@ -119,11 +120,19 @@ def replaced(arguments: Sequence[str], local: Mapping[str, str]) -> list[str]:
 
 def http_ok(url: str) -> bool:
     """Whether a GET of a loopback URL answers 200 at once."""
+    return read_page(url, 2) is not None
+
+
+def read_page(url: str, seconds: float) -> str | None:
+    """Return the text at a loopback URL, or None after an error."""
     try:
-        with urllib.request.urlopen(url, timeout=2) as answer:  # noqa: S310 — a loopback URL of ours
-            return bool(answer.status == 200)
-    except urllib.error.URLError, OSError:
-        return False
+        with urllib.request.urlopen(url, timeout=seconds) as answer:  # noqa: S310 — a loopback URL of ours
+            return str(answer.read().decode(errors="replace"))
+    except urllib.error.HTTPError as refusal:
+        refusal.close()
+    except OSError, http.client.HTTPException:
+        pass
+    return None
 
 
 def log_tail(layout: Layout, name: str, lines: int = 15) -> str:

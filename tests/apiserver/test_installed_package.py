@@ -3,7 +3,6 @@
 import json
 import os
 import subprocess
-import urllib.request
 from functools import partial
 from pathlib import Path
 
@@ -12,6 +11,7 @@ import yaml
 
 from e2e.kube import Kube
 from e2e.polling import eventually
+from e2e.stack.services import http_ok
 from tests.package.installed import build, install
 
 
@@ -26,7 +26,7 @@ def test_its_manifests_and_its_core_are_all_that_a_cluster_needs(kube: Kube, kub
     core = subprocess.Popen([installed.commands / "dnsapi-core", *options], cwd=installed.folder, env=environment)  # noqa: S603 — ours
     try:
         ports = eventually(lambda: json.loads((installed.folder / "ports").read_text()))
-        eventually(lambda: urllib.request.urlopen(f"http://127.0.0.1:{ports['health']}/readyz").status == 200)
+        eventually(lambda: http_ok(f"http://127.0.0.1:{ports['health']}/readyz"))
     finally:
         core.terminate()
     assert core.wait() == 0

@@ -5,7 +5,6 @@ import os
 import signal
 import subprocess
 import sys
-import urllib.request
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
@@ -14,6 +13,7 @@ import pytest
 
 from e2e.kube import Kube
 from e2e.polling import eventually
+from e2e.stack.services import read_page
 
 PROGRAM = """
 import sys
@@ -47,10 +47,9 @@ def process(kubeconfig: Path, tmp_path: Path) -> Iterator[subprocess.Popen[bytes
 def get(directory: Path, path: str) -> str:
     try:
         port = json.loads((directory / "ports").read_text())["health"]
-        with urllib.request.urlopen(f"http://127.0.0.1:{port}{path}", timeout=30) as response:
-            return str(response.read().decode())
     except OSError:
         return ""
+    return read_page(f"http://127.0.0.1:{port}{path}", 30) or ""
 
 
 def holder(kube: Kube) -> str | None:
