@@ -38,6 +38,7 @@ class Bind(NameServer):
     """Whether it signs a copy of each zone. Updates then go to the unsigned zone, and reads follow a moment later."""
     policy: str = "default"
     """Its dnssec-policy. With `quick`, the CDS appears after seconds."""
+    takes_updates: bool = True
 
     @property
     def program(self) -> str:
@@ -53,7 +54,9 @@ class Bind(NameServer):
         return ["-g", "-c", f"{self.folder}/named.conf", "-n", "1"]
 
     def _role(self, zone: str) -> str:
-        role = f'type primary; file "{self.zone_file(zone).name}"; allow-update {{ key "{self.key.name}."; }};'
+        role = f'type primary; file "{self.zone_file(zone).name}";'
+        if self.takes_updates:
+            role += f' allow-update {{ key "{self.key.name}."; }};'
         signing = f" dnssec-policy {self.policy}; inline-signing {'yes' if self.inline else 'no'};"
         return role + signing if self.signed else role
 
