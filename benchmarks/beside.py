@@ -1,10 +1,9 @@
 """Runs the services of an earlier commit on today's stack, so that one run of a benchmark compares both versions."""
 
 import subprocess
-import sys
 from dataclasses import replace
 
-from e2e.releases import unpack
+from e2e.releases import find_python, unpack
 from e2e.stack.services import SERVICES, Runner
 
 TODAY = "today"
@@ -17,9 +16,9 @@ def runner_of(today: Runner, version: str) -> Runner:
         return today
     source = today.layout.directory / version
     unpack(version, source)
-    arguments = {}
+    python, arguments = find_python(version), {}
     for service in SERVICES:
-        command = [sys.executable, "-m", service.module, "--help"]
+        command = [python, "-m", service.module, "--help"]
         known = subprocess.check_output(command, cwd=source, text=True)  # noqa: S603 — our own programs
         arguments[service.name] = [one for one in today.chart_arguments[service.name] if one.split("=")[0] in known]
-    return replace(today, source=source, chart_arguments=arguments)
+    return replace(today, source=source, python=python, chart_arguments=arguments)

@@ -1,6 +1,6 @@
 """An earlier version of this project, taken out of its history, and a local stack that it starts itself.
 
-It runs with today's Python environment and today's control plane programs, so that nothing is built for it.
+It runs with today's control plane programs, but with the libraries of the last release: newer ones may not fit it.
 """
 
 import json
@@ -12,6 +12,8 @@ from contextlib import closing, contextmanager
 from dataclasses import replace
 from pathlib import Path
 
+from uv import find_uv_bin
+
 from e2e.controlplane import find_binaries
 from e2e.kube import Document
 from e2e.stack import charts, installation
@@ -20,8 +22,10 @@ from e2e.stack.layout import ROOT, SYSTEM_NAMESPACE
 from e2e.stack.services import CORE, ROUTE53, SERVICES, WEBHOOK, Service
 from e2e.stack.stack import Stack, StackError
 from e2e.toolchain import daemons
+from e2e.toolchain.cache import cache_root, make_once
 from e2e.toolchain.helm import find_helm
 from e2e.toolchain.ports import free_ports
+from e2e.toolchain.progress import run
 from libdnsapi.api._providers import BUILT_IN
 
 FIRST = "65311bd1cc4a0df499a124597df850675374bcce"
@@ -78,6 +82,23 @@ def unpack(version: str, folder: Path) -> None:
     subprocess.run(["tar", "-x", "-C", str(folder)], input=packed.stdout, check=True)  # noqa: S603, S607 — our own files
 
 
+def find_python(version: str = EIGHTH) -> str:
+    """Return a Python with the libraries that a version has locked. They are installed into the cache once."""
+    folder = cache_root() / "libraries" / f"{version}-{sys.implementation.cache_tag}"
+    environment = folder / "environment"
+
+    def install(marker: Path) -> None:  # an environment cannot be moved, so it has no draft
+        source = marker.with_name("source")
+        unpack(version, source)
+        command = [find_uv_bin(), "sync", "--frozen", "--all-extras", "--no-install-project"]
+        variables = dict(os.environ) | {"UV_PROJECT_ENVIRONMENT": str(environment), "UV_PYTHON": sys.executable}
+        run(f"the libraries of {version[:8]}", command, cwd=source, env=variables, log=folder / "log")
+        marker.touch()
+
+    make_once(folder / "installed", install)
+    return str(environment / "bin" / "python")
+
+
 @contextmanager
 def stack_of(version: str, directory: Path) -> Iterator[Stack]:
     """Run a stack of a version under `directory`; its runner starts the services of that version.
@@ -89,7 +110,7 @@ def stack_of(version: str, directory: Path) -> Iterator[Stack]:
     try:
         _bring_up(source, running, directory / "programs")
         found = Stack.open(running)
-        yield replace(found, runner=replace(found.runner, source=source))
+        yield replace(found, runner=replace(found.runner, source=source, python=find_python()))
     finally:
         Stack.down(running)
 
@@ -114,7 +135,7 @@ def install_today(stack: Stack) -> charts.Rendered:
     """Apply today's definitions, rights and Providers, as Helm does before it replaces the first pod."""
     with closing(stack.kube()) as kube:
         installation.definitions(kube, charts.custom_resource_definitions())
-    return _install(replace(stack, runner=replace(stack.runner, source=ROOT)), {})
+    return _install(_with_todays_code(stack), {})
 
 
 def hand_over(stack: Stack, before_core: Callable[[], object] | None = None) -> Stack:
@@ -126,7 +147,7 @@ def hand_over(stack: Stack, before_core: Callable[[], object] | None = None) -> 
     As in an upgrade with Helm, it is the earlier webhook that admits today's Providers.
     """
     stop_services(stack)
-    today = replace(stack, runner=replace(stack.runner, source=ROOT))
+    today = _with_todays_code(stack)
     with closing(stack.kube()) as kube:
         stack.runner.start(WEBHOOK)
         await_service(stack.runner, WEBHOOK)
@@ -185,6 +206,10 @@ def _install(stack: Stack, more_values: Document) -> charts.Rendered:
     return rendered
 
 
+def _with_todays_code(stack: Stack) -> Stack:
+    return replace(stack, runner=replace(stack.runner, source=ROOT, python=sys.executable))
+
+
 def _bring_up(source: Path, running: Path, programs: Path) -> None:
     found = find_binaries()
     programs.mkdir()
@@ -195,10 +220,12 @@ def _bring_up(source: Path, running: Path, programs: Path) -> None:
     ):
         (programs / name).symlink_to(path)
     environment = dict(os.environ) | {"KUBEBUILDER_ASSETS": str(programs), "HELM": str(find_helm())}
+    inherited = os.environ.get("PYTHONPATH", "")
+    environment["PYTHONPATH"] = f"{source / 'providers'}{os.pathsep}{inherited}"
     # Since 0.5.0, a stack needs this option to have the sources. Earlier ones do not know it.
     options = ["--for-tests"] if "--for-tests" in (source / "e2e/stack/__main__.py").read_text() else []
     answer = subprocess.run(  # noqa: S603 — our own command
-        [sys.executable, "-m", "e2e.stack", "up", "--directory", str(running), *options],
+        [find_python(), "-m", "e2e.stack", "up", "--directory", str(running), *options],
         cwd=source,
         env=environment,
         capture_output=True,

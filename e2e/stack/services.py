@@ -57,7 +57,8 @@ class Ports:
 class Runner:
     """Starts and ends services of one stack; `chart_arguments` are the containers' by service name.
 
-    `source` is the checkout whose services they are. `extra` and `variables` add options and environment variables.
+    `source` is the checkout whose services they are, and `python` has their libraries. `extra` and `variables` add
+    options and environment variables.
     """
 
     layout: Layout
@@ -66,13 +67,14 @@ class Runner:
     endpoints: Mapping[str, str]
     extra: Mapping[str, Sequence[str]] = field(default_factory=dict)
     source: Path = ROOT
+    python: str = sys.executable
     variables: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
 
     def start(self, service: Service) -> daemons.Daemon:
         """Start a service, or return the one that runs."""
         if running := daemons.running(service.name, self.layout.pids):
             return running
-        command = [sys.executable, "-m", service.module, *self.arguments(service)]
+        command = [self.python, "-m", service.module, *self.arguments(service)]
         return daemons.start(
             service.name,
             command,

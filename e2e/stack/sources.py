@@ -1,7 +1,6 @@
 """The sources controller beside a local stack: a process of its own with the rights of its own account."""
 
 import json
-import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
@@ -43,7 +42,7 @@ def sources(stack: Stack, folder: Path, *options: str, module: str = "core_contr
     """
     kubeconfig = stack.control_plane.kubeconfig_for(SYSTEM_NAMESPACE, ACCOUNT, folder / "kubeconfig")
     (port,) = free_ports(1)
-    command = [sys.executable, "-m", module, "--controllers", "sources", "--kubeconfig", str(kubeconfig)]
+    command = [stack.runner.python, "-m", module, "--controllers", "sources", "--kubeconfig", str(kubeconfig)]
     command += ["--lease-namespace", SYSTEM_NAMESPACE, "--health-host", "127.0.0.1", "--health-port", str(port)]
     environment = {"PATH": "/usr/bin:/bin"}
     log = folder / "log"

@@ -2,12 +2,12 @@
 
 import shlex
 import subprocess
-import sys
 from pathlib import Path
 
 import yaml
 
 from e2e.kube import Document
+from e2e.releases import find_python
 from e2e.stack.layout import ACCOUNT_ID
 from e2e.switch.installation import IMAGE, OWNER
 
@@ -51,7 +51,7 @@ def make_deployment(domain: str, *flags: str) -> Document:
 
 def run_command(source: Path, line: str, given: str = "") -> str:
     """Run `dnsapi` of the release in `source`, with `given` as standard input. Return its standard output."""
-    command = [sys.executable, "-m", "dnsapi", *shlex.split(line)]
+    command = [find_python(), "-m", "dnsapi", *shlex.split(line)]
     return subprocess.check_output(command, cwd=source, input=given, text=True)  # noqa: S603 — the release's command
 
 

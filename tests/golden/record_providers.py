@@ -81,7 +81,7 @@ class Recording:
         self.write("waiting", self.moment())
 
         restore = ["-m", "dnsapi", "restore", "--in-cluster", "--kubeconfig", self.stack.control_plane.kubeconfig]
-        subprocess.run([sys.executable, *restore], cwd=self.stack.runner.source, check=True)  # noqa: S603 — the release's command
+        subprocess.run([self.stack.runner.python, *restore], cwd=self.stack.runner.source, check=True)  # noqa: S603 — the release's command
         self.write("restored", self.moment())
 
     def protect(self) -> None:

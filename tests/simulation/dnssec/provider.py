@@ -1,6 +1,7 @@
 """A provider in memory that signs zones, and a controller's connection to it."""
 
 import asyncio
+import inspect
 from base64 import b64encode
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
@@ -162,7 +163,7 @@ class Remote:
 
     def __getattr__(self, name: str) -> Callable[..., object]:
         method = getattr(self.provider, name)
-        return partial(self._call, name) if asyncio.iscoroutinefunction(method) and name != "account" else method
+        return partial(self._call, name) if inspect.iscoroutinefunction(method) and name != "account" else method
 
     async def signing(self, zone_id: str) -> Signing:
         await self._meet_trouble()
