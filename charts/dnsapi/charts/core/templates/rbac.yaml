@@ -18,11 +18,6 @@
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsproviders, clusterdnsproviders]
   verbs: [list]
-# An object that is deleted with its CRD deletes nothing in DNS.
-- apiGroups: [apiextensions.k8s.io]
-  resources: [customresourcedefinitions]
-  resourceNames: [recordsets.dns.appthrust.io, zones.dns.appthrust.io, zoneunits.dns.appthrust.io]
-  verbs: [get]
 # Ledgers: core writes their specs; their status is the provider's.
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits, zoneunitslices]
@@ -40,6 +35,8 @@
 {{ include "dnsapi.eventRules" . }}
 {{- end }}
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "rules" (include "core.rules" .)) }}
+---
+{{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-definitions" "rules" (include "dnsapi.definitionRules" .)) }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "suffix" "-leader" "rules" (include "dnsapi.leaseRules" .)) }}
 {{- define "core.zoneGrantRules" -}}

@@ -24,11 +24,6 @@
 - apiGroups: [dns.appthrust.io]
   resources: [zoneclasses/status]
   verbs: [update]
-# An object that is deleted with its CRD deletes nothing in DNS.
-- apiGroups: [apiextensions.k8s.io]
-  resources: [customresourcedefinitions]
-  resourceNames: [recordsets.dns.appthrust.io, zones.dns.appthrust.io, zoneunits.dns.appthrust.io]
-  verbs: [get]
 # Ledgers: their status and the provider's finalizer; their specs are core's.
 - apiGroups: [dns.appthrust.io]
   resources: [zoneunits, zoneunitslices]
@@ -59,6 +54,8 @@
   verbs: [list, watch]
 {{- end }}
 {{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "rules" (include "google.rules" .)) }}
+---
+{{ include "dnsapi.grant" (dict "root" . "scope" "Cluster" "suffix" "-definitions" "rules" (include "dnsapi.definitionRules" .)) }}
 ---
 {{ include "dnsapi.grant" (dict "root" . "suffix" "-leader" "rules" (include "dnsapi.leaseRules" .)) }}
 {{- $root := . }}

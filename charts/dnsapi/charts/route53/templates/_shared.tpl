@@ -636,6 +636,16 @@ subjects:
 {{- end }}
 {{- end }}
 
+{{/* Every deletion waits for this right. It has a role of its own, so that an upgrade grants it even if an apply
+     cannot replace the rules of an existing role, because another field manager owns them. */}}
+{{- define "dnsapi.definitionRules" -}}
+# An object that is deleted with its CRD deletes nothing in DNS.
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  resourceNames: [recordsets.dns.appthrust.io, zones.dns.appthrust.io, zoneunits.dns.appthrust.io]
+  verbs: [get]
+{{- end }}
+
 {{- define "dnsapi.eventRules" -}}
 - apiGroups: [events.k8s.io]
   resources: [events]
