@@ -22,7 +22,7 @@
   old: ' and not may_pass'
   new: ''
   provider: sources
-  story: test_a_moment_without_rights_leaves_no_gap_in_a_hand_over
+  story: test_three_refusals_of_the_successors_finalizer_leave_no_gap_in_a_hand_over
 - rule: A 404 for a list does not open the barrier while the watch goes on
   function: runtime._barrier:await_existing
   old: cache.installed or not

@@ -91,7 +91,7 @@
   new: '[]'
   provider: protected-sources-groups
 - rule: A CRD is read before its objects count as deleted
-  story: test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_is_behind
+  story: test_routes_keep_their_names_while_their_crd_is_slow_to_go_and_its_watch_is_behind
   function: sources.records.reconciler:HostReconciler.reconcile
   old: 'if plan.actions:'
   new: 'if False:'

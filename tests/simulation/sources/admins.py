@@ -181,11 +181,13 @@ class Platform:
         for kind in ("Gateway", "HTTPRoute", "DNSEndpoint"):
             self._world.put(CRDS, _definition(kind), manifests.definition(WATCHED[kind]))
 
-    def remove_kind(self, kind: str) -> None:
-        """Delete a CRD. Kubernetes deletes its objects first."""
+    def remove_kind(self, kind: str, seconds: float = 0) -> None:
+        """Delete a CRD. Kubernetes deletes its objects first. The kind can still be listed for so many seconds."""
         self._world.delete(CRDS, _definition(kind))
         for key in self._api.keys(WATCHED[kind]):
             self._world.delete(WATCHED[kind], key)
+        if seconds:
+            self._world.wait(seconds)
         self._world.patch(CRDS, _definition(kind), {"metadata": {"finalizers": None}})
         self._api.missing.add(WATCHED[kind])
 

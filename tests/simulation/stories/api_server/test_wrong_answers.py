@@ -1,12 +1,14 @@
 """Single answers of the API server that once stopped a controller, or cost a record or its owner."""
 
+from contextlib import closing
+
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.testing.faults import Fault, refused
 from tests.simulation.single_answers.answers import REFUSALS, Case
-from tests.simulation.single_answers.sweep import play_case
+from tests.simulation.single_answers.sweep import Run, play_baseline, play_case
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.sources_controller.world import HTTP_ROUTES
 
@@ -29,6 +31,17 @@ def test_a_moment_without_rights_does_not_keep_an_old_address() -> None:
 
 def test_a_moment_without_rights_leaves_no_gap_in_a_hand_over() -> None:
     assert play_case(Case("hand-over", "core: merge_patch recordsets", "403 for a while"))
+
+
+def test_three_refusals_of_the_successors_finalizer_leave_no_gap_in_a_hand_over() -> None:
+    """Core's other requests succeed meanwhile, so none of them stops the deletion of the old record."""
+    baseline = play_baseline("hand-over")
+    with closing(Run("hand-over")) as run:
+        (successor,) = (key for key in run.world.api.keys(RECORD_SETS) if key.namespace == "team-b")
+        further = run.world.api.fail(Fault(refused(*REFUSALS["403"]), "merge_patch", RECORD_SETS, successor, times=2))
+
+        assert run.check(Case("hand-over", "core: merge_patch recordsets", "403"), baseline)
+        assert not further.times
 
 
 def test_one_lost_answer_does_not_postpone_a_deletion() -> None:

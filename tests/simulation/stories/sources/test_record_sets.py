@@ -146,6 +146,29 @@ def test_routes_that_go_with_their_crd_keep_their_names_while_the_watch_of_crds_
         assert s.answer("www") == ["192.0.2.1"]
 
 
+def test_routes_keep_their_names_while_their_crd_is_slow_to_go_and_its_watch_is_behind() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("HTTPRoute/team-a/web")
+        s.time.wait(60)
+        s.machine.delay_watch("sources", "CustomResourceDefinition", 100)
+        s.platform.remove_kind("HTTPRoute", seconds=60)
+        s.time.wait(200)
+        assert s.answer("www") == ["192.0.2.1"]
+
+
+def test_a_route_that_goes_with_its_crd_keeps_its_address_in_a_shared_record() -> None:
+    with SourcesSimulation("route53", pipeline="cluster") as s:
+        s.teams.apply("HTTPRoute/team-a/web")
+        s.teams.apply("Ingress/team-a/shop", balancer="two")
+        s.time.wait(60)
+        both = ["192.0.2.1", "192.0.2.2", "192.0.2.3"]
+        assert s.answer("www") == both
+        s.machine.delay_watch("sources", "CustomResourceDefinition", 100)
+        s.platform.remove_kind("HTTPRoute")
+        s.time.wait(60)
+        assert s.answer("www") == both
+
+
 def test_a_refused_member_that_nobody_wants_any_more_does_not_hold_up_its_replacement() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply("Ingress/team-a/web", member="blue", role="heavy")
