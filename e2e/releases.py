@@ -84,7 +84,8 @@ def unpack(version: str, folder: Path) -> None:
 
 def find_python(version: str = EIGHTH) -> str:
     """Return a Python with the libraries that a version has locked. They are installed into the cache once."""
-    folder = cache_root() / "libraries" / f"{version}-{sys.implementation.cache_tag}"
+    lock = _git("rev-parse", f"{version}:uv.lock").stdout.decode().strip()  # a name such as HEAD moves
+    folder = cache_root() / "libraries" / f"{lock}-{sys.implementation.cache_tag}"
     environment = folder / "environment"
 
     def install(marker: Path) -> None:  # an environment cannot be moved, so it has no draft
