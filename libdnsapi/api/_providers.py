@@ -4,7 +4,7 @@ Where a cluster is at hand, ask its Provider objects instead: they include the p
 The help of `dnsapi crds` imports this module, so it must not import models.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from importlib import import_module
 from types import ModuleType
@@ -59,6 +59,10 @@ class ProviderRow:
     """False if its Zones cannot have `activePassive`, which needs a current read of one name before each write."""
     reports_signing: bool = True
     """False if its controller cannot read a zone's DNSSEC keys, so that a Zone never offers a DS."""
+    describes_pipelines: bool = False
+    """True if modules of its name describe the settings of its pipelines, and the flags of ExternalDNS for them."""
+    has_identity_rules: bool = False
+    """True if `webhook/validators/<kind>.py` checks its identities. Otherwise the rules for any identity apply."""
 
     @property
     def has_instances(self) -> bool:
@@ -117,6 +121,7 @@ BUILT_IN = (
         "Route53Identity",
         pipeline_type="aws",
         adopts_by_name=True,
+        has_identity_rules=True,
         parent_folder="",
         standby_options=(("weight", 0), ("failover", "Secondary")),
     ),
@@ -126,16 +131,26 @@ BUILT_IN = (
         "CloudflareIdentity",
         pipeline_type="cloudflare",
         adopts_by_name=True,
+        has_identity_rules=True,
         wildcards_cover_empty_names=True,  # on its standard name servers
     ),
-    ProviderRow("rfc2136", "DNS servers", "Rfc2136Identity", pipeline_type="rfc2136", adopts_by_name=True),
+    ProviderRow(
+        "rfc2136",
+        "DNS servers",
+        "Rfc2136Identity",
+        pipeline_type="rfc2136",
+        adopts_by_name=True,
+        has_identity_rules=True,
+    ),
     ProviderRow(
         "google",
         "Google Cloud DNS",
         "GoogleIdentity",
         pipeline_type="google",
         adopts_by_name=True,
+        has_identity_rules=True,
         import_format="gcloud",
+        describes_pipelines=True,
         has_visibility_in_class=False,
     ),
     ProviderRow(
@@ -145,7 +160,9 @@ BUILT_IN = (
         pipeline_type="azure",
         more_pipeline_types=("azure-private-dns",),
         adopts_by_name=True,
+        has_identity_rules=True,
         import_format="azure",
+        describes_pipelines=True,
         reports_signing=False,
     ),
     ProviderRow(
@@ -154,7 +171,9 @@ BUILT_IN = (
         "BridgeIdentity",
         pipeline_type="webhook",
         adopts_by_name=True,
+        has_identity_rules=True,
         instance_pattern=INSTANCE_PATTERN,
+        describes_pipelines=True,
         keeps_ttls=True,
         can_serve_together=False,
         can_be_passive=False,
@@ -166,6 +185,7 @@ PIPELINE_PROVIDERS = {
     type_: row for row in BUILT_IN for type_ in (row.pipeline_type, *row.more_pipeline_types) if type_
 }
 """The providers that have a type of pipeline, by that type."""
+DESCRIBING_PROVIDERS = tuple(row for row in BUILT_IN if row.describes_pipelines)
 
 
 def is_standby(provider: str, options: Mapping[str, object] | None) -> bool:
@@ -174,17 +194,12 @@ def is_standby(provider: str, options: Mapping[str, object] | None) -> bool:
     return options is not None and any(setting in options.items() for setting in settings)
 
 
-def own_modules(pattern: str) -> dict[ProviderRow, ModuleType]:
-    """Import the module `pattern`, if it exists, of each provider with a pipeline type. `{}` is the provider's name."""
-    found = {}
-    for row in PIPELINE_PROVIDERS.values():
-        name = pattern.format(row.name)
-        try:
-            found[row] = import_module(name)
-        except ModuleNotFoundError as error:
-            if not f"{name}.".startswith(f"{error.name}."):
-                raise
-    return found
+def import_modules(pattern: str, rows: Iterable[ProviderRow]) -> dict[ProviderRow, ModuleType]:
+    """Import one module for each of these providers. `{}` in the pattern is the provider's name.
+
+    A missing module is an error. If it were skipped, its rules would be lost without a sign.
+    """
+    return {row: import_module(pattern.format(row.name)) for row in rows}
 
 
 def wildcards_cover_empty_names(provider: str) -> bool:

@@ -1,11 +1,17 @@
 """The types of pipelines that their providers describe. The rules of the others are in the code that applies them."""
 
-from libdnsapi.api._providers import own_modules
+from libdnsapi.api._providers import DESCRIBING_PROVIDERS, import_modules
 from libdnsapi.api.externaldns._types import PipelineType
 
-DESCRIBED: dict[str, PipelineType] = {
-    name: type_ for module in own_modules("libdnsapi.api.{}._pipeline").values() for name, type_ in module.TYPES.items()
-}
+
+def _collect_types() -> dict[str, PipelineType]:
+    types = {}
+    for module in import_modules("libdnsapi.api.{}._pipeline", DESCRIBING_PROVIDERS).values():
+        types.update(module.TYPES)
+    return types
+
+
+DESCRIBED = _collect_types()
 SETTINGS = {key: setting for type_ in DESCRIBED.values() for key, setting in type_.settings.items()}
 SECRETLESS_TYPES = tuple(name for name, type_ in DESCRIBED.items() if not type_.secret_key)
 """The types whose identity has no credentials. Their controller decides which namespaces it serves."""

@@ -5,7 +5,7 @@ import sys
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api._providers import BUILT_IN, ProviderRow, import_modules
 from libdnsapi.api.dns.annotations import annotation_problems
 
 each_provider = pytest.mark.parametrize("row", BUILT_IN, ids=lambda row: row.name)
@@ -22,3 +22,8 @@ def test_an_unknown_annotation_below_a_providers_group_gets_a_warning(row: Provi
     (problem,) = annotation_problems("RecordSet", {f"{row.group}/proxied": "true"})
 
     assert problem.startswith(f"Annotation {row.group}/proxied is unknown and has no effect.")
+
+
+def test_a_missing_module_of_a_provider_is_an_error() -> None:
+    with pytest.raises(ModuleNotFoundError):
+        import_modules("libdnsapi.api.{}", [ProviderRow("other", "Other DNS", "OtherIdentity")])

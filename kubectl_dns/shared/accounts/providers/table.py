@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup
-from libdnsapi.api._providers import ProviderRow, own_modules
+from libdnsapi.api._providers import PIPELINE_PROVIDERS, ProviderRow, import_modules
 
 
 class OwnedOption(NamedTuple):
@@ -21,8 +21,7 @@ def _index_options(setups: dict[ProviderRow, ProviderSetup]) -> dict[str, OwnedO
     return options
 
 
-SETUPS: dict[ProviderRow, ProviderSetup] = {
-    row: module.SETUP for row, module in own_modules(f"{__package__}.{{}}").items()
-}
+_MODULES = import_modules(f"{__package__}.{{}}", PIPELINE_PROVIDERS.values())
+SETUPS: dict[ProviderRow, ProviderSetup] = {row: module.SETUP for row, module in _MODULES.items()}
 OPTIONS = _index_options(SETUPS)
 NAMES = ", ".join(row.name for row in SETUPS)

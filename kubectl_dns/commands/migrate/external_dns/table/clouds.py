@@ -1,13 +1,13 @@
-"""The rows of providers that have a module of their name in this package.
+"""The rows of the providers with `describes_pipelines`. Each has a module of its name in this package.
 
 It offers `FLAGS` and `VARIABLES` (rows), `BITNAMI` (the flag for each value of that chart), and `OTHER_NAMES` (the type
 of pipeline for each further name that `--provider` accepts).
 """
 
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row
-from libdnsapi.api._providers import own_modules
+from libdnsapi.api._providers import DESCRIBING_PROVIDERS, import_modules
 
-_TABLES = own_modules(f"{__package__}.{{}}")
+_TABLES = import_modules(f"{__package__}.{{}}", DESCRIBING_PROVIDERS)
 NAMES = tuple(row.name for row in _TABLES)
 SECTIONS: dict[str, tuple[Row, ...]] = {row.title: table.FLAGS for row, table in _TABLES.items()}
 FLAGS = frozenset(name for rows in SECTIONS.values() for row in rows for name in row.names.split())
