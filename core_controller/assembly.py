@@ -41,9 +41,9 @@ from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.ledger.ledgers import SLICES_A_PAGE
-from libdnsapi.runtime._barrier import Barrier, confirm_listed
-from libdnsapi.runtime._isolation import IsolatingReconciler
+from libdnsapi.runtime.barrier import Barrier, confirm_listed
 from libdnsapi.runtime.conversion import HttpConversionClient
+from libdnsapi.runtime.isolation import IsolatingReconciler
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.workqueue import WorkQueue

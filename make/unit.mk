@@ -12,7 +12,7 @@ UNIT_TESTS := $(addprefix --ignore=,$(OTHER_TESTS)) tests
 UNIT := unit-providers unit-core unit-route53 unit-others unit-plugin
 PROVIDER_TESTS := $(wildcard $(patsubst providers/%,tests/%,$(wildcard providers/*_controller))) tests/dialects tests/examples \
   tests/libdnsapi/testing
-CORE_TESTS := tests/core_controller tests/sources_controller tests/libdnsapi/_sources tests/golden
+CORE_TESTS := tests/core_controller tests/sources_controller tests/libdnsapi/sources tests/golden
 ENGINE_TESTS := tests/libdnsapi/engine tests/route53_controller
 PLUGIN_TESTS := tests/kubectl_dns
 # `make quick` runs the unit tests with fixed input and no event loop: those of planners, rules, commands and the manual.

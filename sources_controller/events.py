@@ -7,14 +7,14 @@ from functools import partial
 from itertools import chain, groupby, islice
 from typing import Literal
 
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.concerned_entries import concerned_entries
-from libdnsapi._sources.objects.endpoints import LIVE, SourceEvaluation, SourceKey
-from libdnsapi._sources.objects.warnings import word_warning
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.api.reasons import Reason
 from libdnsapi.runtime.events import Event, EventRecorder
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.objects.concerned_entries import concerned_entries
+from libdnsapi.sources.objects.endpoints import LIVE, SourceEvaluation, SourceKey
+from libdnsapi.sources.objects.warnings import word_warning
 from sources_controller.metrics import SourcesMetrics
 from sources_controller.reminders import MOST_FAULTS, Fault, Reminders
 

@@ -5,12 +5,6 @@ from dataclasses import replace
 from datetime import timedelta
 from itertools import chain
 
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import NOT_SELECTED, TARGET_TYPES, HostKey, SourceEndpoint, SourceKey
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.pipelines.model import PipelineTable
-from libdnsapi._sources.pipelines.routing import UNROUTED
-from libdnsapi._sources.records.published import has_record, host_of, is_ours
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
@@ -18,6 +12,12 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._hostnames import domains_around
 from libdnsapi.dns._other_zones import BY_DOMAIN
 from libdnsapi.runtime.store import Store
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.objects.endpoints import NOT_SELECTED, TARGET_TYPES, HostKey, SourceEndpoint, SourceKey
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.pipelines.model import PipelineTable
+from libdnsapi.sources.pipelines.routing import UNROUTED
+from libdnsapi.sources.records.published import has_record, host_of, is_ours
 from sources_controller.events import SourceEvents
 from sources_controller.records.finalizers import BY_OWNER_NAME
 from sources_controller.records.indexes import TROUBLED_BY_CONTRIBUTOR

@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import structlog
 
-from libdnsapi._sources.objects.endpoints import LEFT_OUT_BY_FILTER, HostKey
-from libdnsapi._sources.records.withholding import Held
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.objects.endpoints import LEFT_OUT_BY_FILTER, HostKey
+from libdnsapi.sources.records.withholding import Held
 from sources_controller.objects.grace import Grace
 
 PERIOD = timedelta(seconds=2)

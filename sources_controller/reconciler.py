@@ -10,9 +10,13 @@ from typing import Any
 
 import structlog
 
-from libdnsapi._sources.objects.adapters import Adapter
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import (
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.errors import UndecodableError
+from libdnsapi.runtime.reconciler import Result
+from libdnsapi.sources.objects.adapters import Adapter
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.objects.endpoints import (
     UNREADABLE,
     HostKey,
     MissingValue,
@@ -20,13 +24,9 @@ from libdnsapi._sources.objects.endpoints import (
     SourceHold,
     SourceKey,
 )
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.objects.readings import DEFAULT, Reading
-from libdnsapi._sources.objects.target_from import UNRESOLVED
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.runtime.clock import Clock
-from libdnsapi.runtime.errors import UndecodableError
-from libdnsapi.runtime.reconciler import Result
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.objects.readings import DEFAULT, Reading
+from libdnsapi.sources.objects.target_from import UNRESOLVED
 from sources_controller.objects.grace import End, Grace
 from sources_controller.objects.long_work import LongWork
 from sources_controller.objects.lost_names import LostNames, Published

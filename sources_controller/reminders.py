@@ -8,11 +8,11 @@ from zlib import crc32
 
 import structlog
 
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.backoff import TokenBucket
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.objects.endpoints import SourceKey
 
 REPEAT_AFTER = timedelta(minutes=35)
 """More than half an hour, so that no hour has three Events of one fault."""

@@ -1,13 +1,13 @@
 """`python -m tools.address [--check]`: the project's address, where it has to stand.
 
-`libdnsapi/_project.py` has the address, and `tools/passages.toml` has each text that depends on it.
+`libdnsapi/project.py` has the address, and `tools/passages.toml` has each text that depends on it.
 """
 
 import sys
 from pathlib import Path
 
 from libdnsapi import __version__
-from libdnsapi._project import ADDRESS, find_fault, find_registry, find_release_files, find_site, find_source
+from libdnsapi.project import ADDRESS, find_fault, find_registry, find_release_files, find_site, find_source
 from tools.generated import ROOT, run
 from tools.passages import IN_ANY_PAGE, IN_COMMANDS, IN_ONE_FILE, rewrite
 

@@ -10,13 +10,7 @@ from core_controller.zoneunit.facts.quota_room import MAX_CHALLENGE_RECORDS
 from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, LONG_SERIES, LONGEST_COLLECTING
 from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
-from libdnsapi._acme.placement import MAX_TOKENS
-from libdnsapi._sources.kinds.istio.evaluation import MOST_MISSING
-from libdnsapi._sources.objects import namespace_limits, size_limits
-from libdnsapi._sources.objects.annotations import MOST_REPORTED
-from libdnsapi._sources.pipelines.status import MAX_ZONES
-from libdnsapi._sources.records.member_limit import MAX_IDENTIFIERS
-from libdnsapi._sources.templates import lexer, parser, values
+from libdnsapi.acme.placement import MAX_TOKENS
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api.dns import _zoneinventory as inventory
 from libdnsapi.api.dns import bodies
@@ -28,15 +22,21 @@ from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
 from libdnsapi.contract import nesting
-from libdnsapi.contract._specs import pattern_budget, payloads, zones
 from libdnsapi.contract.admission import MAX_WORDS
 from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
+from libdnsapi.contract.specs import pattern_budget, payloads, zones
 from libdnsapi.dns import _generic, patterns
 from libdnsapi.dns.ownership import MAX_MEMBERS
 from libdnsapi.engine._history import limits as history
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
+from libdnsapi.sources.kinds.istio.evaluation import MOST_MISSING
+from libdnsapi.sources.objects import namespace_limits, size_limits
+from libdnsapi.sources.objects.annotations import MOST_REPORTED
+from libdnsapi.sources.pipelines.status import MAX_ZONES
+from libdnsapi.sources.records.member_limit import MAX_IDENTIFIERS
+from libdnsapi.sources.templates import lexer, parser, values
 from rfc2136_controller.transfers import TransferLimits
 from route53_controller.aws.wire import sizes
 from route53_controller.aws.wire.values import TXT_VALUE_LIMIT

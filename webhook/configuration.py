@@ -12,7 +12,7 @@ from pathlib import Path
 
 import orjson
 
-from libdnsapi._acme.challenge import SOLVER
+from libdnsapi.acme.challenge import SOLVER
 from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

@@ -6,13 +6,13 @@ from dataclasses import dataclass
 
 import structlog
 
-from libdnsapi._acme.challenge import API_SERVICE
+from libdnsapi.acme.challenge import API_SERVICE
 from libdnsapi.contract.cel.engine import Environment
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
-from libdnsapi.runtime._listening import bind_socket
 from libdnsapi.runtime.health import write_ports
 from libdnsapi.runtime.launch import launch
+from libdnsapi.runtime.listening import bind_socket
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.options import run_with
 from webhook.acme.server import SolverServer

@@ -12,9 +12,9 @@ from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.contract._content import read_content
-from libdnsapi.contract._follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied, Original
-from libdnsapi.contract._follower_overrides import can_replace, find_mismatch
+from libdnsapi.contract.content import read_content
+from libdnsapi.contract.follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied, Original
+from libdnsapi.contract.follower_overrides import can_replace, find_mismatch
 
 _USUAL_WAITS = ("", Reason.PROVIDER_CHANGE_PENDING, Reason.RECONCILING)
 

@@ -10,7 +10,7 @@ from core_controller.zoneunit.plan.ownership.conflicts import ItemOwner
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._follower_copies import HOST_TYPES
+from libdnsapi.contract.follower_copies import HOST_TYPES
 from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.ownership import conflict

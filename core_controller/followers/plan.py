@@ -30,7 +30,7 @@ from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.contract._follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied
+from libdnsapi.contract.follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._record_set_key import RecordSetKey
 

@@ -26,7 +26,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
-from libdnsapi.contract._follower_copies import ZonePair
+from libdnsapi.contract.follower_copies import ZonePair
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import ConflictError, ForbiddenError, InvalidError, KubernetesError
 from libdnsapi.runtime.reconciler import Result

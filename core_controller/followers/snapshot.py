@@ -12,7 +12,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._follower_copies import Original, ZonePair
+from libdnsapi.contract.follower_copies import Original, ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns._record_set_key import RecordSetKey

@@ -18,9 +18,9 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneU
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.ledger._restores import is_from_backup
 from libdnsapi.ledger.documents import LedgerState, Pair, changed_names
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.ledger.restores import is_from_backup
 from libdnsapi.runtime.store import Change
 
 

@@ -8,7 +8,7 @@ import structlog
 from core_controller.grants.watches import WantedGrants
 from libdnsapi.api.dns._zonegrant import MAX_GRANTS, ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, OwnerReference, PartialObject, ResourceType
-from libdnsapi.runtime._absence import confirm_gone, unless_gone
+from libdnsapi.runtime.absence import confirm_gone, unless_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result

@@ -32,8 +32,8 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.ledger.edits import UNTRACKED, EditLedger
 from libdnsapi.ledger.ledgers import Ledgers
-from libdnsapi.runtime._absence import unless_gone
-from libdnsapi.runtime._admission import lacks_right
+from libdnsapi.runtime.absence import unless_gone
+from libdnsapi.runtime.admission import lacks_right
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, InvalidError, NotFoundError
 from libdnsapi.runtime.events import EventRecorder
 from libdnsapi.runtime.kubernetes import Kubernetes

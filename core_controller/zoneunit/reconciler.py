@@ -22,7 +22,7 @@ from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from core_controller.zoneunit.writers.refusals import LedgerRefusedError, PartlyFailedError
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import EditLedger
-from libdnsapi.runtime._barrier import Barrier, Deferred
+from libdnsapi.runtime.barrier import Barrier, Deferred
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result

@@ -8,7 +8,7 @@ from pydantic import ValidationError
 from libdnsapi.api.dns.bodies import RecordContent
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import WireModel
-from libdnsapi.contract._provider_rules import new_payload_problems
+from libdnsapi.contract.provider_rules import new_payload_problems
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY

@@ -17,7 +17,7 @@ from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, 
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 type LedgerObject = ZoneUnit | ZoneUnitSlice
 NO_ENTRY = RecordSetItemStatus.model_construct(record_set_namespace="", record_set_name="")

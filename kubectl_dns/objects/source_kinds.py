@@ -11,8 +11,8 @@ from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
 
 if TYPE_CHECKING:
-    from libdnsapi._sources.forecast.outcomes import Outcome
-    from libdnsapi._sources.objects.annotations import SourceFinding
+    from libdnsapi.sources.forecast.outcomes import Outcome
+    from libdnsapi.sources.objects.annotations import SourceFinding
 
 GATEWAY_API = "gateway.networking.k8s.io"
 ISTIO = "networking.istio.io"

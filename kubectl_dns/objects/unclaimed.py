@@ -187,7 +187,7 @@ def find_held(ledger: ledgers.Ledger) -> set[ObjectKey]:
 
     The status entries of kept items do not show the hold while the Zone still has a RecordSet.
     """
-    from libdnsapi.ledger._zone_size import short_hash  # noqa: PLC0415 — a slow import that few commands need
+    from libdnsapi.ledger.zone_size import short_hash  # noqa: PLC0415 — a slow import that few commands need
 
     # The state is the provider controller's own. Its model would load the engine.
     provider = ledger.unit.status.provider

@@ -9,7 +9,7 @@ from libdnsapi.api.conditions import Condition, ConditionStatus, stands
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import JsonObject, ResourceType, WireModel, reference_to
-from libdnsapi.runtime._absence import confirm_gone
+from libdnsapi.runtime.absence import confirm_gone
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.kubernetes import Kubernetes

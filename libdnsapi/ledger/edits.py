@@ -16,8 +16,8 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem, ZoneUnitSpec
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta
 from libdnsapi.api.names import RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
-from libdnsapi.ledger._restores import as_restored
 from libdnsapi.ledger.documents import claim_key, entries
+from libdnsapi.ledger.restores import as_restored
 
 UNTRACKED: list[JsonObject] = [{}]
 """An empty managedFields entry. With it, the API server deletes the stored ones."""

@@ -15,7 +15,7 @@ from libdnsapi.ledger.documents import claim_key, entries
 from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, edited, new_slice, new_unit, unit_label
 from libdnsapi.ledger.objects import StoredObjects
 from libdnsapi.runtime import rest
-from libdnsapi.runtime._absence import confirm_gone
+from libdnsapi.runtime.absence import confirm_gone
 from libdnsapi.runtime.errors import ConflictError, InvalidError, NotFoundError, UndecodableError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store

@@ -13,7 +13,7 @@ import orjson
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.ledger.documents import object_at
 from libdnsapi.ledger.edits import UNTRACKED
-from libdnsapi.runtime._absence import forget_if_gone
+from libdnsapi.runtime.absence import forget_if_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store

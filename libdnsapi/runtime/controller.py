@@ -21,9 +21,8 @@ from datetime import timedelta
 
 import structlog
 
-from libdnsapi.runtime._barrier import Deferred
 from libdnsapi.runtime._time_slices import TimeSlices
-from libdnsapi.runtime._turns import CURRENT, Turn
+from libdnsapi.runtime.barrier import Deferred
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -37,6 +36,7 @@ from libdnsapi.runtime.errors import (
 from libdnsapi.runtime.leader import LeadershipLostError
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reconciler import Reconciler, Result
+from libdnsapi.runtime.turns import CURRENT, Turn
 from libdnsapi.runtime.workqueue import QueueShutDownError, QueueView, WorkQueue
 
 log = structlog.get_logger(__name__)

@@ -13,8 +13,8 @@ from aiohttp import web
 from prometheus_client import CollectorRegistry
 from prometheus_client.exposition import CONTENT_TYPE_LATEST, generate_latest
 
-from libdnsapi.runtime._listening import BOTH_FAMILIES, bind_socket
 from libdnsapi.runtime.errors import CannotListenError, DnsapiError, cannot_listen
+from libdnsapi.runtime.listening import BOTH_FAMILIES, bind_socket
 
 _OPTIONS = "--health-host, --health-port"
 

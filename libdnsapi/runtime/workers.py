@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from libdnsapi.runtime._turns import CURRENT
+from libdnsapi.runtime.turns import CURRENT
 
 
 @asynccontextmanager

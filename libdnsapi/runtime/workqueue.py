@@ -18,9 +18,9 @@ from collections.abc import Hashable, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi.runtime._lines import Line
 from libdnsapi.runtime.backoff import Backoff, Random, TokenBucket
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.lines import Line
 from libdnsapi.runtime.metrics import Metrics
 
 

@@ -17,8 +17,8 @@ from datetime import UTC, timedelta
 
 from libdnsapi.api.meta import NAMESPACES, JsonObject, KubernetesObject, ObjectKey, ResourceType
 from libdnsapi.runtime import rest
-from libdnsapi.runtime._definitions import DEFINITIONS, definition_key
 from libdnsapi.runtime.clock import Clock, SystemClock
+from libdnsapi.runtime.definitions import DEFINITIONS, definition_key
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
     ConflictError,

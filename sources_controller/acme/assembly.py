@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi._acme.caches import PolicyCaches, watch_challenges
-from libdnsapi._acme.challenge import Challenge
-from libdnsapi._acme.delegation import needs_token
-from libdnsapi._acme.placement import ChallengeRecord, record_of
+from libdnsapi.acme.caches import PolicyCaches, watch_challenges
+from libdnsapi.acme.challenge import Challenge
+from libdnsapi.acme.delegation import needs_token
+from libdnsapi.acme.placement import ChallengeRecord, record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey

@@ -4,8 +4,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from libdnsapi._acme.challenge import CHALLENGES, SOLVER, Challenge
-from libdnsapi._acme.placement import MAX_TOKENS, TOKEN_TTL, ChallengeRecord, PlacedRecord, Unsolvable, record_of
+from libdnsapi.acme.challenge import CHALLENGES, SOLVER, Challenge
+from libdnsapi.acme.placement import MAX_TOKENS, TOKEN_TTL, ChallengeRecord, PlacedRecord, Unsolvable, record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL

@@ -4,13 +4,13 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi._acme.caches import PolicyCaches
-from libdnsapi._acme.challenge import CHALLENGES, Challenge
-from libdnsapi._acme.placement import record_of
+from libdnsapi.acme.caches import PolicyCaches
+from libdnsapi.acme.challenge import CHALLENGES, Challenge
+from libdnsapi.acme.placement import record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey, reference_to
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.runtime._absence import unless_gone
+from libdnsapi.runtime.absence import unless_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, ForbiddenError, InvalidError
 from libdnsapi.runtime.events import Event, EventRecorder
 from libdnsapi.runtime.informer import Informer

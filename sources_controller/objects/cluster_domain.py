@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from libdnsapi._sources.objects.claimant import CLUSTER_DOMAIN
+from libdnsapi.sources.objects.claimant import CLUSTER_DOMAIN
 
 RESOLVER = Path("/etc/resolv.conf")
 _SERVICES = "svc."

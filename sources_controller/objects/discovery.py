@@ -4,9 +4,9 @@ import asyncio
 from collections.abc import Callable
 from typing import Any
 
-from libdnsapi._sources.objects.installed import CustomResourceDefinition, KindTable, kind_table
-from libdnsapi._sources.objects.watches import Watch
 from libdnsapi.runtime.informer import Informer
+from libdnsapi.sources.objects.installed import CustomResourceDefinition, KindTable, kind_table
+from libdnsapi.sources.objects.watches import Watch
 
 
 class KindDiscovery:

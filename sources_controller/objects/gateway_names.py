@@ -3,13 +3,13 @@
 from collections.abc import Callable
 from functools import partial
 
-from libdnsapi._sources.kinds.gateway.hostnames import ADVICE, list_ignored_names
-from libdnsapi._sources.kinds.gateway.model import GATEWAY, Gateway
-from libdnsapi._sources.objects.annotations import UNSUPPORTED
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.objects.watches import Change, Watch
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.runtime.events import Event, EventRecorder
+from libdnsapi.sources.kinds.gateway.hostnames import ADVICE, list_ignored_names
+from libdnsapi.sources.kinds.gateway.model import GATEWAY, Gateway
+from libdnsapi.sources.objects.annotations import UNSUPPORTED
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.objects.watches import Change, Watch
 
 
 class GatewayNames:

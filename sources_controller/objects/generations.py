@@ -9,14 +9,14 @@ from typing import Any
 
 from pydantic import JsonValue
 
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.objects.watches import Watch
-from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.runtime.errors import ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.reconciler import Result
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.objects.watches import Watch
+from libdnsapi.sources.pipelines.model import PipelineTable
 
 
 class _WithStatus(PartialObject):

@@ -4,8 +4,8 @@ from collections.abc import Hashable, Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from libdnsapi._sources.objects.waits import Wait
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.objects.waits import Wait
 
 _MINUTE = 60
 

@@ -6,7 +6,8 @@ These are names that came from earlier settings of the controller, and names tha
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from libdnsapi._sources.objects.endpoints import (
+from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.sources.objects.endpoints import (
     LEFT_OUT_BY_FILTER,
     HostKey,
     SourceEndpoint,
@@ -14,7 +15,6 @@ from libdnsapi._sources.objects.endpoints import (
     SourceKey,
     WithheldCause,
 )
-from libdnsapi.api.dns.bodies import RecordType
 
 OF_OTHER_SETTINGS = WithheldCause(
     LEFT_OUT_BY_FILTER,

@@ -12,15 +12,15 @@ from datetime import timedelta
 
 import structlog
 
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.objects.installed import KindTable
-from libdnsapi._sources.objects.target_from import Gone, Reference, Unseen, View, scope_problem
 from libdnsapi.api.meta import ObjectKey, PartialObject, ResourceType
 from libdnsapi.runtime import rest
 from libdnsapi.runtime.errors import ForbiddenError, KubernetesError, NotFoundError, describe
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.objects.installed import KindTable
+from libdnsapi.sources.objects.target_from import Gone, Reference, Unseen, View, scope_problem
 from sources_controller.objects.watches import Tasks
 
 IDLE = timedelta(minutes=10)

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from libdnsapi.api.meta import PartialObject
-from libdnsapi.runtime._definitions import DEFINITIONS
+from libdnsapi.runtime.definitions import DEFINITIONS
 from libdnsapi.runtime.errors import ConflictError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Change

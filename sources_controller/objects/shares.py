@@ -11,14 +11,14 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 
-from libdnsapi._sources.objects import namespace_limits as limits
-from libdnsapi._sources.objects.endpoints import HostKey, SourceEvaluation, SourceKey
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
-from libdnsapi._sources.records.published import host_of
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Change
+from libdnsapi.sources.objects import namespace_limits as limits
+from libdnsapi.sources.objects.endpoints import HostKey, SourceEvaluation, SourceKey
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable
+from libdnsapi.sources.records.published import host_of
 
 PERIOD = timedelta(seconds=2)
 

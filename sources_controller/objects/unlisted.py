@@ -4,10 +4,10 @@ from collections.abc import Callable, Sequence
 from datetime import timedelta
 from typing import Any
 
-from libdnsapi._sources.objects.endpoints import HostKey
-from libdnsapi._sources.objects.watches import Watch
-from libdnsapi.runtime._barrier import Barrier
+from libdnsapi.runtime.barrier import Barrier
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.objects.endpoints import HostKey
+from libdnsapi.sources.objects.watches import Watch
 from sources_controller.objects.watches import list_caches
 
 PERIOD = timedelta(seconds=5)

@@ -9,12 +9,12 @@ from contextvars import Context
 from datetime import datetime
 from typing import Any
 
-from libdnsapi._sources.objects.installed import KindTable
-from libdnsapi._sources.objects.watches import Watch, WatchedKind
 from libdnsapi.api.meta import KubernetesObject, ResourceType
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change
+from libdnsapi.sources.objects.installed import KindTable
+from libdnsapi.sources.objects.watches import Watch, WatchedKind
 from sources_controller.objects.removals import RemovalCheck
 
 type Listener[T: KubernetesObject] = Callable[[Change[T]], None]

@@ -1,12 +1,12 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
-from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi.api._retain_advice import ZONE_RECIPE
 from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import reference_to
 from libdnsapi.runtime.events import Event
+from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
 
 
 def deletion_notice(source: PipelineObject) -> Event:

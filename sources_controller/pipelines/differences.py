@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from libdnsapi._sources.pipelines.model import PipelineTable
+from libdnsapi.sources.pipelines.model import PipelineTable
 
 
 def changed_domains(before: PipelineTable, after: PipelineTable) -> set[str] | None:

@@ -3,12 +3,12 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.objects.endpoints import ALREADY_REPORTED, SourceEvaluation
-from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH
 from libdnsapi.api.externaldns._compatibility import MAX_OMITTED, OmittedName
 from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.objects.endpoints import ALREADY_REPORTED, SourceEvaluation
+from libdnsapi.sources.pipelines.model import Pipeline
 
 Reported = tuple[SourceEvaluation, Sequence[tuple[str, SourceFinding]]]
 """An object, and the current findings for its host names."""

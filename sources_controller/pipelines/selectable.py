@@ -4,14 +4,14 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
-from libdnsapi._sources.kinds.gateway.source import GATEWAYS
-from libdnsapi._sources.kinds.gateway.targets import through
-from libdnsapi._sources.kinds.ingress.source import BY_CLASS, INGRESSES
-from libdnsapi._sources.objects.addresses import Addresses
-from libdnsapi._sources.objects.watches import Watch, WatchedKind
-from libdnsapi._sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.kinds.gateway.source import GATEWAYS
+from libdnsapi.sources.kinds.gateway.targets import through
+from libdnsapi.sources.kinds.ingress.source import BY_CLASS, INGRESSES
+from libdnsapi.sources.objects.addresses import Addresses
+from libdnsapi.sources.objects.watches import Watch, WatchedKind
+from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable
 
 DELAY = timedelta(seconds=2)
 

@@ -10,10 +10,10 @@ import asyncio
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable
 
-from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi.runtime.backoff import TokenBucket
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.workqueue import WorkQueue
+from libdnsapi.sources.objects.endpoints import HostKey, SourceKey
 
 AT_ONCE = 20
 """More host names that change together are a bulk."""

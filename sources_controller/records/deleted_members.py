@@ -11,17 +11,17 @@ from collections.abc import Iterable
 from datetime import datetime, timedelta
 from functools import cached_property
 
-from libdnsapi._sources.objects.endpoints import HostKey
-from libdnsapi._sources.records.families import UNKNOWN_MEMBER
-from libdnsapi._sources.records.plan import Delete, HostPlan, HostSnapshot
-from libdnsapi._sources.records.private_names import is_kept_public, is_unchecked_private
-from libdnsapi._sources.records.probes import has_found_nothing, is_probe
-from libdnsapi._sources.records.published import competes, has_record, set_key
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Store
+from libdnsapi.sources.objects.endpoints import HostKey
+from libdnsapi.sources.records.families import UNKNOWN_MEMBER
+from libdnsapi.sources.records.plan import Delete, HostPlan, HostSnapshot
+from libdnsapi.sources.records.private_names import is_kept_public, is_unchecked_private
+from libdnsapi.sources.records.probes import has_found_nothing, is_probe
+from libdnsapi.sources.records.published import competes, has_record, set_key
 
 STATUS_LAG = timedelta(minutes=1)
 """How long core may take to begin a delay and to show it in the Zone's status."""

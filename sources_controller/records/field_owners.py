@@ -5,10 +5,10 @@ server-side apply, which still conflicts with our values. See "Clearing managedF
 https://kubernetes.io/docs/reference/using-api/server-side-apply/.
 """
 
-from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.sources.records.recordsets import DesiredRecordSet
 
 
 def has_only_our_fields(metadata: ObjectMeta, desired: DesiredRecordSet) -> bool:

@@ -4,8 +4,7 @@ Everybody reads the finalizer as "this may have a record", and after a restore a
 only for the plain names of a bulk, where core is about to add it anyway. Core removes it from one that it refuses.
 """
 
-from libdnsapi._acme.caches import PolicyCaches
-from libdnsapi._sources.records.recordsets import DesiredRecordSet
+from libdnsapi.acme.caches import PolicyCaches
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -14,6 +13,7 @@ from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns._quotas import select_quotas
 from libdnsapi.dns.policy import zone_refusal
 from libdnsapi.runtime.store import Store
+from libdnsapi.sources.records.recordsets import DesiredRecordSet
 
 BY_OWNER_NAME = "owner-name"
 """All RecordSets by Zone and name, whoever wrote them."""

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Collection
 
-from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.objects.endpoints import HostKey
 
 
 class KeptNames:

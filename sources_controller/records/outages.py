@@ -8,11 +8,9 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.runtime._admission import is_own_webhook, lacks_right, unreachable_webhook
-from libdnsapi.runtime._isolation import Trials
+from libdnsapi.runtime.admission import is_own_webhook, lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
@@ -21,7 +19,9 @@ from libdnsapi.runtime.errors import (
     InvalidError,
     TooLargeError,
 )
+from libdnsapi.runtime.isolation import Trials
 from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.sources.objects.endpoints import HostKey
 from sources_controller.pipelines.reconciler import WEBHOOK_RETRY
 
 TRUSTED_FOR = timedelta(seconds=1)

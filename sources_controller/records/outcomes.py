@@ -3,12 +3,6 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi._sources.objects.annotations import SourceFinding, Subject
-from libdnsapi._sources.objects.endpoints import LIVE
-from libdnsapi._sources.pipelines.status import PASSING
-from libdnsapi._sources.records.probes import is_empty_probe
-from libdnsapi._sources.records.published import is_passive, set_key
-from libdnsapi._sources.records.tls_wildcards import is_marker_query
 from libdnsapi.api import _problem_warnings
 from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
@@ -18,6 +12,12 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.sources.objects.annotations import SourceFinding, Subject
+from libdnsapi.sources.objects.endpoints import LIVE
+from libdnsapi.sources.pipelines.status import PASSING
+from libdnsapi.sources.records.probes import is_empty_probe
+from libdnsapi.sources.records.published import is_passive, set_key
+from libdnsapi.sources.records.tls_wildcards import is_marker_query
 
 _HANDOVER = (
     "If this pipeline made that RecordSet and its objects are gone, the name moves here by itself after the grace time"

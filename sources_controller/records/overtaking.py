@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass
 
-from libdnsapi._sources.objects.endpoints import HostKey, SourceKey
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.runtime._lines import FairLine
+from libdnsapi.runtime.lines import FairLine
 from libdnsapi.runtime.store import Store
+from libdnsapi.sources.objects.endpoints import HostKey, SourceKey
 from sources_controller.records.reconciler import BY_HOST
 
 

@@ -3,9 +3,6 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi._sources.objects.annotations import SourceFinding
-from libdnsapi._sources.pipelines.model import PipelineTable
-from libdnsapi._sources.records.published import host_of, is_ours, pipeline_key
 from libdnsapi.api._problem_warnings import is_problem
 from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
@@ -14,6 +11,9 @@ from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns._wildcards import ancestors
 from libdnsapi.runtime.store import Store
+from libdnsapi.sources.objects.annotations import SourceFinding
+from libdnsapi.sources.pipelines.model import PipelineTable
+from libdnsapi.sources.records.published import host_of, is_ours, pipeline_key
 from sources_controller.records import outcomes
 from sources_controller.records.indexes import ALLOWED_WILDCARDS
 from sources_controller.records.reconciler import BY_HOST

@@ -7,11 +7,11 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.records.plan import Action, Delete, HostSnapshot
-from libdnsapi._sources.records.successors import wait_for_successors
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.records.plan import Action, Delete, HostSnapshot
+from libdnsapi.sources.records.successors import wait_for_successors
 
 
 def with_spent_grace(

@@ -7,8 +7,8 @@ keep a processor busy.
 from collections.abc import Callable
 from datetime import timedelta
 
-from libdnsapi._sources.objects.endpoints import HostKey
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.sources.objects.endpoints import HostKey
 
 PERIOD = timedelta(seconds=1)
 

@@ -10,7 +10,7 @@ import pytest
 from e2e.controlplane import ControlPlane, find_binaries
 from e2e.kube import Kube
 from libdnsapi.api.meta import ObjectKey, PartialObject, ResourceType
-from libdnsapi.runtime._barrier import await_existing, fetch_missing
+from libdnsapi.runtime.barrier import await_existing, fetch_missing
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 from libdnsapi.runtime.informer import Informer

@@ -9,7 +9,7 @@ from typing import Any
 import yaml
 
 from e2e.toolchain.promtool import find_promtool
-from libdnsapi._project import find_source
+from libdnsapi.project import find_source
 from tests.charts.alerts import Case, Series
 from tests.charts.conftest import CHART
 

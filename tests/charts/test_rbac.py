@@ -6,10 +6,10 @@ import pytest
 
 from core_controller.settings import CoreSettings
 from e2e.kube import Document
-from libdnsapi._sources.objects.endpoints import SourceHold
-from libdnsapi._sources.objects.public_fields import KINDS_OF_OWN_WORK
-from libdnsapi._sources.objects.target_from import parse_reference
 from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
+from libdnsapi.sources.objects.endpoints import SourceHold
+from libdnsapi.sources.objects.public_fields import KINDS_OF_OWN_WORK
+from libdnsapi.sources.objects.target_from import parse_reference
 from sources_controller.settings import KNOWN_SOURCES
 from tests.charts.conftest import Render, RenderError
 from tests.charts.rights import (

@@ -12,7 +12,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns._open_rules import warn_of_open_rules
 from libdnsapi.dns.policy import zone_refusal
 from tests.docs.pages import PAGES, ROOT
-from tests.libdnsapi._acme.objects import NAME_LABEL, zone
+from tests.libdnsapi.acme.objects import NAME_LABEL, zone
 
 
 def read_blocks(page: Path) -> list[str]:

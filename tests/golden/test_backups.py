@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.ledger._restores import is_from_backup
+from libdnsapi.ledger.restores import is_from_backup
 from tests.golden.scenes import LEDGER_KINDS, SCENES
 from tests.simulation.actors.backups import without_generations
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi._project import find_fault, find_registry, find_release_files, find_site, find_source
+from libdnsapi.project import find_fault, find_registry, find_release_files, find_site, find_source
 
 ADDRESS = "https://github.com/Example-Org/dnsapi"
 
@@ -46,6 +46,6 @@ def test_the_site_is_at_github_pages(address: str, site: str) -> None:
     ],
 )
 def test_a_wrong_address_is_named_with_its_file(address: str) -> None:
-    assert find_fault(address).startswith(f"ADDRESS in libdnsapi/_project.py is {address!r}, ")
+    assert find_fault(address).startswith(f"ADDRESS in libdnsapi/project.py is {address!r}, ")
     with pytest.raises(ValueError, match="ADDRESS in"):
         find_registry(address)

@@ -38,7 +38,7 @@ PACKAGES = {
     "runtime": "libdnsapi.runtime",
     "route53": "route53_controller",
     "sources": "sources_controller",
-    "source_rules": "libdnsapi._sources",
+    "source_rules": "libdnsapi.sources",
     "bridge": "bridge_controller",
 }
 

@@ -10,11 +10,11 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi._sources.objects.size_limits import MOST_NAMES
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.sources.objects.size_limits import MOST_NAMES
 from libdnsapi.testing.clock import settle
 from sources_controller.settings import KNOWN_SOURCES
-from tests.libdnsapi._sources.kinds.istio.istio_objects import ISTIO_GATEWAYS, VIRTUAL_SERVICES
+from tests.libdnsapi.sources.kinds.istio.istio_objects import ISTIO_GATEWAYS, VIRTUAL_SERVICES
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,
     GATEWAY_GROUP,

@@ -15,7 +15,7 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_LABEL,
 )
 from libdnsapi.api.meta import ObjectKey
-from tests.libdnsapi._sources.records.child_zones import SERVERS, report
+from tests.libdnsapi.sources.records.child_zones import SERVERS, report
 from tests.sources_controller.world import (
     GATEWAYS,
     HTTP_ROUTES,

@@ -6,12 +6,6 @@ from typing import Any
 
 import pytest
 
-from libdnsapi._sources.objects.annotations import Annotations
-from libdnsapi._sources.objects.endpoints import HostKey, SourceEvaluation, SourceHold, SourceKey
-from libdnsapi._sources.objects.evaluations import Evaluations
-from libdnsapi._sources.objects.sources import SourceWatches
-from libdnsapi._sources.objects.target_from import declared_targets, parse_reference
-from libdnsapi._sources.pipelines.model import PipelineTable
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns._labels import hashed
@@ -28,6 +22,12 @@ from libdnsapi.api.meta import ObjectKey, PartialObject
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.runtime.events import EventRecorder, Reporter
 from libdnsapi.runtime.metrics import Metrics
+from libdnsapi.sources.objects.annotations import Annotations
+from libdnsapi.sources.objects.endpoints import HostKey, SourceEvaluation, SourceHold, SourceKey
+from libdnsapi.sources.objects.evaluations import Evaluations
+from libdnsapi.sources.objects.sources import SourceWatches
+from libdnsapi.sources.objects.target_from import declared_targets, parse_reference
+from libdnsapi.sources.pipelines.model import PipelineTable
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.events import SourceEvents
@@ -37,7 +37,7 @@ from sources_controller.objects.shares import Shares
 from sources_controller.reconciler import SourceReconciler
 from sources_controller.remarks import Remarks
 from sources_controller.reminders import Reminders
-from tests.libdnsapi._sources.pipelines.accounts.managed import SPEC as MANAGED
+from tests.libdnsapi.sources.pipelines.accounts.managed import SPEC as MANAGED
 from tests.sources_controller.world import DNS_ENDPOINTS, GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 WEB = SourceKey("HTTPRoute", "apps", "web")

@@ -6,15 +6,15 @@ import tracemalloc
 
 import pytest
 
-from libdnsapi._sources.kinds.ingress import source as ingress_source
-from libdnsapi._sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
-from libdnsapi._sources.objects import namespace_limits
-from libdnsapi._sources.objects.adapters import LARGE_BYTES
-from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.runtime import _packed_store
+from libdnsapi.sources.kinds.ingress import source as ingress_source
+from libdnsapi.sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
+from libdnsapi.sources.objects import namespace_limits
+from libdnsapi.sources.objects.adapters import LARGE_BYTES
+from libdnsapi.sources.objects.claimant import Claimant, Rules
+from libdnsapi.sources.objects.endpoints import SourceEvaluation
 from sources_controller.objects import long_work
 from tests.sources_controller.large_shapes import take_in
 from tests.sources_controller.world import (

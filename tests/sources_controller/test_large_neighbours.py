@@ -5,10 +5,10 @@ from collections.abc import Callable
 
 import pytest
 
-from libdnsapi._sources.objects import adapters
-from libdnsapi._sources.objects.adapters import LARGE_RELATED_BYTES
-from libdnsapi._sources.objects.endpoints import SourceEvaluation
-from tests.libdnsapi._sources.kinds.istio.istio_objects import (
+from libdnsapi.sources.objects import adapters
+from libdnsapi.sources.objects.adapters import LARGE_RELATED_BYTES
+from libdnsapi.sources.objects.endpoints import SourceEvaluation
+from tests.libdnsapi.sources.kinds.istio.istio_objects import (
     ISTIO_GATEWAYS,
     VIRTUAL_SERVICES,
     istio_gateway,

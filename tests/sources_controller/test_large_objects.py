@@ -6,16 +6,16 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi._sources.kinds.ingress import source as ingress_source
-from libdnsapi._sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
-from libdnsapi._sources.objects import size_limits
-from libdnsapi._sources.objects.adapters import LARGE_BYTES
-from libdnsapi._sources.objects.claimant import Claimant, Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.dns._endpoint_entries import digests
 from libdnsapi.dns._hostnames import canonical
+from libdnsapi.sources.kinds.ingress import source as ingress_source
+from libdnsapi.sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
+from libdnsapi.sources.objects import size_limits
+from libdnsapi.sources.objects.adapters import LARGE_BYTES
+from libdnsapi.sources.objects.claimant import Claimant, Rules
+from libdnsapi.sources.objects.endpoints import SourceEvaluation
 from sources_controller.objects import long_work
 from sources_controller.settings import SourcesSettings
 from tests.sources_controller.world import (

@@ -6,12 +6,12 @@ from collections import Counter
 
 import pytest
 
-from libdnsapi._sources.kinds.gateway import source as gateway_source
-from libdnsapi._sources.kinds.gateway.targets import RouteView
-from libdnsapi._sources.objects.adapters import LARGE_BYTES
-from libdnsapi._sources.objects.claimant import Rules
-from libdnsapi._sources.objects.endpoints import SourceEvaluation
-from tests.libdnsapi._sources.kinds.istio.istio_objects import (
+from libdnsapi.sources.kinds.gateway import source as gateway_source
+from libdnsapi.sources.kinds.gateway.targets import RouteView
+from libdnsapi.sources.objects.adapters import LARGE_BYTES
+from libdnsapi.sources.objects.claimant import Rules
+from libdnsapi.sources.objects.endpoints import SourceEvaluation
+from tests.libdnsapi.sources.kinds.istio.istio_objects import (
     ISTIO_GATEWAYS,
     VIRTUAL_SERVICES,
     istio_gateway,

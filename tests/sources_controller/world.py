@@ -7,7 +7,6 @@ from typing import Any
 
 import orjson
 
-from libdnsapi._sources.objects.endpoints import SourceEvaluation, SourceHold
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
@@ -17,6 +16,7 @@ from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.events import EVENTS
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
+from libdnsapi.sources.objects.endpoints import SourceEvaluation, SourceHold
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from sources_controller.assembly import add_sources

@@ -13,7 +13,8 @@ import yaml
 
 from e2e.pages import commands, inline
 from e2e.toolchain.helm import find_helm
-from libdnsapi import __version__, _project
+from libdnsapi import __version__
+from libdnsapi import project as _project
 from tools import address
 from tools.generated import ROOT
 from tools.passages import IN_ONE_FILE

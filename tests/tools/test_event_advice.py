@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._sources.forecast.hosts import UNREAD_INPUT
-from libdnsapi._sources.pipelines import status
 from libdnsapi.api._source_advice import SOURCES
 from libdnsapi.api.advice import Advice
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.sources.forecast.hosts import UNREAD_INPUT
+from libdnsapi.sources.pipelines import status
 from route53_controller.dialect import Route53Dialect
 from tools.event_advice import PIPELINES, ROUTE53, WARNINGS
 
@@ -72,7 +72,7 @@ def reasons(*packages: str) -> Iterator[str]:
 
 def test_every_reason_of_the_sources_is_explained() -> None:
     """One is in no Event: only a command can lack the right to read an object."""
-    found = {*reasons("sources_controller", "libdnsapi/_sources"), DELETED, WarningReason.WEBHOOK_UNREACHABLE}
+    found = {*reasons("sources_controller", "libdnsapi/sources"), DELETED, WarningReason.WEBHOOK_UNREACHABLE}
     assert found == {*SOURCES, UNREAD_INPUT}
 
 

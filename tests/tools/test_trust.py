@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._sources.objects import annotations as source_annotations
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.annotations import KNOWN
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.engine.names import ControllerNames
+from libdnsapi.sources.objects import annotations as source_annotations
 from tools.generated import ROOT
 from tools.kinds import KINDS
 from tools.trust_rows import EXTERNAL_DNS, TRUST_ROWS, Form

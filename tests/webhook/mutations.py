@@ -8,7 +8,7 @@ import orjson
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject
-from tests.libdnsapi._acme.objects import order
+from tests.libdnsapi.acme.objects import order
 from tests.webhook import objects
 from tests.webhook.generation import generated
 from webhook.review import Review

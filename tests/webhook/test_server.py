@@ -15,7 +15,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
-from libdnsapi.runtime._listening import bind_socket
+from libdnsapi.runtime.listening import bind_socket
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.webhook.objects import (

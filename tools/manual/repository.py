@@ -7,7 +7,7 @@ becomes that file's path while the project has no address.
 import posixpath
 import re
 
-from libdnsapi._project import ADDRESS, find_source
+from libdnsapi.project import ADDRESS, find_source
 from tools.generated import ROOT
 
 TOP_PAGES = {

@@ -8,8 +8,8 @@ from aiohttp import web
 from aiohttp.typedefs import Handler
 from pydantic import ValidationError
 
-from libdnsapi._acme.challenge import SOLVER
-from libdnsapi._acme.placement import Unsolvable
+from libdnsapi.acme.challenge import SOLVER
+from libdnsapi.acme.placement import Unsolvable
 from libdnsapi.api.meta import JsonObject, WireModel
 from libdnsapi.api.printable import printable
 from webhook.acme.solver import ChallengeRequest, Solver

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
-from libdnsapi._acme.placement import PlacedRecord, gets_tokens_of
+from libdnsapi.acme.placement import PlacedRecord, gets_tokens_of
 from libdnsapi.api._followers import TOGETHER, FollowerState, copy_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone

@@ -9,9 +9,9 @@ team has proven.
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
-from libdnsapi._acme.challenge import CHALLENGES
-from libdnsapi._acme.issuers import AcmeIssuer, Issuer, IssuerSolver
-from libdnsapi._acme.placement import ChallengeRecord, Unsolvable, record_for
+from libdnsapi.acme.challenge import CHALLENGES
+from libdnsapi.acme.issuers import AcmeIssuer, Issuer, IssuerSolver
+from libdnsapi.acme.placement import ChallengeRecord, Unsolvable, record_for
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
 from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import is_address

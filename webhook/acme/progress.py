@@ -6,8 +6,8 @@ The reader of a Challenge can neither edit its RecordSet nor choose its name, so
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from libdnsapi._acme.delegation import refusal_code
-from libdnsapi._acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
+from libdnsapi.acme.delegation import refusal_code
+from libdnsapi.acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.advice import ACTORS, CLASS_OWNER, OPERATOR
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition, is_current

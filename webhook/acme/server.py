@@ -5,8 +5,8 @@ import asyncio
 import structlog
 from aiohttp import web
 
-from libdnsapi.runtime._listening import bind_socket
 from libdnsapi.runtime.errors import DnsapiError, describe
+from libdnsapi.runtime.listening import bind_socket
 from libdnsapi.runtime.manager import Manager
 from webhook.acme.api import solver_application
 from webhook.acme.callers import Callers, read_callers

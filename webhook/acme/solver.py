@@ -7,9 +7,9 @@ from typing import Literal
 
 from pydantic import Field
 
-from libdnsapi._acme.caches import PolicyCaches, watch_challenge_records, watch_challenges
-from libdnsapi._acme.challenge import Challenge
-from libdnsapi._acme.placement import PlacedRecord, Unsolvable, record_of
+from libdnsapi.acme.caches import PolicyCaches, watch_challenge_records, watch_challenges
+from libdnsapi.acme.challenge import Challenge
+from libdnsapi.acme.placement import PlacedRecord, Unsolvable, record_of
 from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.runtime.clock import bounded
 from libdnsapi.runtime.manager import Manager

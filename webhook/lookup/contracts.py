@@ -10,7 +10,7 @@ from contextlib import suppress
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.versions import Contract
-from libdnsapi.runtime._absence import forget_if_gone
+from libdnsapi.runtime.absence import forget_if_gone
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.store import Store

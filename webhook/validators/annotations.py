@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from libdnsapi.api.dns.annotations import annotation_problems
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION
-from libdnsapi.contract._specs.deletion_policy import misplaced_policy_problems
+from libdnsapi.contract.specs.deletion_policy import misplaced_policy_problems
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review

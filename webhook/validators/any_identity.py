@@ -9,7 +9,7 @@ from pydantic import Field
 
 from libdnsapi.api.dns.identity import Identity, ZoneDiscovery
 from libdnsapi.api.meta import WireModel
-from libdnsapi.contract._specs.identities import discovery_problems, secret_problems
+from libdnsapi.contract.specs.identities import discovery_problems, secret_problems
 from webhook.answer import AdmissionAnswer
 from webhook.documents import object_at
 from webhook.review import Review

@@ -13,8 +13,8 @@ from libdnsapi.api.externaldns.dnsprovider import (
     PipelineSpec,
 )
 from libdnsapi.api.reasons import ReasonTable
-from libdnsapi.contract._pipeline_config import idle_settings
-from libdnsapi.contract._specs.pipelines import OWNER, pipeline_problems
+from libdnsapi.contract.pipeline_config import idle_settings
+from libdnsapi.contract.specs.pipelines import OWNER, pipeline_problems
 from libdnsapi.dns._open_rules import warn_of_open_pipeline
 from libdnsapi.dns._pattern_advice import warn_of_names
 from libdnsapi.dns._quota_advice import warn_of_idle_limits, warn_of_kept_records

@@ -9,7 +9,7 @@ from typing import Any
 
 from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.reasons import IDENTITY_REASONS
-from libdnsapi.contract._specs.identities import identity_problems
+from libdnsapi.contract.specs.identities import identity_problems
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.review import Review

@@ -7,7 +7,7 @@ from typing import Protocol
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import RECORD_SET_REASONS
-from libdnsapi.contract._specs.references import name_problem, namespace_problem
+from libdnsapi.contract.specs.references import name_problem, namespace_problem
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import record_name_problem

@@ -6,8 +6,8 @@ from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.contract._specs.payloads import size_problems
 from libdnsapi.contract.admission import provider_problems
+from libdnsapi.contract.specs.payloads import size_problems
 from libdnsapi.dns.problems import Problem
 from webhook.answer import ALLOWED, AdmissionAnswer, in_use
 from webhook.documents import object_at, text_at, value_at

@@ -1,7 +1,7 @@
 """Checks the Provider version that an object names: it must exist, be served and support the kind."""
 
 from libdnsapi.api.dns.references import ProviderRef
-from libdnsapi.contract._specs.versions import PATH, Declared, named_version, served_version
+from libdnsapi.contract.specs.versions import PATH, Declared, named_version, served_version
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
 from webhook.validators.snapshot import Snapshot

@@ -9,7 +9,7 @@ from libdnsapi.api.route53.identity import (
     SESSION_NAME_WORDS,
     Route53Identity,
 )
-from libdnsapi.contract._specs.identities import identity_problems
+from libdnsapi.contract.specs.identities import identity_problems
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer
 from webhook.review import Review

@@ -6,7 +6,7 @@ from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api.conditions import Condition, ConditionType
 from libdnsapi.api.dns.references import ProviderPublic
 from libdnsapi.api.reasons import ReasonTable, is_known
-from libdnsapi.contract._specs.payloads import size_problems
+from libdnsapi.contract.specs.payloads import size_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import target_name_problem

@@ -7,8 +7,8 @@ from libdnsapi.api._retain_advice import REPLACE_ZONE
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
-from libdnsapi.contract._specs.immutable import IMMUTABLE
-from libdnsapi.contract._specs.zones import zone_problems
+from libdnsapi.contract.specs.immutable import IMMUTABLE
+from libdnsapi.contract.specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._followers import follows_problems, missing_leader, relation_problems
 from libdnsapi.dns._open_rules import warn_of_open_rules

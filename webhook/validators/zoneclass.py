@@ -7,9 +7,9 @@ from libdnsapi.api.dns.zoneclass import (
     ZoneClass,
 )
 from libdnsapi.api.reasons import ZONE_CLASS_REASONS
-from libdnsapi.contract._provider_rules import payload_advice
-from libdnsapi.contract._specs.immutable import IMMUTABLE
-from libdnsapi.contract._specs.zone_classes import zone_class_problems
+from libdnsapi.contract.provider_rules import payload_advice
+from libdnsapi.contract.specs.immutable import IMMUTABLE
+from libdnsapi.contract.specs.zone_classes import zone_class_problems
 from libdnsapi.contract.targets import Target
 from webhook.answer import AdmissionAnswer
 from webhook.documents import object_at

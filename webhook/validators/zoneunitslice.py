@@ -2,7 +2,7 @@
 
 from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
-from libdnsapi.contract._specs.references import reference_problems
+from libdnsapi.contract.specs.references import reference_problems
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape, statuses

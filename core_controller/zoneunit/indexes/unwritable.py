@@ -11,7 +11,7 @@ from datetime import timedelta
 from http import HTTPStatus
 
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.runtime._admission import find_obstacle, lacks_right, unreachable_webhook
+from libdnsapi.runtime.admission import find_obstacle, lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import (
     ConflictError,

@@ -11,8 +11,8 @@ from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.ledger._restores import is_from_backup
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.ledger.restores import is_from_backup
 from libdnsapi.runtime.store import Change
 
 

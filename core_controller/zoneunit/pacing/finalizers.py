@@ -14,10 +14,10 @@ from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES
 from core_controller.zoneunit.plan.actions import SetFinalizers
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.runtime._admission import unreachable_webhook
-from libdnsapi.runtime._isolation import SLOW_IN_ALL, SlowNamespaces, Trials
+from libdnsapi.runtime.admission import unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError, describe
+from libdnsapi.runtime.isolation import SLOW_IN_ALL, SlowNamespaces, Trials
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.tasks import cancel
 

@@ -23,7 +23,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._child_zones import is_failing
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.ledger.objects import StoredObjects
-from libdnsapi.runtime._absence import unless_gone
+from libdnsapi.runtime.absence import unless_gone
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 

@@ -12,11 +12,11 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
-from libdnsapi.runtime._admission import find_obstacle, lacks_right, unreachable_webhook
-from libdnsapi.runtime._definitions import read_definition
-from libdnsapi.runtime._isolation import SLOW_AFTER, SLOW_IN_ALL
+from libdnsapi.runtime.admission import find_obstacle, lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock, bounded
+from libdnsapi.runtime.definitions import read_definition
 from libdnsapi.runtime.errors import DnsapiError, NotFoundError
+from libdnsapi.runtime.isolation import SLOW_AFTER, SLOW_IN_ALL
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.tasks import cancel
 

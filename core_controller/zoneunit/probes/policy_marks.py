@@ -13,7 +13,6 @@ from pydantic import ValidationError
 
 from core_controller.zoneunit.plan.acceptance.deletion_policy import asks_to_outlive_namespace
 from core_controller.zoneunit.snapshot import PolicyMark, UnitSnapshot
-from libdnsapi._sources.pipelines.chosen_zones import PipelineObject, never_deletes_in, reads_namespace
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
@@ -24,6 +23,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.runtime.errors import KubernetesError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
+from libdnsapi.sources.pipelines.chosen_zones import PipelineObject, never_deletes_in, reads_namespace
 
 log = structlog.get_logger(__name__)
 

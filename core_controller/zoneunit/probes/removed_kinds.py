@@ -9,7 +9,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import KubernetesObject, ResourceType
-from libdnsapi.runtime._definitions import read_definition
+from libdnsapi.runtime.definitions import read_definition
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 

@@ -13,7 +13,7 @@ from core_controller.zoneunit.plan.deletion.outages import PROBE_PERIOD
 from core_controller.zoneunit.snapshot import WebhookState
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import ObjectKey, PartialObject
-from libdnsapi.runtime._admission import lacks_right, unreachable_webhook
+from libdnsapi.runtime.admission import lacks_right, unreachable_webhook
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import DnsapiError, ForbiddenError, InvalidError
 from libdnsapi.runtime.kubernetes import Kubernetes

@@ -28,7 +28,7 @@ from libdnsapi.api.conditions import Condition, stands
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference
-from libdnsapi.runtime._absence import confirm_gone
+from libdnsapi.runtime.absence import confirm_gone
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import InvalidError, NotFoundError, UndecodableError
 from libdnsapi.runtime.events import Event, EventRecorder

@@ -14,7 +14,7 @@ from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 
 def find_obstacle(cluster: Cluster, zone: Zone | None, ledger: Ledger | None) -> str:

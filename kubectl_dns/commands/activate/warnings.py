@@ -10,8 +10,8 @@ from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.shared.takeovers.unowned import is_own_name, name_unlisted
-from libdnsapi._sources.forecast.outcomes import RequestOutcome
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.forecast.outcomes import RequestOutcome
 
 
 class OpenRequest(NamedTuple):

@@ -12,9 +12,9 @@ from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import join_first
-from libdnsapi._acme.challenge import SOLVER
-from libdnsapi._acme.issuers import CLUSTER_ISSUERS, ISSUERS, Issuer, IssuerSolver
-from libdnsapi._acme.placement import Unsolvable, record_for, zone_problem
+from libdnsapi.acme.challenge import SOLVER
+from libdnsapi.acme.issuers import CLUSTER_ISSUERS, ISSUERS, Issuer, IssuerSolver
+from libdnsapi.acme.placement import Unsolvable, record_for, zone_problem
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.dns.names import is_subdomain
 

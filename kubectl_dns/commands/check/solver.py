@@ -11,7 +11,7 @@ from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.leaders import SOURCES, leader
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import NOT_FOUND, SERVER_FAULT, RequestError
-from libdnsapi._acme.challenge import API_SERVICE, SOLVER
+from libdnsapi.acme.challenge import API_SERVICE, SOLVER
 
 DISCOVERY_PATH = f"/apis/{SOLVER.group}/{SOLVER.version}"
 CONTROLLER = "dnsapi-acme"

@@ -2,12 +2,12 @@
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.sources.forecasts import Forecaster
-from libdnsapi._sources.forecast.hosts import Forecast
-from libdnsapi._sources.forecast.outcomes import Outcome
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.forecast.hosts import Forecast
+from libdnsapi.sources.forecast.outcomes import Outcome
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.pipelines.routing import UNROUTED
 
 
 def identify_request(outcome: Outcome) -> tuple[object, ...]:

@@ -14,8 +14,8 @@ from kubectl_dns.shared.diagnosis.sources.setup import name_chart_values
 from kubectl_dns.shared.plans.changes import Place, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.sources.forecasts import Forecaster
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.records.published import contributors_of
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.records.published import contributors_of
 
 NEEDS_CLUSTER = "Its effect on objects outside these files is not predicted without a cluster."
 NEEDS_RIGHTS = (

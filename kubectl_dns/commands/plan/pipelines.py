@@ -11,9 +11,9 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
-from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
 from libdnsapi.api.externaldns import dnsprovider
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
 
 _MODELS: dict[str, type[Stored]] = {"DNSProvider": DNSProvider, "ClusterDNSProvider": ClusterDNSProvider}
 

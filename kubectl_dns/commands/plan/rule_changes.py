@@ -12,12 +12,12 @@ from kubectl_dns.shared.plans import evaluation, rules
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import Absent, NamespaceLabels, PlanContext
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
-from libdnsapi._sources.pipelines.chosen_zones import chooses_zone
-from libdnsapi._sources.pipelines.managed import spell_team_rules
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.policy import select_rules
+from libdnsapi.sources.pipelines.chosen_zones import chooses_zone
+from libdnsapi.sources.pipelines.managed import spell_team_rules
 
 _RULES = "allowedRecordSets"
 Rules = Sequence[AllowedRecordSetsRule]

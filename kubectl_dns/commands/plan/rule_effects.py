@@ -23,10 +23,10 @@ from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from kubectl_dns.terminal.output import join_first
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.records.published import contributors_of
 from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.records.published import contributors_of
 
 FREEZES = "The Zone no longer allows it. The record stays published, but follows no edit."
 RESUMES = "The Zone allows it again, so the record follows edits again."

@@ -13,7 +13,7 @@ from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, Reque
 from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RESTORE_ANNOTATION
-from libdnsapi.ledger._restores import ADOPT_MATCHING, REVIEW
+from libdnsapi.ledger.restores import ADOPT_MATCHING, REVIEW
 
 ATTEMPTS = 10
 

@@ -15,7 +15,7 @@ from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, RequestError
 from libdnsapi.api.dns import zoneunit, zoneunitslice
 from libdnsapi.api.meta import ObjectKey, unfit_fields
 from libdnsapi.api.names import RESTORE_ANNOTATION, RESTORED_ANNOTATION
-from libdnsapi.ledger._restores import REVIEW
+from libdnsapi.ledger.restores import REVIEW
 
 NEW = "true"
 """The value of the annotation `restored` until core has marked the items."""

@@ -2,7 +2,7 @@
 
 from kubectl_dns.objects.models import ZoneUnit
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 MAY_ADOPT = (
     "Some RecordSets find a record that the backup does not prove to be theirs. If the lost cluster wrote all of "

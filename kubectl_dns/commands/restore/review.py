@@ -19,7 +19,7 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.ledger._restores import is_noted_as_restored
+from libdnsapi.ledger.restores import is_noted_as_restored
 
 _COMPARED = {
     Reason.PROGRAMMED,

@@ -12,9 +12,9 @@ from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.shared.sources.forecasts import Forecaster, index_generated
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi._sources.forecast.outcomes import RequestOutcome
-from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.forecast.outcomes import RequestOutcome
+from libdnsapi.sources.objects.endpoints import SourceKey
 
 
 def read_files(cluster: PatientCluster, paths: Sequence[str], namespace: str) -> Awaited:

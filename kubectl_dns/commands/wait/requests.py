@@ -17,13 +17,13 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
 from kubectl_dns.shared.diagnosis.view import View
-from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
-from libdnsapi._sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
-from libdnsapi._sources.objects.targets import INVALID_TARGET
-from libdnsapi._sources.pipelines.routing import UNROUTED
-from libdnsapi._sources.pipelines.spelling import DomainSpeller
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
+from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
+from libdnsapi.sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
+from libdnsapi.sources.objects.targets import INVALID_TARGET
+from libdnsapi.sources.pipelines.routing import UNROUTED
+from libdnsapi.sources.pipelines.spelling import DomainSpeller
 
 _NOT_YET = "the sources have not written its RecordSet yet"
 _NOT_FOLLOWED = "its RecordSet does not show this version of the object yet"

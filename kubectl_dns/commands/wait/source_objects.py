@@ -14,9 +14,9 @@ from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import State
+from libdnsapi.sources.objects.endpoints import SourceKey
 
 Needs = Mapping[SourceName, Need]
 

@@ -10,11 +10,11 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.managed_fields import list_managed_fields
 from kubectl_dns.objects.models import Stored
 from kubectl_dns.objects.source_kinds import Source
-from libdnsapi._sources.forecast.outcomes import Outcome
-from libdnsapi._sources.objects.annotations import Annotations, spelled_out, ttl_seconds, yes_or_no
-from libdnsapi._sources.records.published import targets_of
-from libdnsapi._sources.records.recordsets import DesiredRecordSet
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.sources.forecast.outcomes import Outcome
+from libdnsapi.sources.objects.annotations import Annotations, spelled_out, ttl_seconds, yes_or_no
+from libdnsapi.sources.records.published import targets_of
+from libdnsapi.sources.records.recordsets import DesiredRecordSet
 
 _PROXIED = "cloudflare-proxied"
 

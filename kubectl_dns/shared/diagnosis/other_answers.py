@@ -10,7 +10,7 @@ from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.dns_queries import NameAnswer
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction, describe
 from kubectl_dns.shared.diagnosis.view import View
-from libdnsapi.contract._content import Content, read_shown_content
+from libdnsapi.contract.content import Content, read_shown_content
 
 _HIDDEN = "a record that you cannot see"
 

@@ -13,12 +13,12 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.contract._specs.deletion_policy import misplaced_policy_problems
-from libdnsapi.contract._specs.immutable import IMMUTABLE
-from libdnsapi.contract._specs.record_sets import record_set_problems
-from libdnsapi.contract._specs.versions import Declared, served_version
-from libdnsapi.contract._specs.zone_classes import zone_class_problems
-from libdnsapi.contract._specs.zones import zone_problems
+from libdnsapi.contract.specs.deletion_policy import misplaced_policy_problems
+from libdnsapi.contract.specs.immutable import IMMUTABLE
+from libdnsapi.contract.specs.record_sets import record_set_problems
+from libdnsapi.contract.specs.versions import Declared, served_version
+from libdnsapi.contract.specs.zone_classes import zone_class_problems
+from libdnsapi.contract.specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem, all_at
 from libdnsapi.dns.records import content_problems

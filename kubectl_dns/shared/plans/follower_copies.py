@@ -15,9 +15,9 @@ from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api._followers import REPLACES_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.contract._follower_copies import BEHIND_CNAME, NotCopied, ZonePair, alias_target, as_cname
-from libdnsapi.contract._follower_overrides import can_replace, describe_removal, find_mismatch
-from libdnsapi.contract._specs.versions import served_version
+from libdnsapi.contract.follower_copies import BEHIND_CNAME, NotCopied, ZonePair, alias_target, as_cname
+from libdnsapi.contract.follower_overrides import can_replace, describe_removal, find_mismatch
+from libdnsapi.contract.specs.versions import served_version
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.names import fqdn

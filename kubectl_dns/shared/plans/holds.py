@@ -16,7 +16,7 @@ from libdnsapi.api._transitions import guard
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.reasons import Reason
-from libdnsapi.ledger._zone_size import is_too_small, would_hold
+from libdnsapi.ledger.zone_size import is_too_small, would_hold
 
 
 def is_owner(stored: RecordSet, context: PlanContext) -> bool:

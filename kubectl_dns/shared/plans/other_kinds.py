@@ -12,9 +12,9 @@ from kubectl_dns.shared.plans.manifests import OTHER_KINDS, Manifests, spec_of
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
-from libdnsapi.contract._specs.identities import identity_problems
-from libdnsapi.contract._specs.pipelines import pipeline_problems
 from libdnsapi.contract.admission import provider_problems
+from libdnsapi.contract.specs.identities import identity_problems
+from libdnsapi.contract.specs.pipelines import pipeline_problems
 from libdnsapi.dns.problems import Problem
 
 _MODELS = {model.__name__: model for model in (Provider, DNSProvider, ClusterDNSProvider)}

@@ -18,7 +18,7 @@ from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Quota, ZoneSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
-from libdnsapi.contract._provider_rules import payload_advice
+from libdnsapi.contract.provider_rules import payload_advice
 from libdnsapi.dns._active_passive import check_name_in_zone
 from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.dns._open_rules import warn_of_open_rules

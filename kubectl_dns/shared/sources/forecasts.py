@@ -7,18 +7,18 @@ from functools import cache, cached_property
 from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, Source
-from libdnsapi._sources.forecast.hosts import Forecast, forecast
-from libdnsapi._sources.forecast.outcomes import Outcome, RequestOutcome
-from libdnsapi._sources.forecast.pipelines import Pipelines
-from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObjects
-from libdnsapi._sources.objects.endpoints import SourceKey
-from libdnsapi._sources.pipelines.chosen_zones import PipelineObject
-from libdnsapi._sources.pipelines.model import TargetZone
-from libdnsapi._sources.pipelines.routing import UNROUTED
-from libdnsapi._sources.pipelines.spelling import DomainSpeller
-from libdnsapi._sources.pipelines.visibility import Visibility
 from libdnsapi.api.dns import recordset
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
+from libdnsapi.sources.forecast.hosts import Forecast, forecast
+from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
+from libdnsapi.sources.forecast.pipelines import Pipelines
+from libdnsapi.sources.forecast.reading import ClusterReader, Edits, SourceObjects
+from libdnsapi.sources.objects.endpoints import SourceKey
+from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
+from libdnsapi.sources.pipelines.model import TargetZone
+from libdnsapi.sources.pipelines.routing import UNROUTED
+from libdnsapi.sources.pipelines.spelling import DomainSpeller
+from libdnsapi.sources.pipelines.visibility import Visibility
 
 NO_ZONE = "you can see no Zone for this name. Ask the Zone's owner whether this namespace may use it"
 

@@ -11,7 +11,7 @@ from kubectl_dns.shared.takeovers.survey import has_own_name
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._content import read_shown_content
+from libdnsapi.contract.content import read_shown_content
 
 _Values = dict[tuple[str, str], set[str]]
 """The meanings of the values of records, by their full name and title."""

@@ -13,7 +13,7 @@ from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.api.names import GROUP
 from libdnsapi.engine._history.pages import Addition, Page
-from libdnsapi.runtime._absence import unless_gone
+from libdnsapi.runtime.absence import unless_gone
 from libdnsapi.runtime.clock import micro_time
 from libdnsapi.runtime.kubernetes import Kubernetes
 

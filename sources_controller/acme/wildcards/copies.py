@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from libdnsapi._acme.challenge import SOLVER
+from libdnsapi.acme.challenge import SOLVER
 from libdnsapi.api.conditions import Condition, is_current
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

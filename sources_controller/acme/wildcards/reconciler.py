@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import timedelta
 
-from libdnsapi._acme.caches import PolicyCaches
-from libdnsapi._acme.challenge import Challenge
-from libdnsapi._acme.placement import PlacedRecord, gets_tokens_of, record_of
+from libdnsapi.acme.caches import PolicyCaches
+from libdnsapi.acme.challenge import Challenge
+from libdnsapi.acme.placement import PlacedRecord, gets_tokens_of, record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey

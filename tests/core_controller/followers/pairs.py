@@ -6,7 +6,7 @@ from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.contract._follower_copies import ZonePair
+from libdnsapi.contract.follower_copies import ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.ledger.edits import LedgerRef
 from tests.core_controller.zoneunit.objects import condition, zone

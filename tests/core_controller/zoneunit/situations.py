@@ -20,8 +20,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
 from libdnsapi.api.verdicts import accepted
 from libdnsapi.contract.conversion import Converted
-from libdnsapi.ledger._restores import as_restored
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.ledger.restores import as_restored
 from tests.core_controller.zoneunit.objects import ZONE, allow, cname, condition, record_set, zone
 
 WWW, UNIT = ObjectKey("team", "www"), LedgerRef(ZONE)

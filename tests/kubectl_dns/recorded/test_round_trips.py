@@ -11,7 +11,7 @@ from unittest import mock
 
 import pytest
 
-from libdnsapi._acme.challenge import SOLVER
+from libdnsapi.acme.challenge import SOLVER
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.recorded.server import HOMES, OWNER, Recording, Server, Webhook
 from tests.kubectl_dns.recorded.transcribing import connect_to

@@ -9,12 +9,12 @@ import pytest
 from kubectl_dns.inputs import options
 from kubectl_dns.shared.history.writes import start_of
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi._sources.objects.annotations import ttl_seconds
 from libdnsapi.api._deletion_delay import duration_of
 from libdnsapi.api._durations import TTL_FLAG, read_seconds
 from libdnsapi.contract.cel.functions.times import parse_duration
 from libdnsapi.contract.cel.values import CelError
 from libdnsapi.runtime.settings import read_duration
+from libdnsapi.sources.objects.annotations import ttl_seconds
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 PLACES: dict[str, Callable[[str], object]] = {

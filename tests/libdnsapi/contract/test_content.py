@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.contract._content import Spec, has_same_values, read_content, read_shown_content
+from libdnsapi.contract.content import Spec, has_same_values, read_content, read_shown_content
 
 A = {"type": "A", "ttl": 300, "a": {"addresses": ["192.0.2.1", "192.0.2.2"]}}
 CNAME = {"type": "CNAME", "cname": {"target": "lb.example.net"}}

@@ -23,7 +23,7 @@ from kubectl_dns.shared.diagnosis.answers import is_right
 from kubectl_dns.shared.diagnosis.dns_queries import _text
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.contract._content import has_same_values, read_content
+from libdnsapi.contract.content import has_same_values, read_content
 from libdnsapi.dns import _rdata, presentation
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError

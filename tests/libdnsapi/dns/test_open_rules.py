@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.externaldns.names import ORDINARY_NAMES
 from libdnsapi.dns._open_rules import warn_of_open_rules
-from tests.libdnsapi._acme.objects import NAME_LABEL, zone
+from tests.libdnsapi.acme.objects import NAME_LABEL, zone
 
 EVERYBODY = {"matchExpressions": [{"key": NAME_LABEL, "operator": "Exists"}]}
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from libdnsapi._acme.placement import ChallengeRecord, PlacedRecord, place_record
+from libdnsapi.acme.placement import ChallengeRecord, PlacedRecord, place_record
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.dns import patterns
@@ -14,7 +14,7 @@ from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.policy import zone_refusal
 from tests.core_controller.zoneunit.objects import allow
-from tests.libdnsapi._acme.objects import zone
+from tests.libdnsapi.acme.objects import zone
 
 OWN, SHARED = r"(.+\.)?{namespace}\.apps", r"(.+\.)?{label:example.com/team}\.teams"
 ADMITTED = {"dns": "yes"}

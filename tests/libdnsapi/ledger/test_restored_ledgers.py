@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.names import RESTORED_ANNOTATION, ZONE_UNIT_LABEL
-from libdnsapi.ledger._restores import is_from_backup
+from libdnsapi.ledger.restores import is_from_backup
 from libdnsapi.testing.items import a, slice_document, unit_document
 
 TRUE = {"type": "Programmed", "status": "True", "reason": "Programmed", "lastTransitionTime": "2026-01-01T00:00:00Z"}

@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from libdnsapi.ledger._zone_size import DAY, MOST_YOUNG, STEP, SizeHistory, is_too_small
+from libdnsapi.ledger.zone_size import DAY, MOST_YOUNG, STEP, SizeHistory, is_too_small
 
 START = datetime(2026, 1, 1, tzinfo=UTC)
 

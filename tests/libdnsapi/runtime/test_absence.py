@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey, PartialObject, ResourceType
-from libdnsapi.runtime._absence import forget_if_gone, unless_gone
+from libdnsapi.runtime.absence import forget_if_gone, unless_gone
 from libdnsapi.runtime.errors import ConflictError, UnavailableError
 from libdnsapi.runtime.rest import RawObject
 from libdnsapi.runtime.store import Store

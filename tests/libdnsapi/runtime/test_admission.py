@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.runtime._admission import unreachable_webhook
+from libdnsapi.runtime.admission import unreachable_webhook
 from libdnsapi.testing.faults import refused
 
 HOOK = "zone.validate.dns.appthrust.io"

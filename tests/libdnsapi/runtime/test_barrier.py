@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
-from libdnsapi.runtime._barrier import Barrier, Deferred, fetch_missing
+from libdnsapi.runtime.barrier import Barrier, Deferred, fetch_missing
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.errors import ConflictError, NotFoundError, UnavailableError
 from libdnsapi.runtime.reconciler import Result

@@ -9,7 +9,6 @@ from itertools import pairwise
 import pytest
 from structlog.testing import capture_logs
 
-from libdnsapi.runtime._turns import interrupt_computation
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.errors import (
     ConflictError,
@@ -21,6 +20,7 @@ from libdnsapi.runtime.errors import (
 from libdnsapi.runtime.leader import LeadershipLostError
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.runtime.reconciler import Result
+from libdnsapi.runtime.turns import interrupt_computation
 from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.clock import FakeClock, settle
 

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectMeta
-from libdnsapi.runtime._definitions import DEFINITIONS, read_definition
+from libdnsapi.runtime.definitions import DEFINITIONS, read_definition
 from libdnsapi.runtime.errors import ConflictError
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.kubernetes import FakeKubernetes

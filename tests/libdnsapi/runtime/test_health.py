@@ -58,7 +58,7 @@ async def test_the_socket_for_both_families_serves_ipv4(monkeypatch: pytest.Monk
     """`::` would listen beyond loopback. The address in its place can be bound only by a dual-stack socket."""
     loopback = "::ffff:127.0.0.1"
     monkeypatch.setattr("libdnsapi.runtime.health.BOTH_FAMILIES", loopback)
-    monkeypatch.setattr("libdnsapi.runtime._listening.BOTH_FAMILIES", loopback)
+    monkeypatch.setattr("libdnsapi.runtime.listening.BOTH_FAMILIES", loopback)
     server = HealthServer(Metrics().registry, loopback)
     await server.start()
     try:

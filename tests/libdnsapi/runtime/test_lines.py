@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.runtime._lines import FLOOD, FairLine
+from libdnsapi.runtime.lines import FLOOD, FairLine
 
 
 @pytest.fixture

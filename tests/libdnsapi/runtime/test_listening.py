@@ -4,8 +4,8 @@ import socket
 
 import pytest
 
-from libdnsapi.runtime._listening import bind_socket
 from libdnsapi.runtime.errors import CannotListenError
+from libdnsapi.runtime.listening import bind_socket
 
 
 def test_the_port_is_taken_at_ipv4_too() -> None:

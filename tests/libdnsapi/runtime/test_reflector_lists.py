@@ -4,11 +4,11 @@ import asyncio
 
 import pytest
 
-from libdnsapi._sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS
 from libdnsapi.api.meta import KubernetesObject, ResourceType
 from libdnsapi.runtime.indexer import TOMBSTONES
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.kubernetes import ListPage
+from libdnsapi.sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.libdnsapi.runtime.scene import PACE, WIDGETS, Scene, widget

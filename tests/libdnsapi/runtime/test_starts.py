@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from libdnsapi._sources.kinds.table import KINDS
 from libdnsapi.runtime.settings import RuntimeSettings
+from libdnsapi.sources.kinds.table import KINDS
 from sources_controller.settings import KNOWN_SOURCES
 
 _REPORT = """
@@ -36,7 +36,7 @@ STARTS = {
 NEVER_USED = {"core_controller.release", "httpx", "kubernetes_asyncio.client.models", "rich"}
 CEL = {"celpy", "lark", "pendulum", "re2"}
 UNUSED = {
-    "core": {"cryptography", "libdnsapi.engine", "libdnsapi._sources.kinds"},
+    "core": {"cryptography", "libdnsapi.engine", "libdnsapi.sources.kinds"},
     "sources": {"core_controller.zoneunit", "cryptography", "jsonschema_rs", "libdnsapi.engine", *CEL},
     "route53": {"anyio", "cryptography"},
     "webhook": {"libdnsapi.engine"},

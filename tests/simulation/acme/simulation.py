@@ -2,7 +2,7 @@
 
 import re
 
-from libdnsapi._acme.challenge import CHALLENGES, SOLVER
+from libdnsapi.acme.challenge import CHALLENGES, SOLVER
 from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES

@@ -2,7 +2,6 @@
 
 import asyncio
 
-from libdnsapi._sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS as DEFINITIONS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
@@ -10,6 +9,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.sources.objects.installed import CUSTOM_RESOURCE_DEFINITIONS as DEFINITIONS
 from libdnsapi.testing.world import ACCOUNTS
 from tests.simulation.judge.sight import blind_to_removal, check_other_account
 from tests.simulation.world.accounts import OTHER_ACCOUNT

@@ -1,18 +1,18 @@
 # Wrong answers of an API server that is still starting
 - rule: A 404 removes no object from a cache unless a list lacks it
-  function: runtime._absence:confirm_gone
+  function: runtime.absence:confirm_gone
   old: if not found
   new: if True
   provider: sources
   story: test_a_false_404_does_not_cost_a_new_record_its_owner
 - rule: A 404 for a whole kind proves no absence
-  function: runtime._absence:confirm_gone
+  function: runtime.absence:confirm_gone
   old: doubt = "the API server does not know its kind"
   new: return
   provider: sources
   story: test_a_false_404_does_not_freeze_a_zone
 - rule: A 404 for a CRD counts only if its kind cannot be listed
-  function: runtime._definitions:read_definition
+  function: runtime.definitions:read_definition
   old: await _confirm_unserved(client, resource)
   new: pass
   provider: sources
@@ -24,7 +24,7 @@
   provider: sources
   story: test_three_refusals_of_the_successors_finalizer_leave_no_gap_in_a_hand_over
 - rule: A 404 for a list does not open the barrier while the watch goes on
-  function: runtime._barrier:await_existing
+  function: runtime.barrier:await_existing
   old: cache.installed or not
   new: not
   provider: sources

@@ -44,7 +44,7 @@
   provider: restores
 - rule: A restored ledger writes nothing during its review
   story: test_the_review_holds_an_old_record_set_that_had_no_item
-  function: ledger._restores:is_in_review
+  function: ledger.restores:is_in_review
   old: REVIEW
   new: '"never"'
   provider: route53-restores
@@ -52,7 +52,7 @@
 # The guard against mass deletion
 - rule: A small protected Zone is held if too little would be left
   story: test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late
-  function: ledger._zone_size:is_too_small
+  function: ledger.zone_size:is_too_small
   old: 'return left'
   new: 'return False and left'
   provider: cloudflare

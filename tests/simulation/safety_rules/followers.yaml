@@ -6,13 +6,13 @@
   provider: followers
   story: test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait
 - rule: A follower gets no proxied origin
-  function: contract._follower_copies:ZonePair.copy_of
+  function: contract.follower_copies:ZonePair.copy_of
   old: if options.get("proxied")
   new: if False
   provider: followers
   story: test_the_origin_of_a_proxied_record_is_not_copied_and_the_old_copy_answers
 - rule: A follower of another domain gets no delegation
-  function: contract._follower_copies:ZonePair.needs
+  function: contract.follower_copies:ZonePair.needs
   old: self.has_one_domain or
   new: True or
   provider: followers
@@ -144,7 +144,7 @@
   provider: followers-aliases
   story: test_a_cname_override_removes_no_text_and_enters_when_that_is_gone
 - rule: A follower copies an alias only on request
-  function: contract._follower_copies:ZonePair.copies_aliases.fget
+  function: contract.follower_copies:ZonePair.copies_aliases.fget
   old: aliases == "CNAME"
   new: aliases != "Skip"
   provider: followers-aliases

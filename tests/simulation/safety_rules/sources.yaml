@@ -71,7 +71,7 @@
   provider: etcd
   story: test_second_replicas_follow_a_restore_without_a_raised_revision
 - rule: After an outage of etcd, core edits no ledger before it has listed the RecordSets
-  function: runtime._barrier:confirm_listed
+  function: runtime.barrier:confirm_listed
   old: if cache.installed
   new: if False
   provider: etcd

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from unittest.mock import patch
 
-from libdnsapi._sources.objects import namespace_limits
+from libdnsapi.sources.objects import namespace_limits
 from tests.simulation.actors.contents import key, marker, marker_name
 from tests.simulation.actors.faults import FaultyProvider, Machine
 from tests.simulation.actors.recoveries import Recoveries

@@ -8,7 +8,7 @@ from core_controller import watches
 from core_controller.zoneunit import apply, reconciler
 from core_controller.zoneunit.pacing import collector, dirty_names, edits
 from libdnsapi.engine._zone.plan.sending import pacing
-from libdnsapi.runtime import _lines
+from libdnsapi.runtime import lines
 from sources_controller.records.bulks import Bulks
 
 
@@ -20,7 +20,7 @@ def small_bulks() -> Iterator[None]:
         patch.multiple(collector, AT_ONCE=1, ONE_OBJECT=1, LONG_SERIES=1, FULL_TURN=2),
         patch.multiple(dirty_names, AT_ONCE=1),
         patch.multiple(pacing, SMALL=1),
-        patch.multiple(_lines, FLOOD=1),
+        patch.multiple(lines, FLOOD=1),
         patch.multiple(edits, AT_ONCE=1),
         patch.multiple(reconciler, NAMES_A_PASS=3),
         patch.multiple(apply, FINALIZERS_IN_A_ROW=1),

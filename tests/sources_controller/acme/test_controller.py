@@ -4,13 +4,13 @@ from functools import partial
 
 import pytest
 
-from libdnsapi._acme.challenge import CHALLENGES
-from libdnsapi._acme.placement import MAX_TOKENS
+from libdnsapi.acme.challenge import CHALLENGES
+from libdnsapi.acme.placement import MAX_TOKENS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ResourceType
-from tests.libdnsapi._acme.objects import FQDN, KEY, NAME, NAME_LABEL, OTHER_KEY, call, challenge, rule, zone
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import FQDN, KEY, NAME, NAME_LABEL, OTHER_KEY, call, challenge, rule, zone
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from webhook.acme.solver import ChallengeRequest
 

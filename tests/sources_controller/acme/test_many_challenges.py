@@ -2,14 +2,14 @@
 
 import pytest
 
-from libdnsapi._acme.challenge import CHALLENGES
+from libdnsapi.acme.challenge import CHALLENGES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.runtime.store import Store
-from tests.libdnsapi._acme.objects import challenge, rule, zone
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import challenge, rule, zone
+from tests.libdnsapi.acme.world import AcmeWorld
 
 HOSTS = 100
 

@@ -14,8 +14,8 @@ from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from tests.libdnsapi._sources.kinds.service.pods import PODS, members
-from tests.libdnsapi._sources.objects.compatibility import CLOUDFRONT, OLDER, node
+from tests.libdnsapi.sources.kinds.service.pods import PODS, members
+from tests.libdnsapi.sources.objects.compatibility import CLOUDFRONT, OLDER, node
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (
     DNS_ENDPOINTS,

@@ -7,7 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE
+from libdnsapi.runtime.isolation import SLOW_IN_A_NAMESPACE
 from sources_controller.assembly import WORKERS
 from tests.sources_controller.records.zones import passes
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, PREFIX, World, gateway, http_route

@@ -2,9 +2,9 @@
 
 import pytest
 
-from libdnsapi._sources.objects.endpoints import HostKey
-from libdnsapi._sources.objects.evaluations import Evaluations
 from libdnsapi.api.meta import NAMESPACES
+from libdnsapi.sources.objects.endpoints import HostKey
+from libdnsapi.sources.objects.evaluations import Evaluations
 from tests.sources_controller.world import SERVICES, World, load_balancer
 
 TEAMS = 30

@@ -15,8 +15,8 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECORDSET_FINALIZER
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import condition
-from tests.libdnsapi._sources.pipelines.accounts.renamed import every, manage, managed, remove
-from tests.libdnsapi._sources.pipelines.deployments import ready
+from tests.libdnsapi.sources.pipelines.accounts.renamed import every, manage, managed, remove
+from tests.libdnsapi.sources.pipelines.deployments import ready
 from tests.sources_controller.records.zones import edit_zone
 from tests.sources_controller.world import SERVICES, World, load_balancer
 

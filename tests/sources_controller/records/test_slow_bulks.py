@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 import pytest
 
-from libdnsapi._sources.objects.endpoints import SourceKey
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.reconciler import Result
+from libdnsapi.sources.objects.endpoints import SourceKey
 from sources_controller.reconciler import SourceReconciler
 from tests.sources_controller.records.zones import put_zone
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route

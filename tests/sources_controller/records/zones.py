@@ -3,7 +3,7 @@
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.apiserver.manifests import changed
-from tests.libdnsapi._sources.pipelines.accounts.renamed import every
+from tests.libdnsapi.sources.pipelines.accounts.renamed import every
 from tests.sources_controller.world import World
 
 TIME = "2026-01-01T00:00:00Z"

@@ -1,5 +1,5 @@
 """The solver is tested beside the controller for Challenges."""
 
-from tests.libdnsapi._acme.conftest import world
+from tests.libdnsapi.acme.conftest import world
 
 __all__ = ["world"]

@@ -3,13 +3,13 @@
 import asyncio
 from pathlib import Path
 
-from libdnsapi._acme.issuers import CLUSTER_ISSUERS
+from libdnsapi.acme.issuers import CLUSTER_ISSUERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from tests.libdnsapi._acme.objects import call, issuer, rule, solver, zone
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import call, issuer, rule, solver, zone
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.running import running
 from webhook.acme.solver import ChallengeRequest

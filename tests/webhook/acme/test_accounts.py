@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._acme.issuers import Issuer
-from tests.libdnsapi._acme.objects import NAME, issuer, order, solver
-from tests.libdnsapi._acme.world import AcmeWorld
+from libdnsapi.acme.issuers import Issuer
+from tests.libdnsapi.acme.objects import NAME, issuer, order, solver
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.acme.requests import ADMITTED, CNAME, DELEGATION, FIRST, HTTP, MAIN, SECOND, SHARED, answers
 from tests.webhook.objects import changed, creation, status_update, update

@@ -4,14 +4,14 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._acme.challenge import CHALLENGES
+from libdnsapi.acme.challenge import CHALLENGES
 from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL
-from tests.libdnsapi._acme.objects import KEY, NAME, OTHER_KEY, challenge, issuer, order, rule, solver, zone
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import KEY, NAME, OTHER_KEY, challenge, issuer, order, rule, solver, zone
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.acme.requests import ADMITTED, SECOND, SHARED, answers, asked, late_message
 from tests.webhook.objects import changed, condition, creation

@@ -1,8 +1,8 @@
 """The work for an Order whose ClusterIssuer has many solvers, or many domains."""
 
-from libdnsapi._acme.issuers import AcmeIssuer
+from libdnsapi.acme.issuers import AcmeIssuer
 from tests.growth import MOST_GROWTH, Work, measure_growth
-from tests.libdnsapi._acme.objects import NAME, solver
+from tests.libdnsapi.acme.objects import NAME, solver
 from tests.webhook.acme.requests import HTTP
 
 

@@ -4,12 +4,12 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._acme.issuers import CLUSTER_ISSUERS, AcmeIssuer
+from libdnsapi.acme.issuers import CLUSTER_ISSUERS, AcmeIssuer
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ResourceType
 from tests.kubectl_dns.commands.init.options import AWS, printed
-from tests.libdnsapi._acme.objects import FQDN, NAME, order, solver, zone
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import FQDN, NAME, order, solver, zone
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.acme.requests import CNAME, DELEGATION, HTTP, MAIN, PATH
 from tests.webhook.objects import creation

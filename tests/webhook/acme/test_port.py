@@ -14,11 +14,11 @@ import orjson
 import pytest
 import trustme
 
-from libdnsapi._acme.challenge import API_SERVICE, CHALLENGES
+from libdnsapi.acme.challenge import API_SERVICE, CHALLENGES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.clock import SystemClock
-from tests.libdnsapi._acme.objects import call, challenge
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import call, challenge
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.running import Running, fresh_pair, running, until
 from webhook.acme.api import MAX_PAYLOAD, PATH

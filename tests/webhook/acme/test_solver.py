@@ -2,11 +2,11 @@
 
 import pytest
 
-from libdnsapi._acme.challenge import CHALLENGES
+from libdnsapi.acme.challenge import CHALLENGES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from tests.libdnsapi._acme.objects import FQDN, OTHER_KEY, challenge
-from tests.libdnsapi._acme.world import AcmeWorld
+from tests.libdnsapi.acme.objects import FQDN, OTHER_KEY, challenge
+from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document
 from tests.webhook.acme.requests import asked, late_message
 

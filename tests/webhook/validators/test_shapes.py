@@ -8,8 +8,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import JsonObject, KubernetesObject
 from libdnsapi.api.selectors import LabelSelector
-from libdnsapi.contract._specs import references
-from libdnsapi.contract._specs.selectors import selector_problems
+from libdnsapi.contract.specs import references
+from libdnsapi.contract.specs.selectors import selector_problems
 from tests.webhook.objects import item, record_set, zone_unit
 from webhook.validators import shape
 

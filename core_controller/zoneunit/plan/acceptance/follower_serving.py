@@ -14,7 +14,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneTarget
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
-from libdnsapi.contract._follower_copies import AUTOMATIC_TTL
+from libdnsapi.contract.follower_copies import AUTOMATIC_TTL
 from libdnsapi.dns._child_zones import is_failing
 from libdnsapi.dns._followers import asks_signing, together_problems
 

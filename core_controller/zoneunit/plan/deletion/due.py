@@ -7,7 +7,7 @@ from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import PAUSED_ANNOTATION
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 
 def is_due(snapshot: UnitSnapshot, item: RecordSetItem) -> bool:

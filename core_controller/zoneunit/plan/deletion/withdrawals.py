@@ -37,7 +37,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 
 def decide_withdrawal(name: NameState, facts: ClaimFacts, place: PlacedItem) -> ClaimDecision | None:

@@ -20,8 +20,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.contract._follower_copies import ZonePair
-from libdnsapi.contract._follower_overrides import can_replace, describe_removal
+from libdnsapi.contract.follower_copies import ZonePair
+from libdnsapi.contract.follower_overrides import can_replace, describe_removal
 
 
 def removal_verdict(name: NameState, facts: ClaimFacts) -> Verdict | None:

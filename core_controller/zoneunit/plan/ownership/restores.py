@@ -23,8 +23,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, RestoredItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.advice import Advice
-from libdnsapi.ledger._restores import content_of, is_in_review
 from libdnsapi.ledger.edits import EditLedger
+from libdnsapi.ledger.restores import content_of, is_in_review
 
 
 def is_restoring(snapshot: UnitSnapshot) -> bool:

@@ -25,7 +25,7 @@ def list_names(gateway: Source) -> list[str]:
 
 def explain_names(gateway: Source, published: Collection[str]) -> Iterator[Unserved]:
     """Yield the steps for the annotated names that have no RecordSet. `published` are the names that have one."""
-    from libdnsapi._sources.kinds.gateway.hostnames import list_ignored_names  # noqa: PLC0415 — slow imports, rarely needed
+    from libdnsapi.sources.kinds.gateway.hostnames import list_ignored_names  # noqa: PLC0415 — slow imports, rarely needed
 
     of_service = _read_annotation(gateway, _OF_ITS_SERVICE)
     ignored = list_ignored_names(gateway.document["metadata"].get("annotations") or {})

@@ -24,7 +24,7 @@ from libdnsapi.dns import _rdata
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
-    from libdnsapi._sources.objects.annotations import SourceFinding
+    from libdnsapi.sources.objects.annotations import SourceFinding
 
 _INFO = ExplanationResult.INFO
 _UNKNOWN = ExplanationResult.UNKNOWN

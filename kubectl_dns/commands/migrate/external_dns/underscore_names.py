@@ -14,9 +14,6 @@ from kubectl_dns.commands.migrate.external_dns.selection import WITHOUT_UNDERSCO
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import manifest
 from kubectl_dns.objects.zone_rules import escape_name
-from libdnsapi._sources.objects.endpoints import SourceEndpoint
-from libdnsapi._sources.pipelines.building import pipeline_of
-from libdnsapi._sources.pipelines.model import TargetZone
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import MAX_PATTERN_LENGTH
@@ -25,6 +22,9 @@ from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.names import VERSION
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.policy import is_reserved
+from libdnsapi.sources.objects.endpoints import SourceEndpoint
+from libdnsapi.sources.pipelines.building import pipeline_of
+from libdnsapi.sources.pipelines.model import TargetZone
 
 SUBJECT = "names with a label that begins with _"
 _MOST_SHOWN = 20

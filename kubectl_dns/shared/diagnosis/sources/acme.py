@@ -7,7 +7,7 @@ from kubectl_dns.shared.diagnosis.sources.findings import Finding, fine
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
-from libdnsapi._acme.challenge import SOLVER
+from libdnsapi.acme.challenge import SOLVER
 from libdnsapi.api.advice import AUTHOR
 
 _SOLVER = ("spec", "solver", "dns01", "webhook")

@@ -13,8 +13,8 @@ from libdnsapi.api.selectors import LabelSelector
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.sources.forecasts import Forecaster
-    from libdnsapi._sources.forecast.outcomes import Outcome
-    from libdnsapi._sources.pipelines.model import Pipeline
+    from libdnsapi.sources.forecast.outcomes import Outcome
+    from libdnsapi.sources.pipelines.model import Pipeline
 
 _INIT_NAMESPACE = "dns-platform"
 """Where `init` puts a Zone without --namespace."""

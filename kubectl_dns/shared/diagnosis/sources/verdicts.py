@@ -20,11 +20,11 @@ from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN, Finding, advice
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.terminal.commands import omit_identity, spell_dns
-from libdnsapi._sources.forecast.outcomes import DELIBERATE, Outcome, RequestOutcome
-from libdnsapi._sources.objects.endpoints import NOT_SELECTED
-from libdnsapi._sources.pipelines.routing import UNROUTED
 from libdnsapi.api.advice import AUTHOR, OPERATOR
 from libdnsapi.dns._shown_values import ALIAS
+from libdnsapi.sources.forecast.outcomes import DELIBERATE, Outcome, RequestOutcome
+from libdnsapi.sources.objects.endpoints import NOT_SELECTED
+from libdnsapi.sources.pipelines.routing import UNROUTED
 
 __all__ = ["RequestCheck", "Result", "Verdict"]
 

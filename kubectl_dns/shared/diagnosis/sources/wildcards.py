@@ -15,7 +15,7 @@ from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
-from libdnsapi.contract._content import find_wildcard_answer, hides_values
+from libdnsapi.contract.content import find_wildcard_answer, hides_values
 
 _HARMLESS = ("", WarningReason.ENDS_WILDCARD)
 """The problems of a wildcard that do not concern the hosts that it reaches."""

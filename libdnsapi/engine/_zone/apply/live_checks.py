@@ -26,7 +26,7 @@ from libdnsapi.engine._zone.plan.sending.holds import items_of
 from libdnsapi.engine._zone.plan.sending.zone_namespace import would_begin_hold
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import ItemState, Ledgers
-from libdnsapi.runtime._barrier import fetch_missing
+from libdnsapi.runtime.barrier import fetch_missing
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 CONCURRENT_LOOKS = 8

@@ -30,8 +30,8 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.parameters import Parameters, ParametersProblem, ParametersSource
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.ledger.ledgers import require_whole_ledger
-from libdnsapi.runtime._turns import interrupt_computation
 from libdnsapi.runtime.store import Store
+from libdnsapi.runtime.turns import interrupt_computation
 
 EPOCH = datetime.fromtimestamp(0, UTC)
 

@@ -8,7 +8,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.engine._zone.gather.stores import Claim
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
-from libdnsapi.runtime._definitions import read_definition
+from libdnsapi.runtime.definitions import read_definition
 from libdnsapi.runtime.kubernetes import Kubernetes
 
 

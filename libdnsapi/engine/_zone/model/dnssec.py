@@ -13,7 +13,7 @@ from libdnsapi.dns._child_zones import with_vanity_servers
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 AUTOMATIC_TTL = 300
 """Stands for the TTL of an alias, and for one that the provider chooses."""

@@ -20,7 +20,7 @@ from libdnsapi.engine._zone.model.active_passive_receipts import hash_record, ma
 from libdnsapi.engine._zone.model.restored import Restored
 from libdnsapi.engine._zone.model.state import item_hash
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.ledger._zone_size import record_hash
+from libdnsapi.ledger.zone_size import record_hash
 
 _TRUE = ConditionStatus.TRUE.value
 

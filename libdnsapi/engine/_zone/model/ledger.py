@@ -31,7 +31,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unsettled import UnsettledItems
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
-from libdnsapi.ledger._restores import is_from_backup
+from libdnsapi.ledger.restores import is_from_backup
 
 Seen = Mapping[str, tuple[RecordSet, ...]]
 NOTHING_SEEN: Seen = MappingProxyType({})

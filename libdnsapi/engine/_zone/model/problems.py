@@ -17,7 +17,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.unsettled import is_restored, matching
 from libdnsapi.engine._zone.model.work import zone_condition
 from libdnsapi.engine.failures import consequence
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 ZONE_MISSING = "ZoneMissing"
 QUOTA_REACHED = "QuotaReached"

@@ -18,7 +18,7 @@ from libdnsapi.api.dns._active_passive import OtherActive
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.engine._zone.model.active_passive import StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
-from libdnsapi.ledger._zone_size import Creations, SizeHistory
+from libdnsapi.ledger.zone_size import Creations, SizeHistory
 
 ACCOUNT_FORM = "1:"
 """The prefix of an account's digest. A digest with another prefix was calculated differently and is ignored."""

@@ -25,7 +25,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unowned import Unowned
 from libdnsapi.engine._zone.model.unsettled import ItemTest, matching, short_hashes, summaries
 from libdnsapi.engine.adapter import RecordSet, ZonePolicy
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 OWN_RECORD_TTL = 60
 

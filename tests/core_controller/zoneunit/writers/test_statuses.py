@@ -10,9 +10,9 @@ from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatu
 from core_controller.zoneunit.writers.statuses import ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference, ResourceType
-from libdnsapi.runtime._isolation import SLOW_IN_A_NAMESPACE, SLOW_IN_ALL, IsolatingReconciler
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.errors import ConflictError, InvalidError, NotFoundError, UnavailableError
+from libdnsapi.runtime.isolation import SLOW_IN_A_NAMESPACE, SLOW_IN_ALL, IsolatingReconciler
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.workqueue import WorkQueue

@@ -6,7 +6,7 @@ import pytest
 
 from kubectl_dns.commands.check import issuers
 from kubectl_dns.terminal.errors import RequestError
-from tests.libdnsapi._acme.objects import NAME, issuer, solver, zone
+from tests.libdnsapi.acme.objects import NAME, issuer, solver, zone
 from tests.sources_controller.world import Document
 from tests.webhook.objects import changed
 

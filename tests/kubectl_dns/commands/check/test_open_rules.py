@@ -8,7 +8,7 @@ from kubectl_dns.commands.init.teams import build_open_rule
 from kubectl_dns.terminal import manual
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.check.installation import Listed
-from tests.libdnsapi._acme.objects import zone
+from tests.libdnsapi.acme.objects import zone
 
 
 def test_only_the_zone_that_lets_everybody_delegate_is_named() -> None:

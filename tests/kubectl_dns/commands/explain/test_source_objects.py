@@ -6,7 +6,7 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.source_kinds import KINDS
-from libdnsapi._sources.kinds.table import KINDS as SOURCE_FLAGS
+from libdnsapi.sources.kinds.table import KINDS as SOURCE_FLAGS
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.team import Team, explain
 from tests.kubectl_dns.connection.kinds import make_kinds

@@ -9,7 +9,7 @@ from kubectl_dns.shared.deletions import kept_delays, parts, release
 from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION, identify_deletion, read_choices
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
-from libdnsapi.ledger._zone_size import short_hash
+from libdnsapi.ledger.zone_size import short_hash
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.memory_cluster import MemoryCluster

@@ -24,7 +24,7 @@ from tests.kubectl_dns.shared.problems.installation import (
 )
 from tests.kubectl_dns.shared.sources import beside
 from tests.kubectl_dns.whole_zone.running import ZONE, record_set
-from tests.libdnsapi._sources.kinds.service.pods import PODS
+from tests.libdnsapi.sources.kinds.service.pods import PODS
 from tests.sources_controller import world as kinds
 
 Act = Document | Callable[[Installation], None]

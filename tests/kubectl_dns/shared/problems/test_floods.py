@@ -10,11 +10,11 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi._sources.forecast import hosts
-from libdnsapi._sources.objects import namespace_limits
-from libdnsapi._sources.records.plan import HostPlan, HostSnapshot
-from libdnsapi._sources.records.previews import plan_host
 from libdnsapi.api._source_advice import SOURCES
+from libdnsapi.sources.forecast import hosts
+from libdnsapi.sources.objects import namespace_limits
+from libdnsapi.sources.records.plan import HostPlan, HostSnapshot
+from libdnsapi.sources.records.previews import plan_host
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.problems.event_stories import MAIN, RULES, delete, play
 from tests.kubectl_dns.shared.problems.installation import TEAM, Installation, explain, ingress, list_problems

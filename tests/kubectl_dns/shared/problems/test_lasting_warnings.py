@@ -28,7 +28,7 @@ from tests.kubectl_dns.shared.problems.installation import (
     list_problems,
     service,
 )
-from tests.libdnsapi._sources.kinds.service.pods import PODS
+from tests.libdnsapi.sources.kinds.service.pods import PODS
 from tests.sources_controller import world as kinds
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._sources.objects import namespace_limits
 from libdnsapi.api._source_advice import REMARKS, SOURCES
 from libdnsapi.api.advice import NOTHING
+from libdnsapi.sources.objects import namespace_limits
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.problems import next_steps
 from tests.kubectl_dns.shared.problems.event_stories import MAIN, RULES, SOURCE_FLAGS, STORIES, Story, delete, play
@@ -21,7 +21,7 @@ from tests.kubectl_dns.shared.problems.installation import (
     ingress,
     list_problems,
 )
-from tests.libdnsapi._sources.kinds.service.pods import PODS
+from tests.libdnsapi.sources.kinds.service.pods import PODS
 from tests.sources_controller import world as kinds
 
 

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi._sources.objects import size_limits
+from libdnsapi.sources.objects import size_limits
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.team import Team, explain
 

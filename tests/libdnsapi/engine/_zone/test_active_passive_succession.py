@@ -7,7 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.ledger._restores import as_restored
+from libdnsapi.ledger.restores import as_restored
 from libdnsapi.testing.items import UNIT, a, leaving
 from tests.libdnsapi.engine._zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, Cluster, Site
 from tests.libdnsapi.engine._zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply

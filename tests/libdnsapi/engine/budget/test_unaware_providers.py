@@ -9,7 +9,7 @@ from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import Caller, DeferredError
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime._time_slices import TimeSlices
-from libdnsapi.runtime._turns import CURRENT, Turn
+from libdnsapi.runtime.turns import CURRENT, Turn
 from libdnsapi.testing.clock import settle
 from tests.libdnsapi.engine.budget.callers import Clients
 

@@ -166,7 +166,7 @@ def test_records_without_stored_ages_are_not_young_and_cause_no_write() -> None:
 
 
 def test_the_stored_ages_are_limited_and_time_alone_causes_no_write(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("libdnsapi.ledger._zone_size.MOST_YOUNG", 2)
+    monkeypatch.setattr("libdnsapi.ledger.zone_size.MOST_YOUNG", 2)
     with simulation("rfc2136") as s:
         create(s, "www", namespace="team-a")
         assert not stored_guard(s)

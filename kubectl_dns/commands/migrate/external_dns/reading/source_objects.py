@@ -9,8 +9,8 @@ from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
 from kubectl_dns.commands.migrate.external_dns.underscore_names import SourceRequests
 from kubectl_dns.objects.source_kinds import KINDS
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi._sources.forecast.reading import ClusterReader, Edits, SourceObjects
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.sources.forecast.reading import ClusterReader, Edits, SourceObjects
 
 
 class _NoCluster:

@@ -40,7 +40,7 @@ from libdnsapi.engine._zone.plan.markers.listing import survey
 from libdnsapi.engine._zone.plan.names.records import RecordPlan
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.failures import failure_message
-from libdnsapi.ledger._zone_size import short_hash
+from libdnsapi.ledger.zone_size import short_hash
 
 LAG_PAUSE = timedelta(seconds=15)
 """The time between two reads of markers that are still listed after the provider accepted their removal."""

@@ -20,8 +20,8 @@ from libdnsapi.engine._zone.model.work import ZoneWork
 from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Dialect, RecordSet
-from libdnsapi.ledger._restores import ADOPT_MATCHING
-from libdnsapi.ledger._zone_size import short_hash
+from libdnsapi.ledger.restores import ADOPT_MATCHING
+from libdnsapi.ledger.zone_size import short_hash
 
 
 def may_overwrite(item: Item) -> bool:

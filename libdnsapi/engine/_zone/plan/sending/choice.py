@@ -45,7 +45,7 @@ from libdnsapi.engine._zone.plan.sending.pacing import (
 from libdnsapi.engine._zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine._zone.plan.sending.unanswered_deletions import before_call
 from libdnsapi.engine.adapter import Allowance
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 DRIFTED = "ExternalResourceDrifted"
 

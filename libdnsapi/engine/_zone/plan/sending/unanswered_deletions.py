@@ -8,7 +8,7 @@ from datetime import datetime
 
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.state import DeletionGuard, UnansweredRemovals
-from libdnsapi.ledger._zone_size import record_hash, short_hash
+from libdnsapi.ledger.zone_size import record_hash, short_hash
 
 
 def before_call(guard: DeletionGuard, batch: Iterable[ChangeGroup], now: datetime) -> DeletionGuard:

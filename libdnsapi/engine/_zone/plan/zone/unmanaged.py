@@ -13,7 +13,7 @@ from libdnsapi.engine._zone.model.outcomes import RecordOutcome, outcome, unprog
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.zone.acceptance import Acceptance
 from libdnsapi.engine.failures import consequence
-from libdnsapi.ledger._restores import is_in_review
+from libdnsapi.ledger.restores import is_in_review
 
 _UNCOMPARED = "Nothing is compared with the provider until the Zone is accepted."
 

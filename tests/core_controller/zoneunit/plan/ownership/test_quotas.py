@@ -11,7 +11,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Quota
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.contract._specs.zones import check_quotas
+from libdnsapi.contract.specs.zones import check_quotas
 from tests.apiserver.manifests import changed
 from tests.core_controller.grants import world as grants_world
 from tests.core_controller.zoneunit.edits import REFUSED, quota

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from libdnsapi._sources.pipelines.model import Pipeline
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.google._pipeline import IMPERSONATE
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.sources.pipelines.model import Pipeline
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,
     BIND,

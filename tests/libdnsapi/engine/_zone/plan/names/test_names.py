@@ -17,7 +17,7 @@ from libdnsapi.engine._zone.plan.evidence.phases import Phase, Write
 from libdnsapi.engine._zone.plan.evidence.writes import Evidence
 from libdnsapi.engine._zone.plan.names.records import RecordPlan, decide_records
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.ledger._zone_size import short_hash
+from libdnsapi.ledger.zone_size import short_hash
 from route53_controller.aws import wire
 from tests.libdnsapi.engine._zone.plan.builders import DOMAIN, NOW, changes, context, in_flight, item, record_set
 

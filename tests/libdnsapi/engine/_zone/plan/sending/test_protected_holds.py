@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, JsonObject
 from libdnsapi.engine.adapter import Guard, Traits
-from libdnsapi.ledger._zone_size import would_hold
+from libdnsapi.ledger.zone_size import would_hold
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import UNIT, a, cname, leaving, ns, txt
 from libdnsapi.testing.world import ZoneWorld

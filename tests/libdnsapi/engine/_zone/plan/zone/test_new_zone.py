@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.runtime._definitions import DEFINITIONS
+from libdnsapi.runtime.definitions import DEFINITIONS
 from libdnsapi.runtime.errors import ForbiddenError
 from libdnsapi.testing.faults import Fault, refused
 from tests.fakes.route53 import FakeRoute53

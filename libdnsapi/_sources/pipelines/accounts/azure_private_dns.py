@@ -1,5 +1,0 @@
-"""Managed pipelines of the type azure-private-dns. Only their visibility differs from the type azure. Pure."""
-
-from libdnsapi._sources.pipelines.accounts.azure import ACCOUNT
-
-__all__ = ["ACCOUNT"]

@@ -1,0 +1,159 @@
+"""Services as sources: which other kinds are watched, and when Services are evaluated again."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from pydantic import JsonValue
+
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.sources.kinds.service.evaluation import evaluate_service, needs_nodes
+from libdnsapi.sources.kinds.service.model import (
+    NODE_READY,
+    SERVICE_NAME_LABEL,
+    EndpointSlice,
+    KubernetesNode,
+    KubernetesService,
+)
+from libdnsapi.sources.kinds.service.pods import Pods
+from libdnsapi.sources.kinds.service.view import HEADLESS, ServiceView
+from libdnsapi.sources.objects.adapters import NOT_READ, Adapter, Evaluate
+from libdnsapi.sources.objects.claimant import Claimant, Rules
+from libdnsapi.sources.objects.endpoints import SourceEvaluation
+from libdnsapi.sources.objects.sources import SourceWatches
+from libdnsapi.sources.objects.watches import Change, WatchedKind
+
+BY_SERVICE = "service"
+BY_POD = "pod"
+BY_NODES = "nodes"
+AT_NODES = "yes"
+"""The index value for Services whose addresses are those of nodes."""
+
+
+def services(sources: SourceWatches) -> Adapter[KubernetesService]:
+    """Return the source of Services."""
+    return _Services(sources).adapter
+
+
+class _Services:
+    """The Services, and the objects that provide their addresses."""
+
+    def __init__(self, sources: SourceWatches) -> None:
+        """Start the watches."""
+        self._sources = sources
+        self._services = sources.watch_sources(SERVICES)
+        self._slices, self._nodes = sources.watch(ENDPOINT_SLICES), sources.watch(NODES)
+        self._slices.add_listener(self._slice_changed)
+        self._nodes.add_listener(self._node_changed)
+        for watch in (self._slices, self._nodes):
+            watch.on_seen(lambda: sources.evaluate_all(self._services))
+        self._pods = Pods(sources, self._pod_changed, lambda: sources.evaluate_all(self._services))
+        self.adapter = Adapter(
+            self._services,
+            sources.claimants,
+            self._evaluate,
+            detach=self._detach,
+            count_related_bytes=self._count_members_bytes,
+        )
+
+    def _slice_changed(self, change: Change[EndpointSlice]) -> None:
+        """Queue the Service that a slice belongs or belonged to."""
+        self._look_behind(filter(None, (change.old, change.new)))
+
+    def _pod_changed(self, key: ObjectKey) -> None:
+        self._look_behind(self._slices.objects(self._slices.by_index(BY_POD, str(key))))
+
+    def _look_behind(self, slices: Iterable[EndpointSlice]) -> None:
+        for endpoint_slice in slices:
+            if name := endpoint_slice.metadata.labels.get(SERVICE_NAME_LABEL):
+                self._sources.evaluate(self._services, [ObjectKey(endpoint_slice.metadata.namespace, name)])
+
+    def _node_changed(self, change: Change[KubernetesNode]) -> None:
+        """Queue the Services that use node addresses, if a node's addresses or availability changed."""
+        old, new = change.old, change.new
+        if old is None or new is None or (old.status, old.spec) != (new.status, new.spec):
+            self._sources.evaluate(self._services, self._services.by_index(BY_NODES, AT_NODES))
+
+    def _evaluate(self, claimant: Claimant, service: KubernetesService, rules: Rules) -> SourceEvaluation:
+        """Evaluate a Service; while its EndpointSlices or nodes cannot be read, its records stay."""
+        members = self._read_members(service)
+        if members is None:
+            return SourceEvaluation(claimant.key, hold=NOT_READ)
+        view = ServiceView(claimant, service, *members)
+        if view.has_pods:
+            self._pods.ask(service.metadata.namespace)
+            view = replace(view, pods=self._pods.of(view.slices))
+        return evaluate_service(view, rules)
+
+    def _detach(self, service: KubernetesService) -> Evaluate[KubernetesService]:
+        """Return `_evaluate` for one Service, with all that any reading may need from the caches."""
+        members = self._read_members(service)
+        if members is None:
+            return lambda claimant, _service, _rules: SourceEvaluation(claimant.key, hold=NOT_READ)
+        slices, nodes = members
+        pods = None
+        if service.spec.cluster_ip == HEADLESS and any(piece.pods for piece in slices):
+            self._pods.ask(service.metadata.namespace)
+            pods = self._pods.of(slices)
+        return lambda claimant, _, rules: evaluate_service(ServiceView(claimant, service, slices, nodes, pods), rules)
+
+    def _count_members_bytes(self, service: KubernetesService) -> int:
+        if service.spec.cluster_ip != HEADLESS:
+            return 0
+        return self._slices.count_bytes(self._slices.by_index(BY_SERVICE, str(service.key)))
+
+    def _read_members(
+        self, service: KubernetesService
+    ) -> tuple[tuple[EndpointSlice, ...], tuple[KubernetesNode, ...]] | None:
+        """Return the EndpointSlices and nodes that a Service needs, or None if they cannot be read."""
+        at_nodes = needs_nodes(service)
+        needs_slices = service.spec.cluster_ip == HEADLESS or at_nodes
+        if (needs_slices and not self._slices.seen) or (at_nodes and not self._nodes.seen):
+            return None
+        slices = self._slices.objects(self._slices.by_index(BY_SERVICE, str(service.key)) if needs_slices else ())
+        nodes = self._nodes.objects(None if at_nodes else ())
+        return tuple(slices), tuple(nodes)
+
+
+def _slice_service(piece: EndpointSlice) -> Iterable[str]:
+    name = piece.metadata.labels.get(SERVICE_NAME_LABEL)
+    return (f"{piece.metadata.namespace}/{name}",) if name else ()
+
+
+def _trim_service(document: JsonObject) -> None:
+    spec = document.get("spec")
+    if isinstance(spec, dict):
+        spec.pop("ports", None)
+
+
+def _trim_node(document: JsonObject) -> None:
+    status = document.get("status")
+    addresses = status.get("addresses") if isinstance(status, dict) else None
+    conditions = status.get("conditions") if isinstance(status, dict) else None
+    document["status"] = {"addresses": addresses or [], "conditions": _readiness(conditions)}
+    spec = document.get("spec")
+    document["spec"] = {"unschedulable": isinstance(spec, dict) and spec.get("unschedulable") is True}
+
+
+def _readiness(conditions: JsonValue) -> list[JsonValue]:
+    """Return the condition Ready without its heartbeat, which changes all the time."""
+    listed = conditions if isinstance(conditions, list) else []
+    found = (condition for condition in listed if isinstance(condition, dict) and condition.get("type") == NODE_READY)
+    return [{"type": NODE_READY, "status": condition.get("status") or ""} for condition in found]
+
+
+SERVICES = WatchedKind(
+    "Service",
+    "",
+    "services",
+    KubernetesService,
+    {BY_NODES: lambda service: (AT_NODES,) if needs_nodes(service) else ()},
+    _trim_service,
+)
+ENDPOINT_SLICES = WatchedKind(
+    "EndpointSlice",
+    "discovery.k8s.io",
+    "endpointslices",
+    EndpointSlice,
+    {BY_SERVICE: _slice_service, BY_POD: lambda piece: map(str, piece.pods)},
+)
+NODES = WatchedKind("Node", "", "nodes", KubernetesNode, trim=_trim_node)
