@@ -11,9 +11,8 @@ from libdnsapi.api.meta import WireModel
 from libdnsapi.contract.provider_rules import new_payload_problems
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.records import content_problems
-from libdnsapi.dns.records._aliases import REQUIRE_ALIAS_BODY
-from libdnsapi.dns.records._new_values import new_value_problems
-from libdnsapi.dns.validations import RecordSetValidation
+from libdnsapi.dns.records.caa import new_value_problems
+from libdnsapi.dns.validations import REQUIRE_ALIAS_BODY, RecordSetValidation
 
 ALIAS_VALIDATIONS = frozenset(
     {

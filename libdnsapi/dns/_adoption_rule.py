@@ -86,3 +86,8 @@ def must_find_record(*, is_asked: bool, creates_missing: bool) -> bool:
 def accepts_adjusted_ttl(*, keeps_ttl: bool, overwrites: bool) -> bool:
     """Return True if a record counts as equal although its provider, which adjusts TTLs, has stored another one."""
     return keeps_ttl or not overwrites
+
+
+def is_removable_type(type_: str) -> bool:
+    """Return True if a takeover may remove a record of this other type: an address or a CNAME."""
+    return type_ in {"A", "AAAA", "CNAME"}

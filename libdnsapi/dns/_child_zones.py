@@ -1,4 +1,4 @@
-"""The child Zone that `fromZone` names: whether it fits the delegation, and its name servers."""
+"""The child Zone that `fromZone` names: who may name it, whether it fits the delegation, and its name servers."""
 
 from collections.abc import Collection
 
@@ -7,6 +7,7 @@ from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._dnssec import fits
 from libdnsapi.dns._other_zones import has_condition
@@ -63,3 +64,8 @@ def is_gone(child: Zone) -> bool:
     """Return True if the provider does not find a Zone's hosted zone. The status still has its name servers."""
     programmed = find_condition(child.status.conditions, ConditionType.PROGRAMMED)
     return programmed is not None and programmed.reason == Reason.EXTERNAL_RESOURCE_NOT_FOUND
+
+
+def may_name_child(namespace: str, child: ObjectKey, parent: ObjectKey) -> bool:
+    """Return True if a RecordSet of this namespace, in the Zone `parent`, may follow the Zone `child`."""
+    return namespace in {child.namespace, parent.namespace}

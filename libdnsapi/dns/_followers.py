@@ -1,9 +1,13 @@
-"""Which Zone may follow which. Admission, core and `kubectl dns plan` share these rules."""
+"""Which Zone may follow which, and what a follower needs to give its leader's answers.
+
+Admission, core, the engine and `kubectl dns plan` share these rules.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from types import MappingProxyType
 
 from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.references import is_object_name
@@ -13,6 +17,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns._active_passive import FIELD
 from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
+from libdnsapi.dns._wildcards import TypesAt, ancestors
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.problems import Problem
 
@@ -23,6 +28,10 @@ Classes = Mapping[ObjectKey, ZoneVisibility]
 _NO_CLASSES: Classes = MappingProxyType({})
 _ROWS = {row.group: row for row in BUILT_IN}
 _SERVE = "spec.follows.serve"
+UNSIGNED_FOLLOWER = (
+    "Zone {leader} is signed, and its follower {follower} is not. While the domain has a DS, validating resolvers "
+    "refuse the follower's answers. Remove the DS, and wait until it has expired, before you delegate to the follower."
+)
 
 
 def by_leader(zone: Zone) -> tuple[str, ...]:
@@ -165,3 +174,15 @@ def _may_serve(zone: Zone) -> bool:
 def _visibility(zone: Zone, classes: Classes) -> ZoneVisibility:
     reported = visibility_of(zone)
     return classes.get(zone.class_key, reported) if reported is ZoneVisibility.UNKNOWN else reported
+
+
+def lacks_address(server: str, domain: str, types_at: TypesAt) -> bool:
+    """Return True for a name server inside a zone that has no address there. `types_at` gets relative names.
+
+    A wildcard does not count, because it has the address of something else.
+    """
+    if not is_subdomain(server, domain):
+        return False
+    name = relative_name(server, domain)
+    is_delegated = server != domain and any("NS" in types_at(ancestor) for ancestor in (name, *ancestors(name)))
+    return not is_delegated and {"A", "AAAA"}.isdisjoint(types_at(name))

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.contests import Claim, Contest
+from libdnsapi.api._waits import waits_for_member
 from libdnsapi.api.admission_warnings import BELONGS_TO, RECORD_STAYS
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns._addresses import ONE_NAMESPACE
-from libdnsapi.dns._members import waits_for_member
 from libdnsapi.dns.ownership import MAX_MEMBERS, group_advice
 
 TERMINATING = "It is being deleted, and applying it does not stop that. Apply it again when it is gone."
@@ -85,7 +85,7 @@ def _warn_of_refused_member(contest: Contest, claim: Claim, change: PlannedChang
     shifts_traffic = old_options != claim.spec.get("options")
     follows_refused_member = any(other.position < claim.position for other in refused)
     if waits_today or (shifts_traffic and follows_refused_member):
-        return change.warned(waits_for_member(min(other.key for other in refused)))
+        return change.warned(waits_for_member(str(min(other.key for other in refused))))
     return change
 
 

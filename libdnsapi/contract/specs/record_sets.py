@@ -16,7 +16,7 @@ from libdnsapi.contract.specs.references import reference_problems
 from libdnsapi.contract.specs.versions import Declared
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem, all_at
-from libdnsapi.dns.records._new_values import new_value_problems
+from libdnsapi.dns.records.caa import new_value_problems
 
 
 def record_set_problems(

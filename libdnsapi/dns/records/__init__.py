@@ -8,7 +8,6 @@ from collections.abc import Hashable, Iterator, Mapping
 from libdnsapi.api.dns.bodies import RDATA_TYPES, TYPES_WITH_OWN_BODY, RecordContent, RecordType
 from libdnsapi.dns.names import APEX
 from libdnsapi.dns.problems import Problem
-from libdnsapi.dns.records._aliases import replaces_body
 from libdnsapi.dns.records._generic import Generic
 from libdnsapi.dns.records.a import A
 from libdnsapi.dns.records.aaaa import AAAA
@@ -18,7 +17,7 @@ from libdnsapi.dns.records.kind import RecordKind
 from libdnsapi.dns.records.mx import MX
 from libdnsapi.dns.records.ns import NS
 from libdnsapi.dns.records.txt import TXT
-from libdnsapi.dns.validations import RecordSetValidation
+from libdnsapi.dns.validations import RecordSetValidation, replaces_body
 
 APEX_CNAME = (
     "a CNAME is not allowed at the zone apex. Use type A with addresses, or with the provider's alias where it has one "

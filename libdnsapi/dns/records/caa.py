@@ -1,10 +1,10 @@
 """CAA: which authorities may issue certificates. Any tag is allowed (RFC 8659)."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from libdnsapi.api.dns.bodies import CAARecord, RecordContent, RecordType
 from libdnsapi.dns.problems import Problem
-from libdnsapi.dns.records.kind import repeats
+from libdnsapi.dns.records.kind import repeats, unprintable
 
 
 class CAA:
@@ -24,3 +24,15 @@ class CAA:
 
 def _identity(record: CAARecord) -> tuple[int, str, str]:
     return (record.flags, record.tag, record.value)
+
+
+def new_value_problems(content: RecordContent, stored: Iterable[RecordContent] = ()) -> Iterator[Problem]:
+    """Yield a problem for each CAA value that is not printable ASCII, unless `stored` has the same entry.
+
+    Providers do not agree on how to store other characters. Stored values stay valid, so core does not apply this rule.
+    Paths are relative to `spec`.
+    """
+    known = {record for old in stored if old.caa for record in old.caa.records}
+    for index, record in enumerate(content.caa.records if content.caa else ()):
+        if record not in known and (message := unprintable(record.value)):
+            yield Problem(f"caa.records[{index}].value", message)

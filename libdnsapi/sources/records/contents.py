@@ -17,7 +17,7 @@ from libdnsapi.dns._alias_zones import AliasZone
 from libdnsapi.dns._endpoint_entries import body_of
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
-from libdnsapi.dns.records._new_values import new_value_problems
+from libdnsapi.dns.records.caa import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
 from libdnsapi.sources.objects.cloudflare import with_options
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey

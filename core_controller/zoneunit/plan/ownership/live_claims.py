@@ -29,6 +29,7 @@ from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
+from libdnsapi.api._waits import waits_for_member
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -36,7 +37,6 @@ from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
-from libdnsapi.dns._members import waits_for_member
 from libdnsapi.dns._record_set_key import RecordSetKey
 
 
@@ -90,7 +90,7 @@ def _follow_claim(
     # New options can shift traffic. While core refuses another member, the provider would get only half of the shift.
     if wanted.options != item.options:
         if (sibling := name.refused_sibling(facts.claim)) is not None:
-            return undecided(Reason.OWNER_STATE_NOT_RESOLVED, waits_for_member(sibling)), None
+            return undecided(Reason.OWNER_STATE_NOT_RESOLVED, waits_for_member(str(sibling))), None
 
     if wanted == item:
         return None, None

@@ -15,8 +15,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectReference
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._follower_answers import UNSIGNED_FOLLOWER
-from libdnsapi.dns._followers import asks_together
+from libdnsapi.dns._followers import UNSIGNED_FOLLOWER, asks_together
 from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn

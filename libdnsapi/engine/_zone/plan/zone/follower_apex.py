@@ -5,7 +5,7 @@ from datetime import datetime
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
-from libdnsapi.dns._follower_answers import lacks_address
+from libdnsapi.dns._followers import lacks_address
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine._zone.model.actions import ChangeApex
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, cached_until

@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.dns._follower_answers import lacks_address
+from libdnsapi.dns._followers import lacks_address
 from libdnsapi.engine._zone.model.hosts import UncoveredHosts
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.service import Route53Service
