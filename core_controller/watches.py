@@ -47,9 +47,9 @@ from libdnsapi.api.names import (
     KEEP_RECORDS_ANNOTATION,
     RECORDSET_FINALIZER,
 )
-from libdnsapi.dns._other_zones import visibility_of
 from libdnsapi.ledger.documents import LedgerState, changed_names
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.rules.zones.other_zones import visibility_of
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Change
 

@@ -9,8 +9,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._hostnames import domains_around
-from libdnsapi.dns._other_zones import BY_DOMAIN
+from libdnsapi.dns.hostnames import domains_around
+from libdnsapi.rules.zones.other_zones import BY_DOMAIN
 from libdnsapi.runtime.store import Store
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import NOT_SELECTED, TARGET_TYPES, HostKey, SourceEndpoint, SourceKey

@@ -9,7 +9,7 @@ from kubectl_dns.commands.migrate.external_dns.table import providers
 from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
 from kubectl_dns.commands.migrate.external_dns.table.lookup import SECTIONS
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row
-from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 from tools.generated import ROOT, run
 
 RESULTS = {

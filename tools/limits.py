@@ -27,9 +27,10 @@ from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
 from libdnsapi.contract.specs import pattern_budget, payloads, zones
-from libdnsapi.dns import _generic, patterns
-from libdnsapi.dns.ownership import MAX_MEMBERS
+from libdnsapi.dns import generic
 from libdnsapi.engine._history import limits as history
+from libdnsapi.rules.access import patterns
+from libdnsapi.rules.ownership.owners import MAX_MEMBERS
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
 from libdnsapi.sources.kinds.istio.evaluation import MOST_MISSING
 from libdnsapi.sources.objects import namespace_limits, size_limits
@@ -123,7 +124,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
         ),
         Limit("values in `parameters`, `options` or `adoption`", f"{payloads.MAX_VALUES:,}", "refused"),
         Limit("levels of nesting in `parameters`, `options` or `adoption`", str(nesting.DEEPEST), "refused"),
-        Limit("characters in all `rdata.values` of a RecordSet", f"{_generic.MAX_CHARACTERS:,}", "refused"),
+        Limit("characters in all `rdata.values` of a RecordSet", f"{generic.MAX_CHARACTERS:,}", "refused"),
         Limit("names in an Order for an ACME account with dnsapi's solver", f"{orders.MAX_NAMES:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused"),
         Limit("rules in a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused; use a placeholder"),

@@ -8,7 +8,7 @@ from core_controller.followers.snapshot import Entry, NameFacts, set_key
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.contract.follower_copies import HOST_TYPES, ZonePair, alias_target, as_cname
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 CNAME = RecordSetKey("CNAME")
 

@@ -9,8 +9,8 @@ from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
 from libdnsapi.api.dns._history_pages import Document, entries_of, gaps_of
 from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.dns._record_set_key import RecordSetKey
 from libdnsapi.dns.names import fqdn
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 Endings = Mapping[RecordSetKey, Ending]
 

@@ -22,10 +22,10 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.contract.follower_copies import ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
-from libdnsapi.dns._followers import follows_problems, leader_problems
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.ledger.ledgers import require_whole_ledger
 from libdnsapi.ledger.restores import is_in_review
+from libdnsapi.rules.zones.followers import follows_problems, leader_problems
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 from libdnsapi.runtime.errors import UndecodableError
 
 

@@ -11,9 +11,9 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.follower_copies import HOST_TYPES
-from libdnsapi.dns._permissions import may_override
-from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.dns.ownership import conflict
+from libdnsapi.dns.record_set_key import RecordSetKey
+from libdnsapi.rules.access.permissions import may_override
+from libdnsapi.rules.ownership.owners import conflict
 
 
 @dataclass(frozen=True)

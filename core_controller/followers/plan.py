@@ -32,7 +32,7 @@ from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied
 from libdnsapi.contract.targets import Target
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 _ADOPTION: JsonObject = {"enabled": True, "whenMissing": "Create"}
 

@@ -15,7 +15,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.follower_copies import Original, ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 
 class Entry(NamedTuple):

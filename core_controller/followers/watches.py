@@ -17,7 +17,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.ledger.documents import LedgerState, Pair, changed_names
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.restores import is_from_backup

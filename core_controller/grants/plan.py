@@ -16,8 +16,8 @@ from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, FullRef, Provid
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import ObjectKey, ObjectMeta
-from libdnsapi.dns._quotas import Limit, find_namespace_limit, select_quotas
-from libdnsapi.dns.policy import allowed_records
+from libdnsapi.rules.access.policy import allowed_records
+from libdnsapi.rules.access.quotas import Limit, find_namespace_limit, select_quotas
 
 
 @dataclass(frozen=True, slots=True)

@@ -45,12 +45,12 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
-from libdnsapi.dns._quotas import is_disposable
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.ownership import seniority
 from libdnsapi.dns.visibility import Visibility, visibility
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.ledger.ledgers import require_whole_ledger
+from libdnsapi.rules.access.quotas import is_disposable
+from libdnsapi.rules.ownership.owners import seniority
 from libdnsapi.runtime.errors import UndecodableError
 
 

@@ -8,7 +8,7 @@ from core_controller.zoneunit.indexes.caches import CoreCaches
 from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns._followers import lacks_address
+from libdnsapi.rules.zones.followers import lacks_address
 
 
 def add_leader(caches: CoreCaches, snapshot: UnitSnapshot, zone: Zone) -> UnitSnapshot:

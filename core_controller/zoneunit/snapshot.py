@@ -26,8 +26,8 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION
 from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
-from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.visibility import Visibility
+from libdnsapi.rules.warnings.advice import Advice
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,7 @@ from libdnsapi.api._released_waits import _BEGINNINGS
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
-from libdnsapi.dns._rdata import TYPES, body_field
+from libdnsapi.dns.rdata import TYPES, body_field
 
 CALL = """
 const call = require(process.argv[1])[process.argv[2]];

@@ -6,7 +6,7 @@ from functools import partial
 from e2e.live.checks import Check
 from e2e.live.fence import Fence, OutsideError
 from e2e.live.run import say
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet, Service
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError

@@ -10,7 +10,7 @@ import orjson
 from e2e.live.fence import Fence
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine.adapter import Dialect, NameChange, Priority, RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Switch
 from libdnsapi.engine.errors import ServiceError

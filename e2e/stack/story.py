@@ -17,7 +17,7 @@ from e2e.kube import Document, Kube, load_documents
 from e2e.nameservers.server import HOST
 from e2e.polling import eventually
 from e2e.stack.demo import WITHIN_SECONDS, DemoError, Say
-from libdnsapi.dns.policy import NAME_NOT_ALLOWED
+from libdnsapi.rules.access.policy import NAME_NOT_ALLOWED
 
 OWNER = "shop"
 RIVAL = "blog"

@@ -51,7 +51,7 @@ def explain_passive(zone: Zone | None, name: str = "") -> str:
     status = zone.status.active_passive
     if status is None or status.role != Role.PASSIVE:
         return ""
-    from libdnsapi.dns._active_passive import is_own_name  # noqa: PLC0415 — a slow import that other Zones do not need
+    from libdnsapi.rules.zones.active_passive import is_own_name  # noqa: PLC0415 — a slow import that other Zones do not need
 
     if name and is_own_name(zone.spec.active_passive.own_names, name):
         return ""

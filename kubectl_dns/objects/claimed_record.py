@@ -8,7 +8,7 @@ from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import Summary
 from libdnsapi.contract.content import Content, read_shown_content
-from libdnsapi.dns._shown_values import ALIAS, FROM_ZONE
+from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE
 
 KEPT = "kept"
 ORPHANED = "orphaned"

@@ -95,7 +95,7 @@ def read_domains(cluster: Cluster, namespaces: Iterable[str]) -> dict[ObjectKey,
 
 def find_refusal(grant: ZoneGrantSpec, name: str, type_: str) -> str | None:
     """Return why a grant does not cover a type at a name relative to its Zone, or None. Core's own rule decides."""
-    from libdnsapi.dns.policy import policy_refusal  # noqa: PLC0415 — a slow import that other commands do not need
+    from libdnsapi.rules.access.policy import policy_refusal  # noqa: PLC0415 — a slow import that other commands do not need
 
     labels = {"granted": "true"}  # a grant has only the entries that select its namespace
     namespaces = AllowedNamespaces(selector=LabelSelector(match_labels=labels))

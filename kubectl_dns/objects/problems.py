@@ -17,8 +17,8 @@ from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import State, Summary, summarise
-from libdnsapi.dns._mail_texts import read_version
-from libdnsapi.dns.policy_texts import SINGLE, has_repeated_policy
+from libdnsapi.dns.mail.mail_texts import read_version
+from libdnsapi.dns.mail.policy_texts import SINGLE, has_repeated_policy
 
 MISLEADING = _problem_warnings.MISLEADING
 LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}

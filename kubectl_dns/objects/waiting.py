@@ -18,7 +18,7 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.rdata import body_field
 
 _MESSAGES: dict[str, str] = {
     WaitCause.RESTORE: "The deletion is from a backup. The record stays.",

@@ -5,12 +5,12 @@ from functools import cached_property
 
 from kubectl_dns.objects.models import Zone
 from libdnsapi.api._providers import wildcards_cover_empty_names
-from libdnsapi.dns._dependent_names import Record
-from libdnsapi.dns._pointers import Pointers
-from libdnsapi.dns._shown_values import ALIAS
-from libdnsapi.dns._targets import Target, list_all_targets
-from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors
 from libdnsapi.dns.name_order import NameOrder
+from libdnsapi.dns.shown_values import ALIAS
+from libdnsapi.dns.targets import Target, list_all_targets
+from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors
+from libdnsapi.rules.ownership.dependent_names import Record
+from libdnsapi.rules.ownership.pointers import Pointers
 
 
 def make_record(name: str, type_: str, namespace: str, values: Sequence[str]) -> Record:
@@ -30,7 +30,7 @@ def make_apex_servers(zone: Zone) -> Record:
 
 
 class VisibleNames:
-    """The `ZoneNames` of `libdnsapi.dns._dependent_names`. A plan changes them step by step."""
+    """The `ZoneNames` of `libdnsapi.rules.ownership.dependent_names`. A plan changes them step by step."""
 
     def __init__(self, domain: str, provider: str) -> None:
         """Start with a zone without records."""

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, Self
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.files import decoded
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._rdata import Body
+from libdnsapi.dns.rdata import Body
 
 ALIAS = "ALIAS"
 """Not a record type: a name that answers with the addresses of another. Its body is that of a CNAME."""

@@ -9,7 +9,7 @@ from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.names import GROUP
-from libdnsapi.dns._rdata import is_text
+from libdnsapi.dns.rdata import is_text
 
 _ROUTED = "it has a routing policy of Cloud DNS, which dnsapi does not manage"
 _SPLIT = "its text has spaces outside of quotes, which Cloud DNS drops; correct it there"

@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers.found import FieldError
-from libdnsapi.dns._quoting import zone_string
+from libdnsapi.dns.quoting import zone_string
 
 LOCATION = (
     "{lat_degrees} {lat_minutes} {lat_seconds} {lat_direction:upper} {long_degrees} {long_minutes} {long_seconds} "

@@ -8,7 +8,8 @@ from itertools import chain
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet, ImportKey, seconds
-from libdnsapi.dns import _generic, _quoting, _rdata
+from libdnsapi.dns import generic, quoting
+from libdnsapi.dns import rdata as _rdata
 
 TtlRule = Callable[[ImportedRecordSet, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
@@ -24,7 +25,7 @@ _JOINED_BY_READERS = re.compile(r"v=(?:spf|DKIM|DMARC|STSv|TLSRPTv)1", re.IGNORE
 class Spelling:
     """How a format differs from a zone file."""
 
-    text: Callable[[str], str] = _quoting.from_zone
+    text: Callable[[str], str] = quoting.from_zone
     """Reads the strings of TXT and CAA."""
     name: Callable[[str], str] = canonical
     rdata: Callable[[str], str] = str
@@ -53,7 +54,7 @@ def record_set(
     except ValueError as error:
         return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
     imported = ImportedRecordSet(full, type_, empty.ttl, body)
-    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and _quoting.has_own_strings(value)]
+    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and quoting.has_own_strings(value)]
     return note_joined_strings(imported, joined) if joined else imported
 
 
@@ -171,4 +172,4 @@ def _canonical(type_: str, text: str) -> str:
     if re.search(r"[;\n]", unquoted):
         message = "it has a semicolon or a line break outside of quotes"
         raise ValueError(message)
-    return _generic.canonical(type_, text.strip())
+    return generic.canonical(type_, text.strip())

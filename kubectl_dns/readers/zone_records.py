@@ -12,7 +12,8 @@ from kubectl_dns.objects.names import LONGEST_NAME
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.readers.zone_lines import RecordFields, bare
-from libdnsapi.dns import _generic, _rdata
+from libdnsapi.dns import generic
+from libdnsapi.dns import rdata as _rdata
 
 _CODEC = dns.name.IDNA_2008_Practical
 _STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|(?:[^"\\]+|\\.)+', re.DOTALL)
@@ -73,4 +74,4 @@ def _strings(words: Iterable[str]) -> str:
 def _value(type_: str, text: str, origin: dns.name.Name) -> str:
     """Return a value with full names."""
     rdata = dns.rdata.from_text(IN, type_, text, origin, relativize=False, idna_codec=_CODEC)
-    return _generic.text_of(rdata) if _rdata.is_generic(type_) else rdata.to_text()
+    return generic.text_of(rdata) if _rdata.is_generic(type_) else rdata.to_text()

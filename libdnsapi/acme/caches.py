@@ -8,8 +8,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL
-from libdnsapi.dns._other_zones import BY_DOMAIN
-from libdnsapi.dns._wildcards import ancestors
+from libdnsapi.dns.wildcards import ancestors
+from libdnsapi.rules.zones.other_zones import BY_DOMAIN
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.manager import Manager

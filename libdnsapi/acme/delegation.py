@@ -2,7 +2,7 @@
 
 from libdnsapi.acme.challenge import Challenge
 from libdnsapi.acme.placement import ChallengeRecord, record_of
-from libdnsapi.dns._targets import normalized
+from libdnsapi.dns.targets import normalized
 
 NO_CNAME = "CNAMEMissing"
 """The code with which the solver's refusal begins if cert-manager has followed no CNAME.

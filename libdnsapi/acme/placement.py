@@ -13,12 +13,12 @@ from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
-from libdnsapi.dns._full_names import admits_namespace
-from libdnsapi.dns._open_rules import selects_all
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
-from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import target_name_problem
-from libdnsapi.dns.policy import NAME_EXCEPTED, zone_refusal
+from libdnsapi.dns.targets import normalized
+from libdnsapi.rules.access.open_rules import selects_all
+from libdnsapi.rules.access.policy import NAME_EXCEPTED, zone_refusal
+from libdnsapi.rules.warnings.full_names import admits_namespace
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 
 MAX_TOKENS = 60
 """The maximum number of ACME tokens at one name.

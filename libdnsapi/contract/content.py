@@ -9,9 +9,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from libdnsapi.api._resource_aliases import ALIAS_TO
-from libdnsapi.dns import _rdata, _shown_values
-from libdnsapi.dns._shown_values import ALIAS
-from libdnsapi.dns._targets import normalized
+from libdnsapi.dns import rdata, shown_values
+from libdnsapi.dns.shown_values import ALIAS
+from libdnsapi.dns.targets import normalized
 
 Spec = Mapping[str, Any]
 """The spec of a RecordSet, its item in the ledger, or the content of a record at the provider."""
@@ -80,7 +80,7 @@ def read_content(spec: Spec) -> Content:
     type_ = str(spec.get("type"))
     options = _normalise_options(spec.get("options") or {})
     try:
-        texts = _shown_values.values({**spec, "options": options})
+        texts = shown_values.values({**spec, "options": options})
     except AttributeError, KeyError, TypeError:
         texts = ()
     values = frozenset(read_value(type_, str(text)) for text in texts)
@@ -101,7 +101,7 @@ def read_value(type_: str, text: str) -> str:
 
     if text.startswith(ALIAS):
         return ALIAS + normalized(text.removeprefix(ALIAS))
-    if _rdata.is_text(type_):
+    if rdata.is_text(type_):
         return text  # A shown text has only one spelling, and may be longer than a zone file's strings.
     (value,) = meaning(type_, [text]) or [text]
     return value
@@ -113,7 +113,7 @@ def has_same_values(spec: Spec, other: Spec) -> bool:
     A member of a routing group answers only some clients, and the values of `fromZone` are not in the spec.
     """
     for record_set in (spec, other):
-        if record_set.get("setIdentifier") or _shown_values.child_of(record_set, ""):
+        if record_set.get("setIdentifier") or shown_values.child_of(record_set, ""):
             return False
     content = read_content(spec)
     return bool(content.values) and content.answers_like(read_content(other))

@@ -19,8 +19,8 @@ from libdnsapi.contract.record_sets import own_problems
 from libdnsapi.contract.specs.payloads import payload_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.names import fqdn, fqdn_problem
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 
 AUTOMATIC_TTL = 300
 ALIAS_TTL = 60

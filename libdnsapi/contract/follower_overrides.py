@@ -9,8 +9,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.content import read_content
 from libdnsapi.contract.follower_copies import HOST_TYPES, Original, ZonePair
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
 from libdnsapi.dns.records import canonical_values
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 
 _NAMED = 4
 

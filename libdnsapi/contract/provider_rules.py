@@ -10,8 +10,8 @@ from pydantic import ValidationError
 
 from libdnsapi.api.names import ROUTE53_PROVIDER
 from libdnsapi.api.route53 import _rules
+from libdnsapi.api.route53.alias_zones import alias_zone
 from libdnsapi.api.route53.payloads import RecordSetOptions, ZoneClassParameters
-from libdnsapi.dns._alias_zones import alias_zone
 from libdnsapi.dns.problems import Problem
 
 Spec = Mapping[str, Any]

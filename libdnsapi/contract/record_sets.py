@@ -12,12 +12,12 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._child_zones import may_name_child
 from libdnsapi.dns.names import record_name_problem
-from libdnsapi.dns.ownership import NameClaim
 from libdnsapi.dns.problems import Problem, all_at
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.validations import REQUIRE_ALIAS_BODY, RecordSetValidation
+from libdnsapi.rules.ownership.owners import NameClaim
+from libdnsapi.rules.zones.children import may_name_child
 
 ALL_VALIDATIONS = frozenset(validation.value for validation in RecordSetValidation)
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f\ufffe\uffff]")

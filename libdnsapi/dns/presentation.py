@@ -12,14 +12,15 @@ from dns.rdataclass import IN
 from dns.rdatatype import RdataType
 
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
-from libdnsapi.dns import _generic, _quoting, _rdata
+from libdnsapi.dns import generic, quoting
+from libdnsapi.dns import rdata as _rdata
 
 if TYPE_CHECKING:
     from dns.rdtypes.ANY.CAA import CAA
     from dns.rdtypes.ANY.TXT import TXT
 
 Spelling = Callable[[str], str]
-STRING_OCTETS = _quoting.STRING_OCTETS
+STRING_OCTETS = quoting.STRING_OCTETS
 
 
 def write(type_: RecordType, content: RecordContent) -> tuple[str, ...]:
@@ -37,18 +38,18 @@ def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[st
     if body is None:
         return ()
     if _rdata.is_generic(type_):
-        invalid = any(_generic.problem(type_, text) for text in body.values)
-        return () if invalid else tuple(_generic.canonical(type_, text) for text in body.values)
+        invalid = any(generic.problem(type_, text) for text in body.values)
+        return () if invalid else tuple(generic.canonical(type_, text) for text in body.values)
     return _rdata.TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
 
 
 def _writer(name: Spelling | None = None) -> _rdata.Converters:
-    return _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strings, name=name)
+    return _rdata.writer(string=quoting.zone_string, strings=quoting.zone_strings, name=name)
 
 
 def quote(text: str) -> str:
     """Return one quoted string of any length: in ASCII, with decimal escapes for the other octets of its UTF-8."""
-    return _quoting.zone_string(text)
+    return quoting.zone_string(text)
 
 
 def unquote(text: str) -> str:
@@ -56,17 +57,17 @@ def unquote(text: str) -> str:
 
     Raises ValueError if a quote is not closed, or if there is text between the strings.
     """
-    return _quoting.from_zone(text)
+    return quoting.from_zone(text)
 
 
 def parse_rdata(type_: str, text: str) -> dns.rdata.Rdata:
     """Return a value as dnspython's object. Names are absolute, with or without a final dot. Raises ValueError."""
-    return _generic.parse(type_, text)
+    return generic.parse(type_, text)
 
 
 def rdata_meaning(type_: str, text: str) -> str:
     """Return the meaning of one `rdata` value: its wire form in hex, with names in lower case. Raises ValueError."""
-    return _generic.meaning(type_, text)
+    return generic.meaning(type_, text)
 
 
 def txt_text(value: str) -> str:
@@ -124,7 +125,7 @@ _READERS: Mapping[str, Callable[[str], str]] = MappingProxyType(
         "MX": _read_mx,
         "CAA": _read_caa,
         "NS": str.lower,
-        **{type_.value: partial(_generic.meaning, type_) for type_ in RDATA_TYPES},
+        **{type_.value: partial(generic.meaning, type_) for type_ in RDATA_TYPES},
     }
 )
 

@@ -5,21 +5,21 @@ from contextlib import suppress
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns import quoting, rdata
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 
 LONGEST_TEXT = 16_000
-ZONE_FILE = _rdata.reader(name=lambda name: name.removesuffix("."), unquote=_quoting.from_zone)
+ZONE_FILE = rdata.reader(name=lambda name: name.removesuffix("."), unquote=quoting.from_zone)
 
 
-def plain_fields(record_set: RecordSet, converters: _rdata.Converters = ZONE_FILE) -> JsonObject:
+def plain_fields(record_set: RecordSet, converters: rdata.Converters = ZONE_FILE) -> JsonObject:
     """Return the TTL and the body. A body that cannot be read is left out."""
     fields: JsonObject = {} if record_set.ttl is None else {"ttl": record_set.ttl}
-    row = _rdata.TYPES.get(record_set.key.type)
+    row = rdata.TYPES.get(record_set.key.type)
     if row is not None and record_set.values:
         with suppress(ValueError):
             values = (row.read(value, converters) for value in record_set.values)
-            fields[_rdata.body_field(record_set.key.type)] = row.body(values)
+            fields[rdata.body_field(record_set.key.type)] = row.body(values)
     return fields
 
 
@@ -43,7 +43,7 @@ def _publishes(fields: JsonObject, record_set: RecordSet, domain: str, dialect: 
     }
     try:
         desired = dialect.desired(RecordSetItem.model_validate(item), domain)
-        respelt = set(record_set.values) - set(desired.values) if _rdata.is_text(key.type) else ()
-        return dialect.matches(desired, record_set) and not any(map(_quoting.has_own_strings, respelt))
+        respelt = set(record_set.values) - set(desired.values) if rdata.is_text(key.type) else ()
+        return dialect.matches(desired, record_set) and not any(map(quoting.has_own_strings, respelt))
     except ValueError, UnwritableError:
         return False

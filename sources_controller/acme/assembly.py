@@ -11,7 +11,7 @@ from libdnsapi.acme.placement import ChallengeRecord, record_of
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
-from libdnsapi.dns._other_zones import BY_DOMAIN, by_domain, visibility_of
+from libdnsapi.rules.zones.other_zones import BY_DOMAIN, by_domain, visibility_of
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change, Store

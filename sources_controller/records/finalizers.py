@@ -10,8 +10,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._quotas import select_quotas
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.rules.access.policy import zone_refusal
+from libdnsapi.rules.access.quotas import select_quotas
 from libdnsapi.runtime.store import Store
 from libdnsapi.sources.records.recordsets import DesiredRecordSet
 

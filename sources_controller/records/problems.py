@@ -8,8 +8,8 @@ from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
-from libdnsapi.dns._wildcards import ancestors
+from libdnsapi.dns.wildcards import ancestors
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 from libdnsapi.runtime.store import Store
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.pipelines.model import PipelineTable

@@ -3,7 +3,7 @@
 import random
 
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from tests.apiserver.manifests import ABSENT, API, Document, changed
 
 OWNER, TEAMS = "plans-owner", ("plans-a", "plans-b")
@@ -17,7 +17,7 @@ BODIES: dict[str, list[Document]] = {
     "NS": [{"nameServers": ["ns1.example.net"]}, {"nameServers": ["ns2.example.net"]}],
     "SRV": [{"values": [text]} for text in ("1 2 3 sip.example.net.", "1 2 3 SIP.example.net", "1 2 sip.example.net")],
     "HTTPS": [{"values": [text]} for text in ("1 . alpn=h2 port=443", '1 . port=443 alpn="h2"', "1 . alpn=h3")],
-    **{type_: [{"values": [_rdata.TYPES[type_].example]}] for type_ in ("DS", "LOC")},
+    **{type_: [{"values": [rdata.TYPES[type_].example]}] for type_ in ("DS", "LOC")},
 }
 TYPES = (*BODIES, "A", "A", "CNAME", "CNAME", "CNAME")
 TYPOS: tuple[dict[str, object], ...] = (
@@ -87,7 +87,7 @@ class Author:
         self.number += 1
         metadata = {"namespace": self.random.choice((OWNER, OWNER, *TEAMS)), "name": f"r{self.number:04}"}
         content = {"zoneRef": {"namespace": OWNER, "name": provider}, "provider": PROVIDERS[provider], "type": type_}
-        content |= {"name": self.random.choice(NAMES), "ttl": 300, _rdata.body_field(type_): BODIES[type_][0]}
+        content |= {"name": self.random.choice(NAMES), "ttl": 300, rdata.body_field(type_): BODIES[type_][0]}
         metadata["namespace"] = str(spec.pop("namespace", metadata["namespace"]))
         made = {"apiVersion": API, "kind": "RecordSet", "metadata": metadata, "spec": content | spec}
         new[key_of(made)] = made
@@ -96,8 +96,8 @@ class Author:
 
     def _edit(self, new: Repository, old: Document) -> None:
         type_ = old["spec"]["type"]
-        body = {f"spec__{_rdata.body_field(type_)}": self.random.choice(BODIES[type_])}
-        retyped = {f"spec__{_rdata.body_field(type_)}": ABSENT, "spec__type": "TXT", "spec__txt": BODIES["TXT"][0]}
+        body = {f"spec__{rdata.body_field(type_)}": self.random.choice(BODIES[type_])}
+        retyped = {f"spec__{rdata.body_field(type_)}": ABSENT, "spec__type": "TXT", "spec__txt": BODIES["TXT"][0]}
         new[key_of(old)] = changed(old, **self.random.choice([body, body, {"spec__ttl": 600}, retyped]))
 
     def _delete(self, new: Repository, old: Document) -> None:

@@ -6,8 +6,8 @@ from azure_controller.dialect import DIALECT
 from azure_controller.records import ApiRecordSet, ListedSet, body, read
 from e2e.emulators.azure.world import SUBSCRIPTION
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._markers import owners_in
 from libdnsapi.engine.adapter import InvalidPayloadError, UnwritableError, ZonePolicy
+from libdnsapi.rules.ownership.markers import owners_in
 from libdnsapi.testing.items import DOMAIN, a, cname, item, ns, rdata, txt
 from tests.azure_controller.builders import PROFILE, PROVIDERS, alias, desired, scope_of, texts
 

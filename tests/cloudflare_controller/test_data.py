@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from cloudflare_controller.data import FIELDS
 from cloudflare_controller.records import ApiRecord, bodies, record_sets
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import _generic
+from libdnsapi.dns import generic
 from libdnsapi.engine.adapter import RecordSet, UnwritableError
 from tests.cloudflare_controller.builders import DIALECT, DOMAIN, item, without_sockets
 from tests.dialects.rdata_values import VALUES, meant
@@ -99,7 +99,7 @@ def test_what_cloudflare_cannot_hold_is_said_before_a_call(type_: str, values: l
 @settings(max_examples=50, deadline=None)
 @given(data=st.data())
 def test_every_admitted_value_is_read_back_with_its_meaning(type_: str, data: st.DataObject) -> None:
-    value = data.draw(VALUES[type_].filter(lambda text: _generic.problem(type_, text) is None))
+    value = data.draw(VALUES[type_].filter(lambda text: generic.problem(type_, text) is None))
     asyncio.run(read_back(type_, value))
 
 

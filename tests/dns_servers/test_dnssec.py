@@ -12,7 +12,7 @@ from e2e.nameservers.powerdns import PowerDns
 from e2e.nameservers.queries import ask
 from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.testing.items import a

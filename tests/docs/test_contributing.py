@@ -4,7 +4,7 @@ import re
 import runpy
 from typing import Any
 
-from libdnsapi.dns import advice
+from libdnsapi.rules.warnings import advice
 from tests.docs.pages import ROOT
 
 PAGE = (ROOT / "CONTRIBUTING.md").read_text()
@@ -29,7 +29,7 @@ def test_each_name_is_in_the_file_that_the_table_gives() -> None:
 
 
 def test_the_test_of_the_first_change_passes_with_its_rule() -> None:
-    names: dict[str, Any] = vars(advice) | runpy.run_path(str(ROOT / "tests/libdnsapi/dns/test_advice.py"))
+    names: dict[str, Any] = vars(advice) | runpy.run_path(str(ROOT / "tests/libdnsapi/rules/warnings/test_advice.py"))
     for block in PYTHON_BLOCK.findall(EXERCISE):
         exec(block, names)  # noqa: S102 — our own page
     test = names["test_a_ttl_of_more_than_a_week_gets_a_warning"]

@@ -11,7 +11,7 @@ import yaml
 
 from e2e.pages import commands
 from kubectl_dns.generated.helps import HELPS
-from libdnsapi.dns.patterns import matches_fully
+from libdnsapi.rules.access.patterns import matches_fully
 from tests.docs.pages import PAGES, ROOT, YAML
 from tests.kubectl_dns.commands.init.options import ALL, init
 from tests.kubectl_dns.commands.migrate.external_dns.installations import BASES, WITNESS, deployment, translated

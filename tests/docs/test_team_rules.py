@@ -7,8 +7,8 @@ import yaml
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
-from libdnsapi.dns.patterns import matches_fully, pattern_problem
-from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.rules.access.patterns import matches_fully, pattern_problem
+from libdnsapi.rules.access.policy import policy_refusal
 from tests.docs.pages import ROOT
 
 BELOW = {

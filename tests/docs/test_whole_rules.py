@@ -9,8 +9,8 @@ import yaml
 from kubectl_dns.commands.init.teams import build_open_rule
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns._open_rules import warn_of_open_rules
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.rules.access.open_rules import warn_of_open_rules
+from libdnsapi.rules.access.policy import zone_refusal
 from tests.docs.pages import PAGES, ROOT
 from tests.libdnsapi.acme.objects import NAME_LABEL, zone
 

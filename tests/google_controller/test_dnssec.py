@@ -8,7 +8,7 @@ from e2e.emulators.google.errors import ApiError, Json
 from e2e.emulators.google.world import Zone
 from google_controller.dnssec import ApiKey, signing_of
 from google_controller.service import GoogleService
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import failure_message

@@ -6,7 +6,7 @@ import dns.message
 import dns.name
 import dns.rdatatype
 
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 
 
 async def ask(port: int, name: str, type_: str) -> dns.message.Message:

@@ -3,7 +3,7 @@
 from base64 import b64encode
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.dns._dnssec import ds_of
+from libdnsapi.dns.dnssec import ds_of
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.memory_cluster import claim, zone
 

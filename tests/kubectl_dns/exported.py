@@ -12,7 +12,7 @@ from kubectl_dns.commands.export.command import show
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.dns import _generic, _rdata
+from libdnsapi.dns import generic, rdata
 from tests.apiserver.manifests import API
 from tests.apiserver.program import condition
 from tests.dialects.rdata_values import VALUES
@@ -34,7 +34,7 @@ ADDRESS = {"addresses": ["192.0.2.1", "192.0.2.2"]}
 
 def content(name: str, type_: str, body: object, ttl: int | None = 300, **options: object) -> Document:
     body = {"values": body} if isinstance(body, list) else body
-    fields = {"name": name, "type": type_, "ttl": ttl, _rdata.body_field(type_): body, "options": options}
+    fields = {"name": name, "type": type_, "ttl": ttl, rdata.body_field(type_): body, "options": options}
     return {field: value for field, value in fields.items() if value}
 
 
@@ -59,7 +59,7 @@ ANYWHERE = [
     content("@", "CAA", {"records": [{"flags": 128, "tag": "issue", "value": "ca.example.net; a=b"}]}),
     content("www", "CNAME", {"target": "_x.example.net"}),
     content("ds", "NS", {"nameServers": ["ns1.example.net", "ns2.example.net"]}),
-    content("lone", "DS", [_rdata.TYPES["DS"].example]),
+    content("lone", "DS", [rdata.TYPES["DS"].example]),
     content("_sip._tcp", "SRV", ["0 0 0 ."]),
     content("enum", "NAPTR", ['100 10 "u" "E2U+sip" "!^(.*)$!sip:\\\\1@example.net!" .']),
     content("unbalanced", "NAPTR", ['100 10 "u" "E2U+sip" "!^(.*$!sip:x@example.net!" .']),
@@ -92,16 +92,16 @@ OWN = {
 def every_type(provider: str) -> list[Document]:
     """Return the contents of a zone that has all types of a provider."""
     declared = PROVIDER_OBJECTS[PROVIDERS[provider]["name"]]["spec"]["versions"][0]["recordSet"]["rdataTypes"]
-    common = (one for one in ANYWHERE if not _rdata.is_generic(one["type"]) or one["type"] in declared)
+    common = (one for one in ANYWHERE if not rdata.is_generic(one["type"]) or one["type"] in declared)
     return [
         *(one for one in common if (provider, one["type"]) != ("bridge", "CAA")),  # it has no such records
         *OWN.get(provider, ()),
-        *(content(one.lower(), one, [_rdata.TYPES[one].example]) for one in declared),
+        *(content(one.lower(), one, [rdata.TYPES[one].example]) for one in declared),
     ]
 
 
 def _admitted(values: dict[str, str]) -> list[Document]:
-    valid = {type_: text for type_, text in values.items() if _generic.problem(type_, text) is None}
+    valid = {type_: text for type_, text in values.items() if generic.problem(type_, text) is None}
     return [content("_sip._tcp", type_, [text]) for type_, text in valid.items()]
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
-from libdnsapi.dns import _generic, _quoting
+from libdnsapi.dns import generic, quoting
 from libdnsapi.runtime import splitting
 
 ESCAPES = '"' + '\\"' * 20_000 + '"'
@@ -15,10 +15,10 @@ ESCAPES = '"' + '\\"' * 20_000 + '"'
 @pytest.mark.parametrize(
     ("read", "expected"),
     [
-        (lambda: _quoting.from_endpoint(ESCAPES), '"' * 20_000),
-        (lambda: _quoting.from_endpoint(f"{ESCAPES}x"), f"{ESCAPES}x"),
+        (lambda: quoting.from_endpoint(ESCAPES), '"' * 20_000),
+        (lambda: quoting.from_endpoint(f"{ESCAPES}x"), f"{ESCAPES}x"),
         (lambda: list(splitting.elements(f"[{ESCAPES},1]".encode())), [ESCAPES.encode(), b"1"]),
-        (lambda: "not closed" in str(_generic.problem("SRV", ESCAPES[:-1])), True),
+        (lambda: "not closed" in str(generic.problem("SRV", ESCAPES[:-1])), True),
     ],
     ids=["target", "unquoted target", "deep object", "generic value"],
 )

@@ -8,8 +8,8 @@ import pytest
 
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
-from libdnsapi.dns._endpoint_entries import digests
-from libdnsapi.dns._hostnames import canonical
+from libdnsapi.dns.hostnames import canonical
+from libdnsapi.sources.kinds.dnsendpoint.entries import digests
 from libdnsapi.sources.kinds.ingress import source as ingress_source
 from libdnsapi.sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
 from libdnsapi.sources.objects import size_limits

@@ -13,8 +13,8 @@ from libdnsapi.acme.challenge import CHALLENGES
 from libdnsapi.acme.issuers import AcmeIssuer, Issuer, IssuerSolver
 from libdnsapi.acme.placement import ChallengeRecord, Unsolvable, record_for
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
-from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import is_address
+from libdnsapi.dns.targets import normalized
 
 ORDERS = ResourceType(CHALLENGES.group, "v1", "Order", "orders")
 MAX_NAMES = 500

@@ -15,8 +15,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.dns._targets import normalized
 from libdnsapi.dns.names import is_subdomain
+from libdnsapi.dns.targets import normalized
 
 _IN_PROGRESS = frozenset(
     {

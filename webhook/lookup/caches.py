@@ -18,8 +18,8 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
-from libdnsapi.dns._followers import BY_LEADER, by_leader, class_visibility
-from libdnsapi.dns._other_zones import BY_DOMAIN, ZoneVisibility, by_domain
+from libdnsapi.rules.zones.followers import BY_LEADER, by_leader, class_visibility
+from libdnsapi.rules.zones.other_zones import BY_DOMAIN, ZoneVisibility, by_domain
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.store import Change, Store

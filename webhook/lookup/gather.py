@@ -15,9 +15,9 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PRO
 from libdnsapi.api.meta import ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.versions import Contract
-from libdnsapi.dns._active_passive import check_name_in_zone
-from libdnsapi.dns._followers import BY_LEADER
 from libdnsapi.dns.visibility import Visibility, visibility
+from libdnsapi.rules.zones.active_passive import check_name_in_zone
+from libdnsapi.rules.zones.followers import BY_LEADER
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes

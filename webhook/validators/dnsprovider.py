@@ -15,10 +15,10 @@ from libdnsapi.api.externaldns.dnsprovider import (
 from libdnsapi.api.reasons import ReasonTable
 from libdnsapi.contract.pipeline_config import idle_settings
 from libdnsapi.contract.specs.pipelines import OWNER, pipeline_problems
-from libdnsapi.dns._open_rules import warn_of_open_pipeline
-from libdnsapi.dns._pattern_advice import warn_of_names
-from libdnsapi.dns._quota_advice import warn_of_idle_limits, warn_of_kept_records
 from libdnsapi.dns.problems import Problem
+from libdnsapi.rules.access.open_rules import warn_of_open_pipeline
+from libdnsapi.rules.warnings.pattern_advice import warn_of_names
+from libdnsapi.rules.warnings.quota_advice import warn_of_idle_limits, warn_of_kept_records
 from webhook.answer import AdmissionAnswer
 from webhook.documents import text_at
 from webhook.review import Operation, Review

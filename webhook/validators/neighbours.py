@@ -7,11 +7,11 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
-from libdnsapi.dns._addresses import address_rivals, shared_name
-from libdnsapi.dns._child_zones import child_mismatch, explain_impossible_ds
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.readers import TenantReader
-from libdnsapi.dns.visibility_advice import lasting_advice, passing_advice
+from libdnsapi.rules.ownership.addresses import address_rivals, shared_name
+from libdnsapi.rules.ownership.readers import TenantReader
+from libdnsapi.rules.warnings.visibility_advice import lasting_advice, passing_advice
+from libdnsapi.rules.zones.children import child_mismatch, explain_impossible_ds
 from webhook.review import Operation, Review
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from itertools import islice, product
 
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
-from libdnsapi.dns._hostnames import domains_around
+from libdnsapi.dns.hostnames import domains_around
 from libdnsapi.dns.names import is_subdomain
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.documents import value_at

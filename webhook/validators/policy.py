@@ -5,7 +5,7 @@ Zone.
 """
 
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns import policy
+from libdnsapi.rules.access import policy
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
 

@@ -13,9 +13,9 @@ from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import Contract
-from libdnsapi.dns._followers import Classes
-from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.visibility import Visibility
+from libdnsapi.rules.access.permissions import may_override
+from libdnsapi.rules.zones.followers import Classes
 from webhook.validators.pipeline_conflicts import Selected
 
 

@@ -10,11 +10,11 @@ from libdnsapi.api.reasons import ZONE_REASONS
 from libdnsapi.contract.specs.immutable import IMMUTABLE
 from libdnsapi.contract.specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
-from libdnsapi.dns._followers import follows_problems, missing_leader, relation_problems
-from libdnsapi.dns._open_rules import warn_of_open_rules
-from libdnsapi.dns._quota_advice import warn_of_zone_quotas
 from libdnsapi.dns.problems import Problem
-from libdnsapi.dns.zone_advice import zone_advice
+from libdnsapi.rules.access.open_rules import warn_of_open_rules
+from libdnsapi.rules.warnings.quota_advice import warn_of_zone_quotas
+from libdnsapi.rules.warnings.zone_advice import zone_advice
+from libdnsapi.rules.zones.followers import follows_problems, missing_leader, relation_problems
 from webhook.answer import AdmissionAnswer
 from webhook.documents import value_at
 from webhook.review import Review

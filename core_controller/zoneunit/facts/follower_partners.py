@@ -13,7 +13,7 @@ from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
-from libdnsapi.dns._followers import asks_together
+from libdnsapi.rules.zones.followers import asks_together
 
 
 @dataclass(frozen=True, slots=True)

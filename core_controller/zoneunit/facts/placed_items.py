@@ -7,8 +7,8 @@ from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.reasons import UNPUBLISHABLE_REASONS, Reason
-from libdnsapi.dns._waiting_teams import yields_to_zone_owner
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.rules.ownership.waiting_teams import yields_to_zone_owner
 
 _NOT_PUBLISHED = UNPUBLISHABLE_REASONS | {Reason.PASSIVE}
 

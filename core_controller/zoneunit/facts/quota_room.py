@@ -8,7 +8,7 @@ from typing import NamedTuple
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._quotas import Limit, add_stored_totals, select_stored_totals
+from libdnsapi.rules.access.quotas import Limit, add_stored_totals, select_stored_totals
 
 MAX_CHALLENGE_RECORDS = 300
 """For each namespace with a limit. It is enough for 60 Challenges at once, each with four copies of a wildcard."""

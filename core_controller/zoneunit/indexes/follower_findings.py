@@ -13,7 +13,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns.advice import Advice
+from libdnsapi.rules.warnings.advice import Advice
 
 _TURNED_OFF = CopyProgress(frozen="Followers are turned off. Set the chart value core.followers.enabled.")
 _ANSWERS_DIFFER = "Some resolvers ask a follower that does not give this answer ({}). Follow the warning NotCopied."

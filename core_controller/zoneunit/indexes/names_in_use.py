@@ -10,8 +10,8 @@ from libdnsapi.api.dns.zone import NamePattern, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneTargetStatus
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.api.selectors import LabelSelector
-from libdnsapi.dns._exceptions import is_excepted
-from libdnsapi.dns._team_names import NAME_LABEL, TeamPattern, list_team_patterns, read_team_pattern
+from libdnsapi.rules.access.exceptions import is_excepted
+from libdnsapi.rules.access.team_names import NAME_LABEL, TeamPattern, list_team_patterns, read_team_pattern
 from libdnsapi.runtime.store import Store
 
 SHOWN = 3

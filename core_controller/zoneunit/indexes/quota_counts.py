@@ -12,8 +12,8 @@ from core_controller.zoneunit.snapshot import NameGroup
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import Namespace, ObjectKey
-from libdnsapi.dns._quotas import Limit, list_limits, list_totals, select_quotas
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.rules.access.quotas import Limit, list_limits, list_totals, select_quotas
 from libdnsapi.runtime.store import Store
 
 

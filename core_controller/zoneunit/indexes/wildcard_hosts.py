@@ -26,10 +26,10 @@ from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._unmanaged_filter import may_have_names_below, may_have_records, may_meet_record
-from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_answering_wildcard
-from libdnsapi.dns.advice import Advice
+from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_answering_wildcard
 from libdnsapi.ledger.documents import LedgerState, changed_names, object_at
+from libdnsapi.rules.ownership.unmanaged_filter import may_have_names_below, may_have_records, may_meet_record
+from libdnsapi.rules.warnings.advice import Advice
 from libdnsapi.runtime.store import Change
 
 

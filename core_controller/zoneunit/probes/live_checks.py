@@ -20,9 +20,9 @@ from core_controller.zoneunit.probes.namespace_checks import confirm_namespaces
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._child_zones import is_failing
 from libdnsapi.ledger.ledgers import Ledgers
 from libdnsapi.ledger.objects import StoredObjects
+from libdnsapi.rules.zones.children import is_failing
 from libdnsapi.runtime.absence import unless_gone
 from libdnsapi.runtime.errors import ConflictError, DnsapiError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from e2e.kube import Document
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 
 DOMAIN = "example.com"
 APEX = "apex"
@@ -49,7 +49,7 @@ def parse(cell: str) -> list[str]:
 
 def of_record_set(spec: Document, zone_id: str) -> Record:
     """Return what a RecordSet asks for."""
-    name, values = f"{spec['name']}.{DOMAIN}".removeprefix("@."), _shown_values.values(spec)
+    name, values = f"{spec['name']}.{DOMAIN}".removeprefix("@."), shown_values.values(spec)
     options = {"ttl": spec.get("ttl"), "id": spec.get("setIdentifier"), **spec.get("options", {})}
     if alias := options.pop("alias", None):
         values = (_alias(alias["dnsName"], alias["hostedZoneID"], zone_id, health=alias["evaluateTargetHealth"]),)

@@ -13,7 +13,7 @@ from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._dnssec import SigningState
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 
 
 def findings(cluster: Cluster, namespace: str) -> Iterator[Finding]:

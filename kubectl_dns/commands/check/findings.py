@@ -194,7 +194,7 @@ def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
 
 def open_rules(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a warning for each Zone whose rules give all namespaces power over each other's names."""
-    from libdnsapi.dns._open_rules import warn_of_open_rules  # noqa: PLC0415 — slow imports that --pre does not need
+    from libdnsapi.rules.access.open_rules import warn_of_open_rules  # noqa: PLC0415 — slow imports that --pre does not need
 
     for zone in reading.list_visible(cluster, Zone, namespace):
         for warning in warn_of_open_rules(zone.spec):
@@ -206,7 +206,7 @@ def open_rules(cluster: Cluster, namespace: str) -> Iterator[Finding]:
 
 def missing_quotas(cluster: Cluster, namespace: str) -> Iterator[Finding]:
     """Yield a finding if every namespace may fill a Zone. That can be a choice, so it is no warning."""
-    from libdnsapi.dns._open_rules import lacks_quota  # noqa: PLC0415 — slow imports that --pre does not need
+    from libdnsapi.rules.access.open_rules import lacks_quota  # noqa: PLC0415 — slow imports that --pre does not need
 
     names = []
     for zone in reading.list_visible(cluster, Zone, namespace):

@@ -6,8 +6,8 @@ from kubectl_dns.objects import claims, unmanaged_names
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.zone_names import VisibleNames, is_imported, make_apex_servers, make_record
 from kubectl_dns.shared.diagnosis.view import View
-from libdnsapi.dns._dependent_names import Record, describe_effects, find_harms
-from libdnsapi.dns._spelled_names import list_name_patterns
+from libdnsapi.rules.access.spelled_names import list_name_patterns
+from libdnsapi.rules.ownership.dependent_names import Record, describe_effects, find_harms
 
 
 def describe_wait_for_other_names(name: str, type_: str, place: Place, view: View) -> str:

@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.commands.export import substitutions
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from libdnsapi.dns import _generic
+from libdnsapi.dns import generic
 
 MOST_VALUES = 100
 """BIND's `max-records-per-type`."""
@@ -28,7 +28,7 @@ def refusals(record: ClaimedRecord, types: set[str]) -> Iterator[str]:
 
 
 def _has_substitution(text: str) -> bool:
-    rdata: Any = _generic.parse("NAPTR", text)
+    rdata: Any = generic.parse("NAPTR", text)
     return not rdata.regexp or substitutions.is_valid(rdata.regexp)
 
 
@@ -41,6 +41,6 @@ def _hosts(record: ClaimedRecord) -> Iterator[str]:
         yield from (name for name in names if name != ".")
     is_reverse = record.type == "PTR" and record.name.endswith((".in-addr.arpa", ".ip6.arpa"))
     if is_reverse or record.type in {"SRV", "SVCB", "HTTPS"}:
-        parsed: Iterator[Any] = (_generic.parse(record.type, text) for text in record.values)
+        parsed: Iterator[Any] = (generic.parse(record.type, text) for text in record.values)
         served = (rdata for rdata in parsed if record.type in {"PTR", "SRV"} or rdata.priority > 0)
-        yield from filter(None, map(_generic.target, served))
+        yield from filter(None, map(generic.target, served))

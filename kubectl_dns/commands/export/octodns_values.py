@@ -8,7 +8,8 @@ import dns.rdtypes.svcbbase
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import values
-from libdnsapi.dns import _generic, _rdata
+from libdnsapi.dns import generic
+from libdnsapi.dns import rdata as _rdata
 
 _FIELDS = {
     "SRV": ("priority", "weight", "port", "target"),
@@ -52,7 +53,7 @@ def value(type_: str, text: str) -> object:
     if type_ in {"PTR", "OPENPGPKEY"}:
         return words[0]
     if type_ == "LOC":
-        return _location(_generic.parse(type_, text))
+        return _location(generic.parse(type_, text))
     raise InexpressibleError(f"octoDNS has no {type_} records")
 
 

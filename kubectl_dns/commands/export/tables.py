@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from kubectl_dns.commands.export import values
 from kubectl_dns.shared.exports.files import Entry
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns import quoting, rdata
 
 _COLUMNS = ("name", "type", "ttl", "value", "namespace", "recordset")
 _RARE_COLUMNS = ("set identifier", "options")
@@ -56,7 +56,7 @@ def _make_rows(entry: Entry) -> Iterator[dict[str, str]]:
         "set identifier": _spell_text(record.set_identifier),
         "options": json.dumps(options) if options else "",
     }
-    if not entry.spec.get(_rdata.body_field(record.type)):
+    if not entry.spec.get(rdata.body_field(record.type)):
         yield row | {"value": ""}
     elif record.type == "TXT":
         yield from (row | {"value": _spell_text(text)} for text in entry.spec["txt"]["values"])
@@ -72,7 +72,7 @@ def _spell_value(type_: str, text: str) -> str:
 
 def _spell_text(text: str) -> str:
     """Quote a text that would not come back as it is. Unlike an apostrophe, quotes are never taken off the cell."""
-    quoted = re.sub(r"[\x00-\x1f\x7f-\xa0]", lambda sign: f"\\{ord(sign[0]):03}", _quoting.display(text))
+    quoted = re.sub(r"[\x00-\x1f\x7f-\xa0]", lambda sign: f"\\{ord(sign[0]):03}", quoting.display(text))
     return text if quoted[1:-1] == text.strip() and not _CONVERTED.fullmatch(text) else quoted
 
 

@@ -6,8 +6,9 @@ import dns.exception
 import dns.name
 
 from libdnsapi.api._resource_aliases import ALIAS_TO
-from libdnsapi.dns import _generic, _quoting, _rdata
-from libdnsapi.dns._shown_values import ALIAS
+from libdnsapi.dns import generic, quoting
+from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.shown_values import ALIAS
 
 
 def name(text: str) -> str:
@@ -26,11 +27,11 @@ def _ipv6(text: str) -> str:
 
 
 _READER: _rdata.Converters = {
-    **_rdata.reader(name=name, unquote=_quoting.from_display, strict=True),
+    **_rdata.reader(name=name, unquote=quoting.from_display, strict=True),
     _rdata.Field.IPV4: lambda text: str(ipaddress.IPv4Address(text)),
     _rdata.Field.IPV6: _ipv6,
 }
-_WRITER = _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strings)
+_WRITER = _rdata.writer(string=quoting.zone_string, strings=quoting.zone_strings)
 
 
 def parsed(type_: str, text: str) -> _rdata.Value:
@@ -46,8 +47,8 @@ def parsed(type_: str, text: str) -> _rdata.Value:
 def rdata(type_: str, text: str) -> str:
     """Return a value of a ClaimedRecord with escapes. Raises ValueError if it is no value of this type."""
     if _rdata.is_generic(type_):
-        if _generic.problem(type_, text):
+        if generic.problem(type_, text):
             raise ValueError(text)
-        return _generic.canonical(type_, text)
+        return generic.canonical(type_, text)
     value = parsed(type_, text)
     return _rdata.TYPES[type_].write(value, _WRITER)

@@ -15,7 +15,7 @@ from kubectl_dns.shared.exports import manifests
 from kubectl_dns.shared.exports.files import INVALID, RECORD_MARK, UNKNOWN_TYPE, WHOLE_HEAD, ZONE_MARK
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.rdata import body_field
 
 KIND = "RecordList"
 _MARKED = re.compile(rf"^[;#] ({RECORD_MARK}|{ZONE_MARK})(.*)", re.MULTILINE)

@@ -27,7 +27,7 @@ from kubectl_dns.readers.files import NEEDS_HEADER, hints, named
 from kubectl_dns.readers.found import Read, ReadOptions
 from kubectl_dns.readers.includes import Includes
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns._rdata import TYPES
+from libdnsapi.dns.rdata import TYPES
 
 Documents = Sequence[Mapping[str, Any]]
 STANDARD_INPUT = "standard input"

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
-from libdnsapi.dns._marked_records import MarkerReading, read_markers
+from libdnsapi.rules.ownership.marked_records import MarkerReading, read_markers
 
 MARKED = (
     "ExternalDNS has marked it, and may still write it: use `kubectl dns migrate`, or stop ExternalDNS, delete its "

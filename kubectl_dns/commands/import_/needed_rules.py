@@ -8,8 +8,8 @@ from kubectl_dns.objects.zone_rules import escape_name
 from kubectl_dns.readers.target import ImportTarget
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import MAX_PATTERN_LENGTH
-from libdnsapi.dns._team_names import NAME_LABEL
-from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.rules.access.policy import policy_refusal
+from libdnsapi.rules.access.team_names import NAME_LABEL
 
 
 def list_notes(manifests: Sequence[Document], target: ImportTarget, zone: Zone | None) -> Iterator[str]:

@@ -19,8 +19,8 @@ from kubectl_dns.readers.values import aliased, record_set
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
-from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import domain_name_problem
+from libdnsapi.dns.rdata import TYPES
 
 DEFAULT_TTL = 3600
 """octoDNS's default TTL, unless its configuration sets `default_ttl`."""

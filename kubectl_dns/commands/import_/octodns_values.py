@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.readers.structured import LOCATION, field_names, single, written
 from kubectl_dns.readers.unknown_fields import KnownFields
-from libdnsapi.dns import _quoting
+from libdnsapi.dns import quoting
 
 _SERVICE = "{svcpriority} {targetname:name}"
 _TEMPLATES = {
@@ -36,7 +36,7 @@ _NEEDS_ESCAPE = re.compile(r'(\\(?:[\\";]|\d{3}))|[\\"]')
 def value_text(type_: str, value: object) -> str:
     """Return one value. Raises KeyError or FieldError."""
     if type_ == "TXT":
-        return _quoting.display(_text(single(value)))
+        return quoting.display(_text(single(value)))
     if type_ == "PTR":
         return written("{target:name}", {"target": value})
     if type_ not in _TEMPLATES or not isinstance(value, Mapping):
@@ -66,7 +66,7 @@ def _string(text: str) -> str:
 
 
 def _caa_string(text: str) -> str:
-    return _quoting.zone_string(text.replace("\\;", ";"))
+    return quoting.zone_string(text.replace("\\;", ";"))
 
 
 def _text(value: str) -> str:

@@ -21,7 +21,7 @@ from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.rdata import body_field
 
 Document = Mapping[str, Any]
 KINDS = {"Zone", "RecordSet"}

@@ -10,7 +10,7 @@ from kubectl_dns.readers.found import ONE_ZONE, ImportedRecordSet, Read, convert
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import ALIAS_AND_VALUE, Spelling, aliased, record_set
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns import _quoting
+from libdnsapi.dns import quoting
 
 _OCTAL = re.compile(r"\\(?!056)([0-3][0-7]{2})")
 """Matches an octal escape, except that of a dot, which must not become a label separator."""
@@ -57,7 +57,7 @@ def _decimal(text: str) -> str:
     return _ESCAPE.sub(lambda found: f"\\{int(found[1], 8):03}" if found[1] else found[0], text)
 
 
-SPELLING = Spelling(lambda text: _quoting.from_zone(_decimal(text)), lambda name: canonical(octal(name)), _decimal)
+SPELLING = Spelling(lambda text: quoting.from_zone(_decimal(text)), lambda name: canonical(octal(name)), _decimal)
 
 
 def _found(entry: Mapping[str, Any]) -> ImportedRecordSet:

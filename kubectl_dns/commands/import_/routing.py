@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from kubectl_dns.objects.members import HEALTH_CHECK, POLICIES
 from kubectl_dns.readers.found import FieldError, ImportedRecordSet, flag
-from libdnsapi.dns._rdata import Body
+from libdnsapi.dns.rdata import Body
 
 GEOPROXIMITY = "geoproximity routing is not supported"
 CIDR = "IP-based (CIDR) routing is not supported"

@@ -16,8 +16,8 @@ from libdnsapi.contract.record_sets import claim_content_problems, type_problem
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
 from libdnsapi.dns.names import fqdn_problem, record_name_problem
-from libdnsapi.dns.ownership import MAX_MEMBERS
 from libdnsapi.dns.problems import Problem, all_at
+from libdnsapi.rules.ownership.owners import MAX_MEMBERS
 
 Spec = dict[str, Any]
 _NAME = "imported"

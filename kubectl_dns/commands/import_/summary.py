@@ -10,7 +10,7 @@ from kubectl_dns.readers.found import ImportedRecordSet, Read
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ROUTE53_PROVIDER
-from libdnsapi.dns.policy_texts import policy_text_advice
+from libdnsapi.dns.mail.policy_texts import policy_text_advice
 
 SHOWN = 20
 """The maximum number of changed and of skipped record sets that are listed without --all."""

@@ -16,7 +16,7 @@ from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.dns.references import is_namespace_name
-from libdnsapi.dns import _quoting
+from libdnsapi.dns import quoting
 
 _RUINED = re.compile(r"#[A-Z/0]+[?!]|#N/?[AV]|#{3,}|Err:\d+|-?\d([.,]\d+)?[Ee]\+\d+")
 _NOTHING = {"", "-", "--", "n/a", "default"}
@@ -55,7 +55,7 @@ class TableRow:
             found,
             ttl=None if is_auto else self._read_cell("ttl", _read_ttl),
             options=(options | settings) or None,
-            set_identifier=self._read_cell("set identifier", _quoting.from_zone),
+            set_identifier=self._read_cell("set identifier", quoting.from_zone),
             namespace=self._read_cell("namespace", _read_namespace),
         )
 
@@ -98,7 +98,7 @@ class TableRow:
         if empty.type in {"A", "AAAA"}:
             text = re.sub(r'^"([^"]*)"$', r"\1", text)  # the quotes keep a spreadsheet from making it a number
         if empty.type == "CAA" and self.cells["tag"] and not re.match(r'"|\d+ ', text):
-            text = _quoting.display(text)
+            text = quoting.display(text)
         entry = next(zone_lines.entries(text), None)
         if entry is None or entry.remark:
             raise ValueError("it has a semicolon outside of quotes" if text else "a value is missing")

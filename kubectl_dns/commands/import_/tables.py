@@ -18,7 +18,7 @@ from kubectl_dns.shared.exports.manifests import as_written
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.rdata import body_field
 
 DEFAULT_TTL = 300
 _SHOWN = 10

@@ -16,7 +16,7 @@ from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import aliased, merged, record_set
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import count
-from libdnsapi.dns._rdata import is_text
+from libdnsapi.dns.rdata import is_text
 
 _KEY = re.compile(r'\[(?:\d+|"(?:[^"\\]|\\.)*")\]')
 _STEP = rf"[^\W\d][\w-]*(?:{_KEY.pattern})?"

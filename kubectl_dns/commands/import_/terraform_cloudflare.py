@@ -10,8 +10,8 @@ from kubectl_dns.readers.found import ImportedRecordSet, flag, listed
 from kubectl_dns.readers.structured import LOCATION, single, written
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
-from libdnsapi.dns._rdata import TYPES
 from libdnsapi.dns.names import is_subdomain
+from libdnsapi.dns.rdata import TYPES
 
 RESOURCES = frozenset({"cloudflare_record", "cloudflare_dns_record"})
 _SERVICE = "{priority} {target:name} {value}"

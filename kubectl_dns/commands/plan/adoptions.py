@@ -15,7 +15,7 @@ from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.states import summarise
-from libdnsapi.dns._adoption_rule import AdoptionFacts, Obstacle, find_obstacle, must_find_record
+from libdnsapi.rules.ownership.adoption import AdoptionFacts, Obstacle, find_obstacle, must_find_record
 
 NOTHING_TO_ADOPT = "The provider has no such record to adopt. To create it, remove spec.adoption."
 CANNOT_TELL = "Cannot tell whether the provider has an equal record. Without one, the adoption fails."

@@ -16,10 +16,10 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.owners import RETAINED
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._dependent_names import Harm, HarmKind, describe_effects, describe_wait, find_harms
-from libdnsapi.dns._spelled_names import list_name_patterns
-from libdnsapi.dns._wildcards import ancestors
-from libdnsapi.dns.visibility_advice import describe_lost_parent
+from libdnsapi.dns.wildcards import ancestors
+from libdnsapi.rules.access.spelled_names import list_name_patterns
+from libdnsapi.rules.ownership.dependent_names import Harm, HarmKind, describe_effects, describe_wait, find_harms
+from libdnsapi.rules.warnings.visibility_advice import describe_lost_parent
 
 
 def judge_new_records(

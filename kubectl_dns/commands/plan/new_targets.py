@@ -8,8 +8,8 @@ from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, values_of
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.dns._shown_values import ALIAS
-from libdnsapi.dns._targets import Target, normalized, targets_of
+from libdnsapi.dns.shown_values import ALIAS
+from libdnsapi.dns.targets import Target, normalized, targets_of
 
 _LONGEST_CHAIN = 16
 """Resolvers give up after about so many CNAMEs."""

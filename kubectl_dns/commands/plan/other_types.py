@@ -8,8 +8,8 @@ from kubectl_dns.objects import unmanaged_names
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.shared.plans.changes import PlannedChange, PlanVerdict
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.dns._adoption_rule import is_removable_type
-from libdnsapi.dns._unmanaged_names import Answer
+from libdnsapi.rules.ownership.adoption import is_removable_type
+from libdnsapi.rules.ownership.unmanaged_names import Answer
 
 _WOULD_HIDE = "This CNAME would hide it. Turn on the proxy, or use an IP address or another name."
 

@@ -15,7 +15,7 @@ from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.policy import select_rules
+from libdnsapi.rules.access.policy import select_rules
 from libdnsapi.sources.pipelines.chosen_zones import chooses_zone
 from libdnsapi.sources.pipelines.managed import spell_team_rules
 

@@ -15,7 +15,7 @@ from kubectl_dns.shared.plans.providers import ProviderContracts
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._permissions import lacks_adoption_permission
+from libdnsapi.rules.access.permissions import lacks_adoption_permission
 
 GOES = "It stays today only for its replacement, RecordSet {}, which the Zone no longer allows."
 

@@ -26,9 +26,9 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
-from libdnsapi.dns._adoption_rule import is_removable_type
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.ownership.adoption import is_removable_type
 
 _KEPT_OUT = {
     Reason.PROVIDER_CONFLICT,

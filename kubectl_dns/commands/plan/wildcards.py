@@ -17,8 +17,8 @@ from kubectl_dns.terminal.output import join_first
 from libdnsapi.api._domains import APEX
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
 from libdnsapi.dns.names import fqdn
+from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
 
 
 def warn_of_lost_hosts(planned: Planned) -> Planned:

@@ -21,8 +21,8 @@ from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.reasons import UNPUBLISHABLE_REASONS
-from libdnsapi.dns._dependent_names import Record
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.ownership.dependent_names import Record
 
 
 class Placed(NamedTuple):

@@ -14,7 +14,7 @@ from kubectl_dns.shared.edits.results import OvertakenError, WriteOptions
 from kubectl_dns.shared.plans import differences
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
-from libdnsapi.dns import _rdata, _shown_values
+from libdnsapi.dns import rdata, shown_values
 
 NOTHING = "Nothing was changed."
 ATTEMPTS = 5
@@ -69,7 +69,7 @@ def plan_edit(claim: RecordSet, name: str, request: Request) -> Edit:
         body = found.body
         if request.mode != "replace":
             combined = _combine(claim, found, request)
-            body = _rdata.TYPES[type_].body(combined.values)
+            body = rdata.TYPES[type_].body(combined.values)
         difference = differences.values(stored, stored | {claim.spec.type.body: body})
         if difference.added or difference.removed or submission.problem(stored, stored):
             wanted[claim.spec.type.body] = body
@@ -92,7 +92,7 @@ def plan_first(request: Request) -> ImportedRecordSet:
     except combination.OnlyOneError as error:
         raise CommandError(str(error), submission.NOTHING, code=ExitCode.NO) from error
     changes = (*found.changes, *combined.notes)
-    return replace(found, body=_rdata.TYPES[found.type].body(combined.values), changes=changes)
+    return replace(found, body=rdata.TYPES[found.type].body(combined.values), changes=changes)
 
 
 def is_applied(name: str, request: Request, claim: RecordSet) -> bool:
@@ -104,7 +104,7 @@ def is_applied(name: str, request: Request, claim: RecordSet) -> bool:
 
 
 def _list_values(found: ImportedRecordSet) -> list[object]:
-    return values.list_stored({"type": found.type, _rdata.body_field(found.type): found.body})
+    return values.list_stored({"type": found.type, rdata.body_field(found.type): found.body})
 
 
 def _combine(claim: RecordSet, found: ImportedRecordSet, request: Request) -> combination.Combination:
@@ -114,7 +114,7 @@ def _combine(claim: RecordSet, found: ImportedRecordSet, request: Request) -> co
     try:
         combined = combine(claims.spec_document(claim), _list_values(found))
     except combination.OnlyOneError as error:
-        old = f"It has: {', '.join(_shown_values.values(claims.spec_document(claim)))}"
+        old = f"It has: {', '.join(shown_values.values(claims.spec_document(claim)))}"
         instead = neighbours.offer_replacement(claim, error.replacement)
         raise CommandError(str(error), old, instead, NOTHING, code=ExitCode.NO) from error
     if not combined.values:
@@ -128,7 +128,7 @@ def _check_editable(claim: RecordSet, request: Request) -> None:
     spec = claim.spec
     namespace, name = claim.key
     edit = spell_kubectl("edit", "recordset", name, "--namespace", namespace, f"--field-manager={FIELD_MANAGER}")
-    if spec.type not in _rdata.TYPES:
+    if spec.type not in rdata.TYPES:
         message = f"RecordSet {claim.key} has the type {spec.type}, which this version of kubectl dns does not know"
         raise CommandError(message, f"To change it: {edit}")
     if request.values and claim.child_key:

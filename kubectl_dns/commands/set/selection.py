@@ -15,7 +15,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 
 USAGE = "Write NAME TYPE VALUE..., or rset/OBJECT VALUE... To change only the TTL, give --ttl and no value."
 SHOWN = 10
@@ -45,7 +45,7 @@ def read(name: str, words: Sequence[str], namespace: str, ttl: str, zone: str) -
     """Parse the arguments. The type is optional after rset/OBJECT, because the object has only one."""
     rest = typed_names.without_kind("recordsets", name)
     by_object = rest != name
-    has_type = bool(words) and words[0].upper() in _rdata.TYPES
+    has_type = bool(words) and words[0].upper() in rdata.TYPES
     type_ = words[0].upper() if has_type else ""
     given = words[1:] if has_type else words
     if by_object:

@@ -12,7 +12,7 @@ from kubectl_dns.objects.contents import content_of
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import History, RecordKey, Write
 from libdnsapi.api.states import State, summarise
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,9 +10,9 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns._addresses import address_owner
 from libdnsapi.dns.exclusions import allows_beside_cname
-from libdnsapi.dns.ownership import NameClaim, conflict, seniority
+from libdnsapi.rules.ownership.addresses import address_owner
+from libdnsapi.rules.ownership.owners import NameClaim, conflict, seniority
 
 SHOWN = 20
 _UNSEEN = "You may not list the RecordSets of all namespaces. If one waits for such a name, it then gets that name."

@@ -20,7 +20,7 @@ from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 
 
 @dataclass(frozen=True, slots=True)
@@ -176,7 +176,7 @@ def _as_record_set(ledger: Ledger, row: Row) -> RecordSet:
     """Return the RecordSet that would publish an item's record again. Its document is printed as a manifest."""
     item = row.item
     unit = ledger.unit.document["spec"]
-    fields = ("name", "type", "setIdentifier", "ttl", "options", _rdata.body_field(item.type))
+    fields = ("name", "type", "setIdentifier", "ttl", "options", rdata.body_field(item.type))
     spec = {"zoneRef": {**unit["zone"]["ref"]}, "provider": {**unit["provider"]}}
     spec |= {field: row.item_document[field] for field in fields if field in row.item_document}
     metadata = {"namespace": item.record_set_namespace, "name": item.record_set_name.replace(MOVED_SEPARATOR, "-")}

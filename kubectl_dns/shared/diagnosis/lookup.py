@@ -13,9 +13,9 @@ from libdnsapi.api._domains import APEX, fqdn, is_subdomain
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._wildcards import ADDRESS_TYPES, ancestors, find_wildcard
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import visibility
+from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_wildcard
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.record_index import RecordIndex

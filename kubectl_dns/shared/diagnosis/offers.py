@@ -12,7 +12,7 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 
 SAMPLES: Mapping[str, Mapping[str, Any]] = {
     "A": {"a": {"addresses": ["192.0.2.1"]}},
@@ -22,7 +22,7 @@ SAMPLES: Mapping[str, Mapping[str, Any]] = {
     "MX": {"mx": {"records": [{"preference": 10, "exchange": "mail.example.com"}]}},
     "CAA": {"caa": {"records": [{"flags": 0, "tag": "issue", "value": "ca.example.net"}]}},
     "NS": {"ns": {"nameServers": ["ns.example.net"]}},
-    **{type_: {"rdata": row.body([row.example])} for type_, row in _rdata.TYPES.items() if row.example},
+    **{type_: {"rdata": row.body([row.example])} for type_, row in rdata.TYPES.items() if row.example},
 }
 """Valid sample content for each type, for the dry run."""
 _USUAL_TYPES = {

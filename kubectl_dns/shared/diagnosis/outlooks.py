@@ -16,7 +16,7 @@ from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import CONDITIONS, State, summarise
-from libdnsapi.dns._targets import Target
+from libdnsapi.dns.targets import Target
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.view import View

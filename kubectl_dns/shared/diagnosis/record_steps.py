@@ -13,7 +13,7 @@ from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
-from libdnsapi.dns._adoption_rule import must_find_record
+from libdnsapi.rules.ownership.adoption import must_find_record
 
 _SIGNING_WARNINGS = {
     WarningReason.DS_MISMATCH: ExplanationResult.FAIL,

@@ -10,7 +10,7 @@ from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.states import State
-from libdnsapi.dns._targets import is_service_name
+from libdnsapi.dns.targets import is_service_name
 
 
 def find_dangling_target(pair: Pair, view: View, servers: Sequence[str] | None) -> Step | None:

@@ -5,9 +5,10 @@ from typing import Any
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.edits import spf, values
-from libdnsapi.dns import _rdata, _spf
-from libdnsapi.dns._mail_texts import read_kind
-from libdnsapi.dns.policy_texts import SINGLE
+from libdnsapi.dns import rdata
+from libdnsapi.dns.mail import spf as _spf
+from libdnsapi.dns.mail.mail_texts import read_kind
+from libdnsapi.dns.mail.policy_texts import SINGLE
 from libdnsapi.dns.presentation import meaning
 
 
@@ -38,7 +39,7 @@ def add(spec: Document, given: list[Any]) -> Combination:
     for value in given:
         if _read_meaning(type_, value) in known:
             continue
-        if result.values and _rdata.TYPES[type_].single:
+        if result.values and rdata.TYPES[type_].single:
             raise OnlyOneError(f"a {type_} has only one value", [value])
         if type_ == "TXT" and _merge_policy(spec["name"], result, value):
             continue

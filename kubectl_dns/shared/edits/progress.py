@@ -17,7 +17,7 @@ from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import State, summarise
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 
 FIRST_PAUSE_SECONDS = 0.02
@@ -99,7 +99,7 @@ def _check_same(stored: RecordSet, written: RecordSet, writer: str) -> None:
     if stored.spec.ttl == written.spec.ttl and spec.get(body) == claims.spec_document(written).get(body):
         return
     ttl = "unset" if stored.spec.ttl is None else stored.spec.ttl
-    now = ", ".join([*_shown_values.values(spec), f"TTL {ttl}"])
+    now = ", ".join([*shown_values.values(spec), f"TTL {ttl}"])
     what = f"RecordSet {stored.key}"
     message = f"{writer} has reverted the edit of {what}" if writer else f"somebody else has changed {what} since"
     raise CommandError(f"{message}. It now has {now}", code=ExitCode.NO)

@@ -9,7 +9,7 @@ from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.shared.edits import neighbours, placement, progress, results, side_effects, submission
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.dns.advice import name_advice
+from libdnsapi.rules.warnings.advice import name_advice
 
 
 def create_record(

@@ -10,11 +10,11 @@ from kubectl_dns.shared.edits import spf, values
 from libdnsapi.api._domains import APEX, is_subdomain
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.dns import _spf
-from libdnsapi.dns._mail_texts import DMARC, read_kind
-from libdnsapi.dns._wildcards import find_ended_wildcard, host_of
-from libdnsapi.dns.advice import content_advice
-from libdnsapi.dns.policy_texts import SINGLE
+from libdnsapi.dns.mail import spf as _spf
+from libdnsapi.dns.mail.mail_texts import DMARC, read_kind
+from libdnsapi.dns.mail.policy_texts import SINGLE
+from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
+from libdnsapi.rules.warnings.advice import content_advice
 
 
 def list_mistakes(spec: Document) -> list[str]:

@@ -3,14 +3,14 @@
 import re
 from collections.abc import Sequence
 
-from libdnsapi.dns import _mail_texts, _spf
+from libdnsapi.dns.mail import mail_texts, spf
 
 
 def read_policy(text: str) -> str:
     """Return the SPF policy that a text stands for, or "". Vendors often give only their include:."""
     if re.match(r"[-+~?]?(include|ip4|ip6):", text, re.IGNORECASE):
-        return f"{_spf.VERSION} {text}"
-    return text if _mail_texts.read_version(text) == _spf.VERSION else ""
+        return f"{spf.VERSION} {text}"
+    return text if mail_texts.read_version(text) == spf.VERSION else ""
 
 
 def list_missing(policy: str, other: str) -> list[str]:
@@ -21,7 +21,7 @@ def list_missing(policy: str, other: str) -> list[str]:
 
 def merge(policy: str, other: str) -> tuple[str, list[str]]:
     """Return a policy with the senders of `other`, and the terms that it does not take. Raises ValueError."""
-    if problem := _spf.find_problem(other) or _spf.find_syntax_error(policy):
+    if problem := spf.find_problem(other) or spf.find_syntax_error(policy):
         raise ValueError(problem)
     terms = policy.split()
     new = list_missing(policy, other)
@@ -29,7 +29,7 @@ def merge(policy: str, other: str) -> tuple[str, list[str]]:
     if contested := [term for term in new if _normalise(term).lstrip("-~?") in decided]:
         raise ValueError(f"the policy already has {contested[0]} with another qualifier")
     # The first match counts, so new senders come last, and change nothing for the old ones.
-    end = max((terms.index(term) for term in _spf.list_senders(policy)), default=0) + 1
+    end = max((terms.index(term) for term in spf.list_senders(policy)), default=0) + 1
     terms[end:end] = new
     return " ".join(terms) if new else policy, _omit(other.split(), terms)
 
@@ -47,13 +47,13 @@ def _omit(terms: Sequence[str], others: Sequence[str]) -> list[str]:
 
 def _index_senders(policy: str) -> dict[str, str]:
     """Return the senders by their meaning. A redirect= that takes effect permits the same ones as an include:."""
-    senders = _spf.list_senders(policy)
-    by_name = {_spf.read_name(term): term for term in policy.split()}
+    senders = spf.list_senders(policy)
+    by_name = {spf.read_name(term): term for term in policy.split()}
     if "redirect" in by_name and "all" not in by_name:
         senders.append(f"include:{by_name['redirect'].partition('=')[2]}")
     return {_normalise(term): term for term in senders}
 
 
 def _normalise(term: str) -> str:
-    one_address = "/128" if _spf.read_name(term) == "ip6" else "/32"
+    one_address = "/128" if spf.read_name(term) == "ip6" else "/32"
     return term.lower().removeprefix("+").removesuffix(one_address).removesuffix(".")

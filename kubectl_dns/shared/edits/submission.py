@@ -21,8 +21,8 @@ from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
 from libdnsapi.api._domains import APEX
 from libdnsapi.api.admission_warnings import ZONE_MISSING, refusal
 from libdnsapi.api.names import API_VERSION
-from libdnsapi.dns._rdata import body_field
 from libdnsapi.dns.names import fqdn_problem
+from libdnsapi.dns.rdata import body_field
 
 NOTHING = "Nothing was created."
 _DENIED = re.compile(r'admission webhook "[^"]*" denied the request:\s*')

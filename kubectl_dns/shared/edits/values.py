@@ -15,7 +15,8 @@ from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import values, zone_lines, zone_records
 from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns import quoting
+from libdnsapi.dns import rdata as _rdata
 
 EXAMPLES = {
     "A": "192.0.2.10",
@@ -31,7 +32,7 @@ _QUOTED = re.compile(r'\s*(\(\s*)?"')
 _NAME_FIELDS = ("target", "exchange", "replacement")
 """Where dnspython keeps the names of a value."""
 _AS_TYPED = _rdata.writer(
-    string=_quoting.zone_string, strings=_quoting.zone_strings, name=lambda name: name if "." in name else f"{name}."
+    string=quoting.zone_string, strings=quoting.zone_strings, name=lambda name: name if "." in name else f"{name}."
 )
 
 
@@ -115,7 +116,7 @@ def _regrouped(type_: str, arguments: Sequence[str]) -> Sequence[str]:
 
 def _quote_field(field: str) -> str:
     """Put back the quotes that the shell has removed, if the field needs any."""
-    return field if re.fullmatch(r'[^\s;()]+|.*".*', field) else _quoting.display(field)
+    return field if re.fullmatch(r'[^\s;()]+|.*".*', field) else quoting.display(field)
 
 
 def _record(name: str, type_: str, value: str, ttl: int) -> ImportedRecordSet:

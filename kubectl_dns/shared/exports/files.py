@@ -13,7 +13,7 @@ from kubectl_dns.shared.exports.manifests import zone_id
 from kubectl_dns.shared.exports.selection import spell_version
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.api.printable import printable
-from libdnsapi.dns._rdata import TYPES, body_field
+from libdnsapi.dns.rdata import TYPES, body_field
 
 RECORD_MARK, ZONE_MARK = "dnsapi-record: ", "dnsapi-zone: "
 """A comment with one of these marks has JSON for `kubectl dns import`."""

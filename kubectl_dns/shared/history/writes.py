@@ -21,7 +21,7 @@ from libdnsapi.api.dns import _zonehistory
 from libdnsapi.api.dns._history_pages import gaps_of, rank_page
 from libdnsapi.api.dns._zonehistory import GapReason, HistoryEntry, HistoryRecordSet, WriteCause
 from libdnsapi.api.meta import ObjectKey, WireModel
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 
 NOT_RECORDED = "NotRecorded"
 """The reason of the gap before the first page."""
@@ -275,7 +275,7 @@ def shown_content(type_: str, content: Document | None) -> str:
         return "-"
     if "text" in content:
         return str(content["text"])
-    values = ", ".join(_shown_values.values({**content, "type": type_}))
+    values = ", ".join(shown_values.values({**content, "type": type_}))
     details = ", ".join(_list_details(content))
     return f"{values} ({details})" if details else values
 

@@ -16,7 +16,7 @@ from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.readers.found import seconds
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 
 DELETIONS_AT_ONCE = 100
 """With default settings, the provider controller may hold deletions in one Zone from this number on."""
@@ -276,7 +276,7 @@ def _describe_spec(key: ManifestKey, spec: Document, domains: Mapping[ObjectKey,
         ttl = seconds(spec.get("ttl"))
     has_full_name = key.kind != "RecordSet" and "zoneRef" not in spec
     set_identifier = members.identifier(spec)
-    child = _shown_values.child_of(spec, key.namespace)
+    child = shown_values.child_of(spec, key.namespace)
     return replace(
         placed,
         name=spec["name"] if has_full_name else placed.name,
@@ -292,7 +292,7 @@ def _describe_spec(key: ManifestKey, spec: Document, domains: Mapping[ObjectKey,
 def values_of(spec: Document, namespace: str = "") -> tuple[str, ...]:
     """Return the values of a RecordSet's spec as texts; none if they have the wrong form."""
     with suppress(AttributeError, KeyError, TypeError):
-        return tuple(map(_text, _shown_values.values(spec, namespace)))
+        return tuple(map(_text, shown_values.values(spec, namespace)))
     return ()
 
 

@@ -11,8 +11,8 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.references import read_new_class
 from kubectl_dns.shared.plans.replies import waits_for_child
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._followers import class_visibility
-from libdnsapi.dns._other_zones import ZoneVisibility
+from libdnsapi.rules.zones.followers import class_visibility
+from libdnsapi.rules.zones.other_zones import ZoneVisibility
 
 WITHDRAWN = "The {} record of RecordSet {} is withdrawn first, unless its deletion policy is Retain."
 

@@ -18,7 +18,7 @@ from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.dns._waiting_teams import yields_to_zone_owner
+from libdnsapi.rules.ownership.waiting_teams import yields_to_zone_owner
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Kubernetes gives every namespace this label."""

@@ -12,7 +12,7 @@ from kubectl_dns.objects.zone_rules import describe_records, describe_rule
 from kubectl_dns.shared.plans.changes import PlannedAction, values_of
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule
 from libdnsapi.contract.content import read_value
-from libdnsapi.dns._rdata import body_field
+from libdnsapi.dns.rdata import body_field
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,11 +20,11 @@ from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
-from libdnsapi.dns._child_zones import explain_impossible_ds
-from libdnsapi.dns._dnssec import fits
-from libdnsapi.dns._followers import class_visibility
-from libdnsapi.dns._other_zones import ZoneVisibility
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.zones.children import explain_impossible_ds
+from libdnsapi.rules.zones.followers import class_visibility
+from libdnsapi.rules.zones.other_zones import ZoneVisibility
 
 EFFECTS = {
     SIGNED: "The provider signs the zone. When status.dnssec is Ready, the parent or registrar needs its DS.",

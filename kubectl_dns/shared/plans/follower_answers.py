@@ -9,9 +9,9 @@ from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._followers import UNSIGNED_FOLLOWER, Classes, asks_signing, is_private
-from libdnsapi.dns._wildcards import ancestors, find_covering_wildcard
 from libdnsapi.dns.names import fqdn
+from libdnsapi.dns.wildcards import ancestors, find_covering_wildcard
+from libdnsapi.rules.zones.followers import UNSIGNED_FOLLOWER, Classes, asks_signing, is_private
 
 UNWATCHED = (
     "The leader has no spec.dnssec, so its signing was not checked. Read this Zone's warnings before you delegate."

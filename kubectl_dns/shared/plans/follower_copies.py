@@ -19,9 +19,9 @@ from libdnsapi.contract.follower_copies import BEHIND_CNAME, NotCopied, ZonePair
 from libdnsapi.contract.follower_overrides import can_replace, describe_removal, find_mismatch
 from libdnsapi.contract.specs.versions import served_version
 from libdnsapi.contract.targets import Target
-from libdnsapi.dns._permissions import may_override
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.rules.access.permissions import may_override
+from libdnsapi.rules.access.policy import policy_refusal
 
 type Specs = dict[str, dict[ManifestKey, RecordSetSpec]]
 """The RecordSets of one Zone, by owner name."""

@@ -19,7 +19,13 @@ from kubectl_dns.shared.plans.references import References
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._followers import Classes, class_visibility, missing_leader, override_refusal, relation_problems
+from libdnsapi.rules.zones.followers import (
+    Classes,
+    class_visibility,
+    missing_leader,
+    override_refusal,
+    relation_problems,
+)
 
 UNMANAGED = "Records without a RecordSet are not copied, so import them into the leader first."
 ONLY_FILES = "Only the leader's RecordSets in these files were checked for copying."

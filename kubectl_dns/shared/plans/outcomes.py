@@ -8,8 +8,8 @@ from libdnsapi.api._waits import waits_for_member
 from libdnsapi.api.admission_warnings import BELONGS_TO, RECORD_STAYS
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._addresses import ONE_NAMESPACE
-from libdnsapi.dns.ownership import MAX_MEMBERS, group_advice
+from libdnsapi.rules.ownership.addresses import ONE_NAMESPACE
+from libdnsapi.rules.ownership.owners import MAX_MEMBERS, group_advice
 
 TERMINATING = "It is being deleted, and applying it does not stop that. Apply it again when it is gone."
 

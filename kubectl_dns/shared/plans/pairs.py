@@ -13,7 +13,7 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.targets import Target, payload_of
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 _USES_ZONE = re.compile(r"(?<![.\w])zone\b")
 

@@ -19,7 +19,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zone import Quota
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import summarise
-from libdnsapi.dns._quotas import (
+from libdnsapi.rules.access.quotas import (
     Limit,
     add_stored_totals,
     describe_full_limit,

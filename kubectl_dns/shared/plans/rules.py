@@ -19,17 +19,17 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract.provider_rules import payload_advice
-from libdnsapi.dns._active_passive import check_name_in_zone
-from libdnsapi.dns._full_names import FIELD, meant_name, with_meant_name
-from libdnsapi.dns._open_rules import warn_of_open_rules
-from libdnsapi.dns._permissions import find_domain_refusal, find_namespace_refusal, lacks_adoption_permission
-from libdnsapi.dns._placeholders import fill_entry
-from libdnsapi.dns._quota_advice import warn_of_zone_quotas
-from libdnsapi.dns.advice import content_advice, name_advice
 from libdnsapi.dns.names import record_name_problem
-from libdnsapi.dns.policy import policy_refusal
 from libdnsapi.dns.problems import Problem
-from libdnsapi.dns.zone_advice import zone_advice
+from libdnsapi.rules.access.open_rules import warn_of_open_rules
+from libdnsapi.rules.access.permissions import find_domain_refusal, find_namespace_refusal, lacks_adoption_permission
+from libdnsapi.rules.access.placeholders import fill_entry
+from libdnsapi.rules.access.policy import policy_refusal
+from libdnsapi.rules.warnings.advice import content_advice, name_advice
+from libdnsapi.rules.warnings.full_names import FIELD, meant_name, with_meant_name
+from libdnsapi.rules.warnings.quota_advice import warn_of_zone_quotas
+from libdnsapi.rules.warnings.zone_advice import zone_advice
+from libdnsapi.rules.zones.active_passive import check_name_in_zone
 
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 NO_ADOPTION = (

@@ -15,8 +15,8 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.owners import RETAINED
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._targets import Target
 from libdnsapi.dns.names import fqdn
+from libdnsapi.dns.targets import Target
 
 DANGLES = "RecordSet {} still points to {}. Unless others manage a record there, its clients get no answer."
 _SHOWN = 10

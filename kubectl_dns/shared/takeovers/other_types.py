@@ -15,7 +15,7 @@ from libdnsapi.api.dns._adoptable import OtherType
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.policy import policy_refusal
+from libdnsapi.rules.access.policy import policy_refusal
 
 
 def sort_other_types(

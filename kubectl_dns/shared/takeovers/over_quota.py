@@ -26,7 +26,7 @@ from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.states import CONDITIONS, State, summarise
-from libdnsapi.dns._unmanaged_filter import may_meet_record
+from libdnsapi.rules.ownership.unmanaged_filter import may_meet_record
 
 PENDING = "the RecordSets that its quotas refuse are not compared with the provider yet. Run the command again later."
 

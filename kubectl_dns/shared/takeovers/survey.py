@@ -25,7 +25,7 @@ from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
-from libdnsapi.dns._active_passive import is_own_name
+from libdnsapi.rules.zones.active_passive import is_own_name
 
 PAUSE_SECONDS = 2.0
 OPEN_LOOKS = 5

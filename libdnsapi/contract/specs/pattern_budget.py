@@ -1,6 +1,6 @@
 """Limits the work of compiling one object's patterns. It counts instructions, so no verdict depends on the machine."""
 
-from libdnsapi.dns.patterns import count_instructions
+from libdnsapi.rules.access.patterns import count_instructions
 
 MOST_INSTRUCTIONS = 1_000_000
 """RE2 compiles these in about a quarter of a second. A usual pattern has fewer than 300."""

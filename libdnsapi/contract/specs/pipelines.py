@@ -27,10 +27,10 @@ from libdnsapi.contract.specs.zones import (
     check_quotas,
     list_patterns,
 )
-from libdnsapi.dns._active_passive import check_active_passive
-from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
+from libdnsapi.rules.pipeline_filters import pipeline_filter_problems
+from libdnsapi.rules.zones.active_passive import check_active_passive
 
 _MOVING = "to take over records of another deployment run kubectl dns migrate external-dns"
 OWNER = "spec.registry.txtOwnerId"

@@ -13,13 +13,13 @@ from libdnsapi.contract.specs.references import reference_problems
 from libdnsapi.contract.specs.selectors import selector_problems
 from libdnsapi.contract.specs.versions import Declared
 from libdnsapi.contract.targets import Target
-from libdnsapi.dns._active_passive import check_active_passive
-from libdnsapi.dns._exceptions import exception_problem
-from libdnsapi.dns._followers import follows_problems
-from libdnsapi.dns._placeholders import parse_pattern
 from libdnsapi.dns.names import domain_name_problem
-from libdnsapi.dns.patterns import pattern_problem
 from libdnsapi.dns.problems import Problem
+from libdnsapi.rules.access.exceptions import exception_problem
+from libdnsapi.rules.access.patterns import pattern_problem
+from libdnsapi.rules.access.placeholders import parse_pattern
+from libdnsapi.rules.zones.active_passive import check_active_passive
+from libdnsapi.rules.zones.followers import follows_problems
 
 _KNOWN_TYPES = frozenset(t.value for t in RecordType)
 """The core record types. A Provider's supportedTypes can only be a part of them."""

@@ -11,7 +11,7 @@ from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._zonehistory import WriteCause
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine._history.journal import Found, Journal, Ledger, Note, Write, overflow
 from libdnsapi.engine._history.limits import BUFFER_BYTES, HistorySettings
 from libdnsapi.engine._history.writer import HistoryWriter

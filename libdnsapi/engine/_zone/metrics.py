@@ -11,7 +11,6 @@ from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._child_zones import has_wrong_ds, with_vanity_servers
 from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
 from libdnsapi.engine._zone.model.failing_calls import find_failures
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
@@ -22,6 +21,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.unsettled import is_served, matching, summaries
 from libdnsapi.engine._zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.rules.zones.children import has_wrong_ds, with_vanity_servers
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
 _UNSERVED = ("leaving", "waiting", "withheld", "preview", "passive")

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from libdnsapi.api.selectors import LabelSelector
-from libdnsapi.dns._hostnames import WILDCARD
+from libdnsapi.dns.hostnames import WILDCARD
 from libdnsapi.sources.forecast.outcomes import DELIBERATE, Outcome
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.objects.metadata import SourceMetadata

@@ -10,8 +10,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._open_endpoints import entry_path
 from libdnsapi.api.externaldns.names import ENTRIES_ANNOTATION, ORPHANED_LABEL
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._endpoint_entries import family
 from libdnsapi.sources.forecast.finding_index import FindingIndex
+from libdnsapi.sources.kinds.dnsendpoint.entries import family
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.concerned_entries import concerned_entries
 from libdnsapi.sources.objects.endpoints import (

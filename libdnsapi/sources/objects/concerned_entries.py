@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from libdnsapi.dns._endpoint_entries import family
+from libdnsapi.sources.kinds.dnsendpoint.entries import family
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import NOT_SELECTED, SourceEvaluation
 

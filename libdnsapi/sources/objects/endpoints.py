@@ -11,7 +11,7 @@ from typing import Self
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._hostnames import WILDCARD, canonical, hostname_problem, is_record_name
+from libdnsapi.dns.hostnames import WILDCARD, canonical, hostname_problem, is_record_name
 from libdnsapi.sources.objects.annotations import (
     MOST_REPORTED,
     Annotations,

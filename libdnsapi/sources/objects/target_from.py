@@ -14,7 +14,7 @@ from enum import Enum
 from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.dns._hostnames import is_fully_qualified
+from libdnsapi.dns.hostnames import is_fully_qualified
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.annotations import Annotations
 from libdnsapi.sources.objects.endpoints import MissingValue, SourceHold

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from itertools import filterfalse
 
-from libdnsapi.dns._hostnames import canonical, is_host_target, target_address
+from libdnsapi.dns.hostnames import canonical, is_host_target, target_address
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.annotations import MOST_REPORTED, SourceFinding
 

@@ -7,8 +7,8 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, DomainFilter, PipelineDefaults
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._hostnames import WILDCARD, canonical
-from libdnsapi.dns._pipeline_filters import pipeline_filter_problems
+from libdnsapi.dns.hostnames import WILDCARD, canonical
+from libdnsapi.rules.pipeline_filters import pipeline_filter_problems
 from libdnsapi.sources.objects.cloudflare import CloudflareOptions
 from libdnsapi.sources.objects.readings import Reading
 from libdnsapi.sources.objects.targets import sort_targets

@@ -12,7 +12,7 @@ from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.names import PREVIEW_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns.ownership import seniority
+from libdnsapi.rules.ownership.owners import seniority
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.chosen_zones import PROVIDERS, PipelineObject, former_pipelines
 from libdnsapi.sources.pipelines.visibility import managed_visibility

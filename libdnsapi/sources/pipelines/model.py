@@ -14,7 +14,7 @@ from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, pipeline_resource
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
-from libdnsapi.dns._hostnames import WILDCARD, domains_around
+from libdnsapi.dns.hostnames import WILDCARD, domains_around
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi.sources.objects.endpoints import (

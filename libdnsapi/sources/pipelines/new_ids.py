@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.names import DISCOVERED_ID_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._child_zones import is_gone
+from libdnsapi.rules.zones.children import is_gone
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.inheritance import WantedZones, label_of
 from libdnsapi.sources.pipelines.managed import ManagedObject, zone_name

@@ -7,7 +7,7 @@ so db.internal.example.com is not published on the internet. With equal domains,
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from libdnsapi.dns._hostnames import WILDCARD
+from libdnsapi.dns.hostnames import WILDCARD
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.pipelines.model import Pipeline, TargetZone

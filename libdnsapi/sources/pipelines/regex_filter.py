@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from libdnsapi.dns.patterns import matches_anywhere
+from libdnsapi.rules.access.patterns import matches_anywhere
 
 _PUNYCODE = "xn--"
 

@@ -13,12 +13,12 @@ from libdnsapi.api.dns.bodies import MAX_VALUES, RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._alias_zones import AliasZone
-from libdnsapi.dns._endpoint_entries import body_of
+from libdnsapi.api.route53.alias_zones import AliasZone
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records.caa import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
+from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
 from libdnsapi.sources.objects.cloudflare import with_options
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from libdnsapi.sources.pipelines.model import Pipeline

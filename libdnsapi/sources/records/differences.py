@@ -6,7 +6,7 @@ from functools import lru_cache
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION
-from libdnsapi.dns._alias_zones import alias_zone
+from libdnsapi.api.route53.alias_zones import alias_zone
 from libdnsapi.sources.objects.annotations import Annotations
 from libdnsapi.sources.objects.claimant import PICKED
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint

@@ -16,8 +16,8 @@ from libdnsapi.api.externaldns.names import (
 )
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._addresses import ADDRESS_TYPES
 from libdnsapi.dns.exclusions import allows_beside_cname
+from libdnsapi.rules.ownership.addresses import ADDRESS_TYPES
 from libdnsapi.sources.objects.waits import Wait
 from libdnsapi.sources.pipelines.model import Pipeline
 from libdnsapi.sources.records.deletions import still_serves

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Sequence
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.dns.ownership import MAX_MEMBERS
+from libdnsapi.rules.ownership.owners import MAX_MEMBERS
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import SourceEndpoint, SourceKey
 from libdnsapi.sources.records.contents import age

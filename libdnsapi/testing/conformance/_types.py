@@ -8,7 +8,7 @@ import yaml
 
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.items import item, leaving
 
@@ -61,7 +61,7 @@ def declared_types(path: Path) -> tuple[str, ...]:
     (document,) = (loaded for loaded in documents if loaded and loaded.get("kind") == "Provider")
     declared = filter(None, (version.record_set for version in Provider.model_validate(document).spec.versions))
     types = {str(type_) for version in declared for type_ in (*version.supported_types, *(version.rdata_types or ()))}
-    return tuple(type_ for type_ in _rdata.TYPES if type_ in types)
+    return tuple(type_ for type_ in rdata.TYPES if type_ in types)
 
 
 def examples(types: Iterable[str], *, edited: bool = False) -> list[JsonObject]:
@@ -72,7 +72,7 @@ def examples(types: Iterable[str], *, edited: bool = False) -> list[JsonObject]:
             type_,
             claim=type_.lower(),
             generation=1 + edited,
-            content={"ttl": 300, _rdata.body_field(type_): _BODIES[type_][edited]},
+            content={"ttl": 300, rdata.body_field(type_): _BODIES[type_][edited]},
         )
         for type_ in sorted(types, key=lambda type_: type_ == "DS")
     ]

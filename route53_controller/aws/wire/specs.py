@@ -1,7 +1,7 @@
 """Turns a record set in Route 53's form back into the fields of a RecordSet's spec."""
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from libdnsapi.engine._specs import plain_fields
 from libdnsapi.engine.adapter import RecordSet
 from route53_controller.aws.api import alias_of
@@ -17,7 +17,7 @@ def _unquoted(value: str) -> str:
     return "".join(found)
 
 
-_READER = {**_rdata.reader(name=name_from_wire, unquote=_unquoted), _rdata.Field.RDATA: generic.from_wire}
+_READER = {**rdata.reader(name=name_from_wire, unquote=_unquoted), rdata.Field.RDATA: generic.from_wire}
 
 
 def spec_fields(record_set: RecordSet) -> JsonObject:

@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._labels import hashed
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.rules.access.policy import zone_refusal
 
 CHALLENGES_ANNOTATION = f"{SOLVER.group}/challenges"
 """On a copy: the uids of the Challenges that rely on it.

@@ -12,8 +12,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
-from libdnsapi.dns._followers import override_refusal
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
+from libdnsapi.rules.zones.followers import override_refusal
 from tests.core_controller.followers.pairs import CNAME, EDITED, PROXIED, alias, entry, pair
 
 A, ORIGINAL = RecordSetKey("A"), ObjectKey("team", "www")

@@ -7,7 +7,7 @@ import pytest
 from core_controller.grants.rule_index import RuleIndex
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns.policy import select_rules
+from libdnsapi.rules.access.policy import select_rules
 from libdnsapi.runtime.store import Change
 from tests.apiserver.manifests import Document
 from tests.core_controller.grants.ledgers import deleted, live, piece, unit

@@ -13,7 +13,7 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.takeovers import survey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
-from libdnsapi.dns._shown_values import child_of
+from libdnsapi.dns.shown_values import child_of
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.dnssec_zones import DS, LAB, MISMATCH, NO_DS, NS, RIGHT, WRONG, child, fixed

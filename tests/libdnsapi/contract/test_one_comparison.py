@@ -24,7 +24,8 @@ from kubectl_dns.shared.diagnosis.dns_queries import _text
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.content import has_same_values, read_content
-from libdnsapi.dns import _rdata, presentation
+from libdnsapi.dns import presentation
+from libdnsapi.dns import rdata as _rdata
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 from libdnsapi.testing.conformance._types import examples

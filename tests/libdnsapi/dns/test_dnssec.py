@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.dns._dnssec import canonical, ds_of, fits
+from libdnsapi.dns.dnssec import canonical, ds_of, fits
 from tests.libdnsapi.dns.keys import DS, KEY, OTHER
 
 

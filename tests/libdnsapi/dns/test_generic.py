@@ -7,9 +7,9 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.dns import _generic, _rdata, presentation
-from libdnsapi.dns.advice import content_advice, name_advice
+from libdnsapi.dns import generic, presentation, rdata
 from libdnsapi.dns.records import canonical_values, content_problems
+from libdnsapi.rules.warnings.advice import content_advice, name_advice
 
 HEX = "ab" * 32
 ECH = base64.b64encode(bytes([0, 184, 254, 13, 0, 180, *range(180)])).decode()
@@ -31,7 +31,7 @@ def advice(type_: str, name: str, **body: object) -> list[str]:
 
 @pytest.mark.parametrize("type_", RDATA_TYPES)
 def test_the_example_of_each_type_is_valid(type_: RecordType) -> None:
-    assert problems(type_, _rdata.TYPES[type_].example) == []
+    assert problems(type_, rdata.TYPES[type_].example) == []
 
 
 @pytest.mark.parametrize(
@@ -102,8 +102,8 @@ def test_a_refusal_names_the_path_the_cause_and_an_example(type_: str, value: st
     (found,) = problems(type_, value)
     assert found.startswith("rdata.values[0]: ")
     assert told in found
-    assert _rdata.TYPES[type_].form in found
-    assert found.endswith(f"; example of {type_}: {_rdata.TYPES[type_].example}")
+    assert rdata.TYPES[type_].form in found
+    assert found.endswith(f"; example of {type_}: {rdata.TYPES[type_].example}")
 
 
 def test_two_spellings_of_one_value_are_a_repetition() -> None:
@@ -132,15 +132,15 @@ def test_nothing_is_written_of_a_body_with_an_invalid_value() -> None:
 def test_a_damaged_value_is_refused_or_keeps_its_meaning_when_it_is_written(type_: RecordType) -> None:
     chance = random.Random(type_.value)  # noqa: S311 — a seeded test
     for _ in range(300):
-        letters = list(_rdata.TYPES[type_].example)
+        letters = list(rdata.TYPES[type_].example)
         for _ in range(chance.randint(1, 3)):
             at = chance.randrange(len(letters))
             letters[at : at + chance.randint(0, 3)] = chance.choice([*'"\\ .,;=-@(09aF', "1e999", "nan", "9" * 30])
         text = "".join(letters)
-        if _generic.problem(type_, text) is None:
-            sent = _generic.canonical(type_, text)
-            assert _generic.problem(type_, sent) is None, text
-            assert _generic.meaning(type_, sent) == _generic.meaning(type_, text), text
+        if generic.problem(type_, text) is None:
+            sent = generic.canonical(type_, text)
+            assert generic.problem(type_, sent) is None, text
+            assert generic.meaning(type_, sent) == generic.meaning(type_, text), text
 
 
 @pytest.mark.parametrize(
@@ -166,5 +166,5 @@ def test_likely_mistakes_draw_a_warning(type_: str, name: str, body: dict[str, o
 def test_an_altitude_loses_no_centimetre(metres: str, centimetres: int) -> None:
     value = f"1 N 1 E {metres}m"
 
-    assert _generic.problem("LOC", value) is None
-    assert int(_generic.meaning("LOC", value)[-8:], 16) == 10_000_000 + centimetres
+    assert generic.problem("LOC", value) is None
+    assert int(generic.meaning("LOC", value)[-8:], 16) == 10_000_000 + centimetres

@@ -9,19 +9,19 @@ import dns.rdata
 import pytest
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.dns import _quoting
-from libdnsapi.dns._rdata import TYPES, Body, Converters, Field, Row, Value, body_field, reader, writer
+from libdnsapi.dns import quoting
+from libdnsapi.dns.rdata import TYPES, Body, Converters, Field, Row, Value, body_field, reader, writer
 
 
 def bare(name: str) -> str:
     return name.removesuffix(".")
 
 
-ZONE_WRITER = writer(string=_quoting.zone_string, strings=_quoting.zone_strings, name="{}.".format)
-ZONE_READER = reader(name=bare, unquote=_quoting.from_zone)
-STRICT_READER = reader(name=bare, unquote=_quoting.from_zone, strict=True)
-DISPLAY_WRITER = writer(string=_quoting.display, strings=_quoting.display)
-DISPLAY_READER = reader(name=str, unquote=_quoting.from_display)
+ZONE_WRITER = writer(string=quoting.zone_string, strings=quoting.zone_strings, name="{}.".format)
+ZONE_READER = reader(name=bare, unquote=quoting.from_zone)
+STRICT_READER = reader(name=bare, unquote=quoting.from_zone, strict=True)
+DISPLAY_WRITER = writer(string=quoting.display, strings=quoting.display)
+DISPLAY_READER = reader(name=str, unquote=quoting.from_display)
 EXAMPLES: list[tuple[str, Body, tuple[str, ...]]] = [
     ("A", {"addresses": ["192.0.2.2", "192.0.2.1"]}, ("192.0.2.2", "192.0.2.1")),
     ("AAAA", {"addresses": ["2001:DB8::1"]}, ("2001:DB8::1",)),
@@ -132,7 +132,7 @@ def test_any_typed_body_comes_back_from_its_texts(type_: str) -> None:
 
 
 def test_the_table_does_not_import_dnspython() -> None:
-    code = "import sys, libdnsapi.dns._rdata, libdnsapi.dns._quoting; print(*sys.modules)"
+    code = "import sys, libdnsapi.dns.rdata, libdnsapi.dns.quoting; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
 
-    assert {"libdnsapi.dns._rdata", "dns"} & set(done.stdout.split()) == {"libdnsapi.dns._rdata"}
+    assert {"libdnsapi.dns.rdata", "dns"} & set(done.stdout.split()) == {"libdnsapi.dns.rdata"}

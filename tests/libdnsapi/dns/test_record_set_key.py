@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 
 def test_a_key_from_a_record_type_equals_the_key_from_its_text() -> None:

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordContent, RecordType
-from libdnsapi.dns._rdata import TYPES
+from libdnsapi.dns.rdata import TYPES
 from libdnsapi.dns.records import REGISTRY, canonical_values, content_problems
 
 A, AAAA, TXT, CNAME, MX, CAA, NS = TYPES_WITH_OWN_BODY

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.notices import Delegation
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import LISTED, OtherZone, Published, Visibility, visibility
-from libdnsapi.dns.visibility_advice import lasting_advice, passing_advice, wildcard_advice
+from libdnsapi.rules.warnings.visibility_advice import lasting_advice, passing_advice, wildcard_advice
 
 A, AAAA, TXT, CNAME, MX, NS = (RecordType(name) for name in ("A", "AAAA", "TXT", "CNAME", "MX", "NS"))
 

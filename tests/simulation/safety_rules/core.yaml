@@ -153,7 +153,7 @@
   provider: route53
 - rule: A rule's exception keeps its names from the rule's namespaces
   story: test_no_other_namespace_takes_a_reserved_name_before_its_owner
-  function: dns.policy:covers
+  function: rules.access.policy:covers
   old: ' and not is_excepted(names, name)'
   new: ''
   provider: rfc2136
@@ -325,7 +325,7 @@
 # Routing groups
 - rule: A group has one namespace
   story: test_another_namespace_cannot_join_a_group
-  function: dns.ownership:_excludes
+  function: rules.ownership.owners:_excludes
   old: claim.key.namespace != other.key.namespace
   new: 'False'
   provider: route53

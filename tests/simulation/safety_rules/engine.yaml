@@ -217,7 +217,7 @@
   provider: no-promises
 - rule: Only equal content is adopted
   seed: 0
-  function: dns._adoption_rule:find_obstacle
+  function: rules.ownership.adoption:find_obstacle
   old: if not facts.overwrites and
   new: if False and
   provider: rfc2136
@@ -352,7 +352,7 @@
   provider: cloudflare
   story: test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted
 - rule: Teams adopt only with the Zone's permission
-  function: dns._adoption_rule:may_namespace_adopt
+  function: rules.ownership.adoption:may_namespace_adopt
   old: namespace == zone_namespace
   new: 'True'
   provider: route53
@@ -593,7 +593,7 @@
   provider: route53
 - rule: In a shared zone, adoption needs permission
   story: test_a_second_cluster_adopts_nothing_without_permission
-  function: dns._adoption_rule:find_obstacle
+  function: rules.ownership.adoption:find_obstacle
   old: if not facts.may_adopt_in_shared_zone or
   new: if False or
   provider: route53

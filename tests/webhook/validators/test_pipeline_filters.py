@@ -3,7 +3,7 @@
 import pytest
 from pydantic import JsonValue
 
-from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 from sources_controller.settings import KNOWN_SOURCES
 from tests.webhook.objects import cluster_dns_provider, creation, dns_provider
 from webhook.validators.dnsprovider import validate_cluster, validate_namespaced

@@ -8,8 +8,8 @@ from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns.policy import NAME_NOT_ALLOWED, NAMESPACE_NOT_ALLOWED, TYPE_NOT_ALLOWED
 from libdnsapi.dns.visibility import Visibility
+from libdnsapi.rules.access.policy import NAME_NOT_ALLOWED, NAMESPACE_NOT_ALLOWED, TYPE_NOT_ALLOWED
 from tests.webhook.objects import allowed_rule, condition, creation, deletion, record_set, update, zone
 from tests.webhook.validators.requests import LABELS, REFUSED, known
 from webhook.validators import previews, recordset

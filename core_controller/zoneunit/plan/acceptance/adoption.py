@@ -8,7 +8,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
-from libdnsapi.dns._permissions import lacks_adoption_permission
+from libdnsapi.rules.access.permissions import lacks_adoption_permission
 
 
 def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSetItem) -> Verdict | None:

@@ -15,8 +15,8 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.dns._child_zones import child_mismatch, explain_impossible_ds, is_failing, name_servers
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
+from libdnsapi.rules.zones.children import child_mismatch, explain_impossible_ds, is_failing, name_servers
 
 
 def child_values(facts: ClaimFacts) -> tuple[str, ...]:

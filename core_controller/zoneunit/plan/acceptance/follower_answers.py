@@ -9,7 +9,7 @@ from libdnsapi.api._domains import relative_name
 from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
-from libdnsapi.dns._followers import asks_together
+from libdnsapi.rules.zones.followers import asks_together
 
 _ADOPT = (
     f'If this zone has the record already, use its TTL, and annotate this Zone {ALLOW_ADOPTION_ANNOTATION}: "true".'

@@ -15,8 +15,8 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneTarget
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
 from libdnsapi.contract.follower_copies import AUTOMATIC_TTL
-from libdnsapi.dns._child_zones import is_failing
-from libdnsapi.dns._followers import asks_signing, together_problems
+from libdnsapi.rules.zones.children import is_failing
+from libdnsapi.rules.zones.followers import asks_signing, together_problems
 
 WAY_OUT = f'To stop waiting and risk failed queries, set the annotation {IGNORE_DELEGATIONS_ANNOTATION}: "true".'
 

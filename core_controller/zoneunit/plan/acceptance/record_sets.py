@@ -31,10 +31,10 @@ from libdnsapi.contract.record_sets import (
 )
 from libdnsapi.contract.targets import Target
 from libdnsapi.contract.versions import VersionContract
-from libdnsapi.dns._active_passive import check_name_in_zone, is_reserved_name
-from libdnsapi.dns._followers import override_refusal
-from libdnsapi.dns._full_names import explained_refusal, with_meant_name
-from libdnsapi.dns.policy import zone_refusal
+from libdnsapi.rules.access.policy import zone_refusal
+from libdnsapi.rules.warnings.full_names import explained_refusal, with_meant_name
+from libdnsapi.rules.zones.active_passive import check_name_in_zone, is_reserved_name
+from libdnsapi.rules.zones.followers import override_refusal
 
 
 @dataclass(frozen=True, slots=True)

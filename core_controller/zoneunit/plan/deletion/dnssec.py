@@ -17,8 +17,8 @@ from core_controller.zoneunit.plan.ownership.items import is_served
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns._child_zones import name_servers
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
+from libdnsapi.rules.zones.children import name_servers
 
 
 def must_withdraw_ds(name: NameState, facts: ClaimFacts, place: PlacedItem) -> bool:

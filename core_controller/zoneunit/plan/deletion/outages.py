@@ -13,7 +13,7 @@ from libdnsapi.api._deletion_delay import DEFAULT_DELAY
 from libdnsapi.api._lifecycle import delay_in
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns.advice import Advice
+from libdnsapi.rules.warnings.advice import Advice
 
 PROBE_PERIOD = timedelta(seconds=10)
 """How often core asks whether the webhook can be called, while that matters."""

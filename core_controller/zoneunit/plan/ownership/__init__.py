@@ -3,7 +3,7 @@
 A new rule goes here:
 
     it keeps a new RecordSet out because of the name's owners   `entry_conflict` in `entry_rules.py`
-    two record sets can never exist together                    `conflict` in `libdnsapi/dns/ownership.py`
+    two record sets can never exist together                    `conflict` in `libdnsapi/rules/ownership/owners.py`
     it refuses a new RecordSet for another reason               `NEWCOMER_CHECKS` in `new_claims.py`
     it refuses an edit                                          `decide_live` in `live_claims.py`
     it says who may replace a deleted record                    `successors.py`

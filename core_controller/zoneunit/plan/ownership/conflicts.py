@@ -1,4 +1,4 @@
-"""Claims and ledger items of one owner name, as `libdnsapi.dns.ownership` compares them."""
+"""Claims and ledger items of one owner name, as `libdnsapi.rules.ownership.owners` compares them."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
@@ -17,8 +17,8 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.record_sets import ZonePairRules
-from libdnsapi.dns.advice import shared_set_advice
-from libdnsapi.dns.ownership import NameConflict, conflict, displaced, group_advice, seniority
+from libdnsapi.rules.ownership.owners import NameConflict, conflict, displaced, group_advice, seniority
+from libdnsapi.rules.warnings.advice import shared_set_advice
 
 
 @dataclass(frozen=True, slots=True)

@@ -37,7 +37,7 @@ from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 
 
 def decide_evicted(name: NameState, facts: ClaimFacts) -> ClaimDecision:

@@ -23,7 +23,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from libdnsapi.api.verdicts import undecided
-from libdnsapi.dns._unmanaged_filter import may_meet_record
+from libdnsapi.rules.ownership.unmanaged_filter import may_meet_record
 
 AWAITS_COMPARISON = undecided(Reason.RECONCILING, "A quota is full. Checking whether the record to adopt exists.")
 _WOULD_TAKE_OVER = PREVIEW_REASONS - {Reason.WOULD_CREATE}

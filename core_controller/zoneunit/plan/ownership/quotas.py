@@ -23,8 +23,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
-from libdnsapi.dns._quotas import Limit, describe_full_limit
-from libdnsapi.dns.ownership import seniority
+from libdnsapi.rules.access.quotas import Limit, describe_full_limit
+from libdnsapi.rules.ownership.owners import seniority
 
 
 def take_room(name: NameState, facts: ClaimFacts, item: RecordSetItem) -> Verdict | None:

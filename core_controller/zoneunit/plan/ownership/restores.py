@@ -22,9 +22,9 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RestoredItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns.advice import Advice
 from libdnsapi.ledger.edits import EditLedger
 from libdnsapi.ledger.restores import content_of, is_in_review
+from libdnsapi.rules.warnings.advice import Advice
 
 
 def is_restoring(snapshot: UnitSnapshot) -> bool:

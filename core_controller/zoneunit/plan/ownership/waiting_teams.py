@@ -23,7 +23,7 @@ from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
-from libdnsapi.dns._waiting_teams import SUSPENDED_WAITS
+from libdnsapi.rules.ownership.waiting_teams import SUSPENDED_WAITS
 
 _LOOK_AGAIN = timedelta(minutes=1)
 """After another edit of the ledger, the provider's answer changes no entry at this name, so nothing else wakes it."""

@@ -10,8 +10,8 @@ from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import ZONES, Zone, ZoneStatus
 from libdnsapi.api.meta import reference_to
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._child_zones import has_wrong_ds, with_vanity_servers
-from libdnsapi.dns.advice import Advice
+from libdnsapi.rules.warnings.advice import Advice
+from libdnsapi.rules.zones.children import has_wrong_ds, with_vanity_servers
 
 
 def signing_advice(zone: Zone, status: ZoneStatus, above: Iterable[Zone]) -> Iterator[Advice]:

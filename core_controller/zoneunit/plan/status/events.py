@@ -16,10 +16,10 @@ from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, reference_to
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn
-from libdnsapi.dns.readers import TenantReader
-from libdnsapi.dns.visibility_advice import passing_advice, wildcard_advice
+from libdnsapi.rules.ownership.readers import TenantReader
+from libdnsapi.rules.warnings.advice import Advice
+from libdnsapi.rules.warnings.visibility_advice import passing_advice, wildcard_advice
 
 NORMAL_REASONS = COMPARED_REASONS.union(
     {Reason.ACCEPTED, Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED}

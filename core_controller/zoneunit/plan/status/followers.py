@@ -15,10 +15,10 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectReference
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._followers import UNSIGNED_FOLLOWER, asks_together
-from libdnsapi.dns._other_zones import ZoneVisibility, visibility_of
-from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.warnings.advice import Advice
+from libdnsapi.rules.zones.followers import UNSIGNED_FOLLOWER, asks_together
+from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 
 _UNREAD = "Waiting for the leader's provider controller to report the records that no RecordSet owns."
 _CACHED = "The added name servers are removed, but resolvers may still have them. Remove them at the registrar too."

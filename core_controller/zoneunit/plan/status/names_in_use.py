@@ -6,7 +6,7 @@ from core_controller.zoneunit.snapshot import NameUse, UnitSnapshot
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns.advice import Advice
+from libdnsapi.rules.warnings.advice import Advice
 
 
 def names_in_use_advice(snapshot: UnitSnapshot, zone: Zone) -> Iterator[Advice]:

@@ -10,7 +10,7 @@ from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.dns.advice import Advice
+from libdnsapi.rules.warnings.advice import Advice
 
 
 def kept_advice(snapshot: UnitSnapshot) -> Iterator[Advice]:

@@ -10,10 +10,10 @@ from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._child_zones import is_gone, name_servers, with_vanity_servers
-from libdnsapi.dns._other_zones import has_condition
-from libdnsapi.dns.advice import Advice
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.warnings.advice import Advice
+from libdnsapi.rules.zones.children import is_gone, name_servers, with_vanity_servers
+from libdnsapi.rules.zones.other_zones import has_condition
 
 
 def current_reports(parent: Zone | None) -> tuple[ChildReport, ...]:

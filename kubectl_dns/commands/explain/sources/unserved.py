@@ -20,7 +20,7 @@ from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.advice import AUTHOR, NOBODY
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
@@ -245,7 +245,7 @@ def _explain_outside(request: Request, known: KnownPlaces, *, has_all_zones: boo
 
 def _find_refusal(request: Request, place: Place) -> str | None:
     """Return why a grant allows none of the types that a request can get."""
-    if place.grant is None or request.type not in ("", *_rdata.TYPES):
+    if place.grant is None or request.type not in ("", *rdata.TYPES):
         return None
     types = [type_ for type_ in ADDRESS_TYPES if request.fits(type_)] or [request.type]
     found = [grants.find_refusal(place.grant, place.relative(request.name), type_) for type_ in types]

@@ -6,7 +6,7 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from libdnsapi.api._selector_text import parse_selector, selector_problem
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 
 WITHOUT_UNDERSCORE_LABELS = r"[^_.][^.]*(\.[^_.][^.]*)*"
 """Matches each record name in which no label begins with an underscore, also the apex and wildcards."""

@@ -21,7 +21,7 @@ from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.names import VERSION
 from libdnsapi.dns.names import is_subdomain
-from libdnsapi.dns.policy import is_reserved
+from libdnsapi.rules.access.policy import is_reserved
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.pipelines.building import pipeline_of
 from libdnsapi.sources.pipelines.model import TargetZone

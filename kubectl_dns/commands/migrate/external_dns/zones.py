@@ -27,7 +27,7 @@ from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.names import is_subdomain
-from libdnsapi.dns.patterns import matches_anywhere
+from libdnsapi.rules.access.patterns import matches_anywhere
 
 ACCOUNT = ("aws-account-id", "rfc2136-host", "rfc2136-port", *(key for key in SETTINGS if SETTINGS[key].names_account))
 _OF_IDENTITY = (

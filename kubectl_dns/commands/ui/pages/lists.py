@@ -18,7 +18,7 @@ from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.history.writes import shown_time
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.states import State
-from libdnsapi.dns import _quoting
+from libdnsapi.dns import quoting
 
 PROBLEMS = "Needs attention"
 """A choice beside the states."""
@@ -110,7 +110,7 @@ class _Search:
             return False
         texts = list(record.values)
         if record.type == "TXT":  # a list shows its quotes and backslashes with escapes
-            texts += map(_quoting.from_display, record.values)
+            texts += map(quoting.from_display, record.values)
         return any(self._part in text.casefold() for text in texts)
 
     def finds_in_namespace(self, record: ClaimedRecord) -> bool:

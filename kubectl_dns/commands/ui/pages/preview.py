@@ -20,8 +20,8 @@ from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.terminal import yaml_output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns import _quoting
-from libdnsapi.dns._rdata import TYPES, is_text
+from libdnsapi.dns import quoting
+from libdnsapi.dns.rdata import TYPES, is_text
 
 MOST_OBJECTS = 100
 DEFAULT_TTL = "300"
@@ -132,7 +132,7 @@ def _values(visit: Visit) -> list[str]:
     """Return the lines as arguments. Several texts get quotes, without which they could be the words of one."""
     lines = [line for line in re.split(r"\r?\n", visit.fields.get("values", "")) if line.strip()]
     if len(lines) > 1 and visit.text("type") in TYPES and is_text(visit.text("type")):
-        return [line if line.lstrip("( \t").startswith('"') else _quoting.zone_strings(line) for line in lines]
+        return [line if line.lstrip("( \t").startswith('"') else quoting.zone_strings(line) for line in lines]
     return lines
 
 

@@ -21,7 +21,7 @@ from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN, Finding, 
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.terminal.commands import omit_identity, spell_dns
 from libdnsapi.api.advice import AUTHOR, OPERATOR
-from libdnsapi.dns._shown_values import ALIAS
+from libdnsapi.dns.shown_values import ALIAS
 from libdnsapi.sources.forecast.outcomes import DELIBERATE, Outcome, RequestOutcome
 from libdnsapi.sources.objects.endpoints import NOT_SELECTED
 from libdnsapi.sources.pipelines.routing import UNROUTED

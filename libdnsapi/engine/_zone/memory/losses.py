@@ -6,7 +6,7 @@ A name that was never seen proves nothing: somebody may have created it since th
 from collections.abc import Iterable, Mapping
 from itertools import islice
 
-from libdnsapi.dns._targets import CUTS
+from libdnsapi.dns.targets import CUTS
 from libdnsapi.engine._zone.model.hosts import Parents
 from libdnsapi.engine.adapter import RecordSet
 

@@ -3,11 +3,11 @@
 from dataclasses import replace
 
 from libdnsapi.api._active_passive import Role
-from libdnsapi.dns._active_passive import is_own_name
 from libdnsapi.dns.names import APEX
 from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.active_passive_receipts import is_page
 from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.rules.zones.active_passive import is_own_name
 
 
 def apply_role(item: Item, role: StoredRole, domain: str) -> Item:

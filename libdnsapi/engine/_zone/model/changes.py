@@ -8,7 +8,7 @@ from collections.abc import Container, Iterable
 from dataclasses import dataclass, field, replace
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine._zone.model.record_sets import Seen
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord

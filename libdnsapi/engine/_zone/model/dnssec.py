@@ -9,11 +9,11 @@ from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns._child_report import ChildReport, server_names
 from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
-from libdnsapi.dns._child_zones import with_vanity_servers
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.ledger.restores import is_in_review
+from libdnsapi.rules.zones.children import with_vanity_servers
 
 AUTOMATIC_TTL = 300
 """Stands for the TTL of an alias, and for one that the provider chooses."""

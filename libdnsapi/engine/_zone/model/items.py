@@ -14,8 +14,8 @@ from libdnsapi.api.dns._adoptable import Adoptable
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.notices import StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.dns._targets import Target
+from libdnsapi.dns.record_set_key import RecordSetKey
+from libdnsapi.dns.targets import Target
 from libdnsapi.engine._zone.model.active_passive_receipts import hash_record, make_receipt
 from libdnsapi.engine._zone.model.restored import Restored
 from libdnsapi.engine._zone.model.state import item_hash

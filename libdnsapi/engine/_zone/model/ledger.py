@@ -23,8 +23,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.dns._targets import Target, targets_of
 from libdnsapi.dns.names import APEX, fqdn
+from libdnsapi.dns.targets import Target, targets_of
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
 from libdnsapi.engine._zone.model.restored import read_restored
 from libdnsapi.engine._zone.model.state import UnitState

@@ -4,9 +4,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from libdnsapi.dns._marked_records import MarkerReading, read_markers
-from libdnsapi.dns._markers import owner_of, owners_in
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.rules.ownership.marked_records import MarkerReading, read_markers
+from libdnsapi.rules.ownership.markers import owner_of, owners_in
 
 
 @dataclass(frozen=True, eq=False)

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping
 
-from libdnsapi.dns._pointers import Pointers
-from libdnsapi.dns._targets import Target, list_all_targets
 from libdnsapi.dns.name_order import NameOrder
+from libdnsapi.dns.targets import Target, list_all_targets
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.rules.ownership.pointers import Pointers
 
 Records = Mapping[str, tuple[RecordSet, ...]]
 

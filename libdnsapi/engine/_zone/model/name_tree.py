@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from libdnsapi.dns._wildcards import ancestors
+from libdnsapi.dns.wildcards import ancestors
 
 
 class NameTree:

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 
 from libdnsapi.api.dns._permitted_markers import NO_MARKERS, PermittedMarkers
-from libdnsapi.dns._adoption_rule import may_namespace_adopt
 from libdnsapi.engine._zone.model.items import Item
+from libdnsapi.rules.ownership.adoption import may_namespace_adopt
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,8 +8,7 @@ from collections.abc import Container, Iterable
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
-from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.dns._unmanaged_names import Answer, find_harmed
+from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_index import MarkerIndex, has_only_markers
@@ -21,6 +20,7 @@ from libdnsapi.engine._zone.plan.evidence.markers import needed_markers, possibl
 from libdnsapi.engine._zone.plan.sending.active_passive_acme_tokens import list_names_above_tokens
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.records import Records
+from libdnsapi.rules.ownership.unmanaged_names import Answer, find_harmed
 
 Owned = Container[tuple[str, RecordSetKey]]
 

@@ -8,8 +8,8 @@ from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
 from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
-from libdnsapi.dns._endpoint_entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
-from libdnsapi.dns._hostnames import canonical
+from libdnsapi.dns.hostnames import canonical
+from libdnsapi.sources.kinds.dnsendpoint.entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
 from libdnsapi.sources.objects.annotations import (
     MOST_REPORTED,
     NOTE_MAX_LENGTH,

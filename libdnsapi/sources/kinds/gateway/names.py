@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
-from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around, intersection
+from libdnsapi.dns.hostnames import WILDCARD, canonical, domains_around, intersection
 from libdnsapi.sources.kinds.gateway.attachment import Attachment
 
 

@@ -11,7 +11,7 @@ from functools import cached_property
 from pydantic import Field
 
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, WireModel
-from libdnsapi.dns._hostnames import WILDCARD, canonical, domains_around
+from libdnsapi.dns.hostnames import WILDCARD, canonical, domains_around
 from libdnsapi.sources.kinds.same_targets import at_targets
 from libdnsapi.sources.kinds.service.model import KubernetesService
 from libdnsapi.sources.objects.claimant import CLUSTER_DOMAIN, Claimant, Rules

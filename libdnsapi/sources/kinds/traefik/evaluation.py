@@ -9,9 +9,9 @@ from pydantic import Field
 
 from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
-from libdnsapi.dns._hostnames import canonical
-from libdnsapi.dns._traefik_rules import RuleError, RuleHost, rule_hosts
+from libdnsapi.dns.hostnames import canonical
 from libdnsapi.sources.kinds.same_targets import at_targets
+from libdnsapi.sources.kinds.traefik.rules import RuleError, RuleHost, rule_hosts
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.claimant import Claimant, Rules
 from libdnsapi.sources.objects.endpoints import INVALID_HOSTNAME, SourceEvaluation, WithheldCause, legal_hostnames

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneTargetStatus
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import NAMESPACES, JsonObject, Namespace, ObjectKey
-from libdnsapi.dns._team_names import NAME_LABEL
+from libdnsapi.rules.access.team_names import NAME_LABEL
 from libdnsapi.runtime.store import Store
 from tests.core_controller.zoneunit.objects import ZONE, allow, namespace, record_set, zone
 from tests.core_controller.zoneunit.reading import items

@@ -12,7 +12,7 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
 from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
 from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
-from libdnsapi.dns import _quoting, _rdata
+from libdnsapi.dns import quoting, rdata
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.rights import ADMIN, Right, make_team_rights
 from tests.kubectl_dns.exported import LIVE
@@ -49,11 +49,11 @@ def test_with_three_options_the_manifest_needs_no_cluster() -> None:
     }
 
 
-@pytest.mark.parametrize("type_", _rdata.TYPES)
+@pytest.mark.parametrize("type_", rdata.TYPES)
 def test_every_type_is_read_as_a_zone_file_writes_it(type_: str) -> None:
-    field = _rdata.body_field(type_)
-    writer = _rdata.writer(string=_quoting.zone_string, strings=_quoting.zone_strings, name=lambda name: f"{name}.")
-    (value,) = _rdata.TYPES[type_].texts(SAMPLES[type_][field], writer)
+    field = rdata.body_field(type_)
+    writer = rdata.writer(string=quoting.zone_string, strings=quoting.zone_strings, name=lambda name: f"{name}.")
+    (value,) = rdata.TYPES[type_].texts(SAMPLES[type_][field], writer)
 
     assert spec(f"x.example.com {type_} {shlex.quote(value)} {OFFLINE}")[field] == SAMPLES[type_][field]
 
@@ -87,7 +87,7 @@ def test_every_type_is_read_as_a_zone_file_writes_it(type_: str) -> None:
 def test_values_mean_what_was_typed_into_the_shell(typed: str, values: object) -> None:
     made = spec(f"x.example.com {typed} {OFFLINE}")
 
-    assert list(made[_rdata.body_field(made["type"])].values()) == [values]
+    assert list(made[rdata.body_field(made["type"])].values()) == [values]
 
 
 @pytest.mark.parametrize(

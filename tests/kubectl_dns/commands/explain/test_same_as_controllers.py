@@ -18,8 +18,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_GROUP
-from libdnsapi.dns._targets import Target
-from libdnsapi.dns.ownership import NameClaim, conflict
+from libdnsapi.dns.targets import Target
+from libdnsapi.rules.ownership.owners import NameClaim, conflict
 from tests.kubectl_dns.memory_cluster import claim
 
 DOMAIN = "example.com"

@@ -16,7 +16,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.exports.files import UNKNOWN_TYPE
 from kubectl_dns.shared.plans import differences
 from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.dns import _generic, _rdata
+from libdnsapi.dns import generic, rdata
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called
@@ -97,12 +97,12 @@ def test_octodns_loads_all_that_is_no_comment_and_reads_the_same_values(provider
         name, type_ = spec["name"].replace("@", ""), spec["type"]
         if type_ == "TXT":
             assert {value.to_raw_text() for value in loaded[name, type_].values} == set(spec["txt"]["values"])
-        elif _rdata.is_generic(type_) and name not in {
+        elif rdata.is_generic(type_) and name not in {
             "enum",
             "unbalanced",
         }:  # octoDNS writes their flags in upper case
-            read = [_generic.meaning(type_, value.to_rdata_text()) for value in loaded[name, type_].values]
-            assert read == [_generic.meaning(type_, text) for text in spec["rdata"]["values"]]
+            read = [generic.meaning(type_, value.to_rdata_text()) for value in loaded[name, type_].values]
+            assert read == [generic.meaning(type_, text) for text in spec["rdata"]["values"]]
         else:
             assert loaded[name, "ALIAS" if (name, type_) == ("", "CNAME") else type_].ttl == spec.get("ttl", 300)
 

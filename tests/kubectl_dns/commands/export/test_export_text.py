@@ -16,7 +16,7 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.exports.files import RECORD_MARK, Entry, ExportedZone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._shown_values import ALIAS
+from libdnsapi.dns.shown_values import ALIAS
 from tests.apiserver.manifests import PROVIDER
 from tests.kubectl_dns.calls import BREAKS, TEXTS
 

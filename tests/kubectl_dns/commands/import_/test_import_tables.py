@@ -9,7 +9,7 @@ from kubectl_dns.commands.import_ import formats
 from kubectl_dns.readers.found import ReadOptions
 from kubectl_dns.readers.values import ALIAS_AND_VALUE
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 from tests.kubectl_dns.imported import imported
 
 STRICT = ("--strict", "--domain=example.com")
@@ -58,7 +58,7 @@ def test_each_way_to_save_a_table_gives_the_same_records(content: str | bytes) -
 def test_a_value_is_made_from_its_columns(row: str, values: list[str], tmp_path: Path) -> None:
     done = imported(tmp_path, f"host,type,data,priority,weight,port\n{row}", *STRICT)
 
-    assert (done.status, list(_shown_values.values(done.manifests[0]["spec"]))) == (0, values)
+    assert (done.status, list(shown_values.values(done.manifests[0]["spec"]))) == (0, values)
 
 
 @pytest.mark.parametrize(

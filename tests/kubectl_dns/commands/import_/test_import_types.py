@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from tests.kubectl_dns.imported import imported, state
 
 HASH = "ab" * 32
@@ -93,7 +93,7 @@ def files(type_: str, one: Spelled) -> dict[str, object]:
     }
 
 
-@pytest.mark.parametrize("type_", [type_ for type_ in _rdata.TYPES if _rdata.is_generic(type_)])
+@pytest.mark.parametrize("type_", [type_ for type_ in rdata.TYPES if rdata.is_generic(type_)])
 def test_a_type_is_the_same_from_every_format(type_: str, tmp_path: Path) -> None:
     written = files(type_, TYPES[type_])
     found = {

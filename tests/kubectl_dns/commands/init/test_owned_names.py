@@ -6,8 +6,8 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.dns.policy import zone_refusal
-from libdnsapi.dns.zone_advice import zone_advice
+from libdnsapi.rules.access.policy import zone_refusal
+from libdnsapi.rules.warnings.zone_advice import zone_advice
 from tests.kubectl_dns.commands.init.options import AWS, init, printed
 
 TEAMS = ("a", "b", "c", "other")

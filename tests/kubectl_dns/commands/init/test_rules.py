@@ -7,7 +7,7 @@ import yaml
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
-from libdnsapi.dns.policy import policy_refusal, zone_refusal
+from libdnsapi.rules.access.policy import policy_refusal, zone_refusal
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.init.options import AWS, CLOUDFLARE, init, printed
 from tools.generated import ROOT

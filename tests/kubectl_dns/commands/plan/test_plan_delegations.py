@@ -11,7 +11,7 @@ from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import Manifests
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata as _rdata
 from tests.apiserver.manifests import ABSENT, RECORD_SET, changed
 from tests.kubectl_dns.commands.plan.changes import DOMAINS, Stored, change
 from tests.kubectl_dns.commands.plan.manifests import planned, rdata

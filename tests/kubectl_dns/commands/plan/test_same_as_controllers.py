@@ -21,7 +21,7 @@ from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.dns._child_zones import child_mismatch
+from libdnsapi.rules.zones.children import child_mismatch
 from route53_controller.dialect import ROUTE53
 from tests.apiserver.manifests import changed
 from tests.golden.cluster import claim

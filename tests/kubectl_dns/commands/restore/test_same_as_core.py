@@ -12,8 +12,8 @@ from kubectl_dns.objects.models import RecordSet, Zone, ZoneUnit
 from kubectl_dns.shared.takeovers import over_quota
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.record_sets import ZonePairRules
-from libdnsapi.dns._unmanaged_filter import build_filter
-from libdnsapi.dns.ownership import conflict
+from libdnsapi.rules.ownership.owners import conflict
+from libdnsapi.rules.ownership.unmanaged_filter import build_filter
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.restore.ledgers import unit
 from tests.kubectl_dns.memory_cluster import PUBLIC, claim

@@ -11,7 +11,7 @@ import yaml
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
 from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
-from libdnsapi.dns import _shown_values
+from libdnsapi.dns import shown_values
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.set.records import CONTRIBUTORS, SOURCES, of_type
@@ -45,7 +45,7 @@ class Server(MemoryCluster):
     def list_values(self, name: str = "www", type_: str = "TXT") -> list[str]:
         specs = (one["spec"] for one in self.objects.values() if one["kind"] == "RecordSet")
         (spec,) = (one for one in specs if (one["name"], one["type"]) == (name, type_))
-        return [text.strip('"') for text in _shown_values.values(spec)]
+        return [text.strip('"') for text in shown_values.values(spec)]
 
 
 @pytest.fixture(autouse=True)

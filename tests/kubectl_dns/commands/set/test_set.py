@@ -8,7 +8,7 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.record_set_reader import FIRST_PAGE
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.set.records import CONTRIBUTORS, SOURCES, of_type
@@ -85,7 +85,7 @@ def test_the_printed_command_takes_the_change_back(
     before = of_type(type_, **old)
     cluster = Versioned(monkeypatch, before)
     done = set_(f"www.example.com {type_} {new} --ttl 7")
-    assert cluster.objects[KEY]["spec"][_rdata.body_field(type_)] not in old.values()
+    assert cluster.objects[KEY]["spec"][rdata.body_field(type_)] not in old.values()
 
     back = called(*shlex.split(done.err.splitlines()[-2].removeprefix("To take it back: kubectl dns ")))
 

@@ -6,7 +6,7 @@ from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
 from cloudflare_controller.records import PLAIN, Attributes, Mixed
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import _rdata
+from libdnsapi.dns import rdata
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.testing.items import DOMAIN, item
@@ -26,7 +26,7 @@ BODIES: list[tuple[str, JsonObject]] = [
     ("CAA", {"caa": {"records": [{"flags": 0, "tag": "issue", "value": "ca.example; a=b"}]}}),
     ("NS", {"ns": {"nameServers": ["ns.example.net"]}}),
     ("PTR", {"rdata": {"values": ["1.0/26.2.0.192.in-addr.arpa."]}}),
-    *((type_, {"rdata": {"values": [_rdata.TYPES[type_].example]}}) for type_ in ("SRV", "DS", "HTTPS", "NAPTR")),
+    *((type_, {"rdata": {"values": [rdata.TYPES[type_].example]}}) for type_ in ("SRV", "DS", "HTTPS", "NAPTR")),
 ]
 
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from libdnsapi.dns._hostnames import canonical, hostname_problem, intersection, is_fully_qualified
+from libdnsapi.dns.hostnames import canonical, hostname_problem, intersection, is_fully_qualified
 
 LABELS = st.sampled_from(["a", "b", "c"])
 NAMES = st.lists(LABELS, min_size=1, max_size=4).map(".".join)

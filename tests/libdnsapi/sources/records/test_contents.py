@@ -8,8 +8,8 @@ import pytest
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import RFC2136_PROVIDER, ROUTE53_PROVIDER
-from libdnsapi.dns._alias_zones import AliasZone, alias_zone
-from libdnsapi.dns._endpoint_entries import body_of
+from libdnsapi.api.route53.alias_zones import AliasZone, alias_zone
+from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
 from libdnsapi.sources.objects.endpoints import SourceKey
 from libdnsapi.sources.pipelines.routing import ZonePlacement
 from libdnsapi.sources.records.contents import merge

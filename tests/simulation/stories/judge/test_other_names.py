@@ -6,8 +6,8 @@ from unittest.mock import patch
 
 import pytest
 
-from libdnsapi.dns._dependent_names import Harm, HarmKind
 from libdnsapi.engine._zone.plan.names import dependent_names
+from libdnsapi.rules.ownership.dependent_names import Harm, HarmKind
 from tests.simulation.helpers import answers
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.judge.judge import BrokenPromiseError

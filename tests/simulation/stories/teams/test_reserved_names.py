@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
-from libdnsapi.dns._team_names import NAME_LABEL
+from libdnsapi.rules.access.team_names import NAME_LABEL
 from tests.kubectl_dns.commands.init.options import AWS, printed
 from tests.simulation.acme.answers import resolve
 from tests.simulation.acme.judge import token

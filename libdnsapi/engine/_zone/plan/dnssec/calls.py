@@ -9,7 +9,6 @@ from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
-from libdnsapi.dns._child_zones import with_vanity_servers
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
@@ -22,6 +21,7 @@ from libdnsapi.engine._zone.plan.dnssec.switching import error_wait
 from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.rules.zones.children import with_vanity_servers
 
 
 def with_signing(snapshot: ZoneSnapshot, observation: Observation, plan: Plan, *, is_served: bool, ends: bool) -> Plan:

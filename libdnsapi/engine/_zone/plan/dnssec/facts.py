@@ -12,7 +12,7 @@ from libdnsapi.api._dnssec import SigningState as State
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import MAX_TEXT, DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns._waits_for import WaitsFor
-from libdnsapi.dns._dnssec import fits
+from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, cached_until
 from libdnsapi.engine.dnssec import Signing, Switch
 

@@ -3,7 +3,7 @@
 from libdnsapi.api._dnssec import SigningCause as Cause
 from libdnsapi.api._dnssec import SigningState as State
 from libdnsapi.api.dns._dnssec import SigningReport
-from libdnsapi.dns._dnssec import ds_of, fits
+from libdnsapi.dns.dnssec import ds_of, fits
 from libdnsapi.engine._zone.model.dnssec import cached_until, last_expiry, shown_time
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, changed, with_state
 

@@ -4,7 +4,6 @@ from collections.abc import Collection, Container, Sequence
 from dataclasses import dataclass, replace
 
 from libdnsapi.api.dns._marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, KeptReason
-from libdnsapi.dns._markers import marker_names, owner_of, owners_in
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import Marker, marker_key
@@ -12,6 +11,7 @@ from libdnsapi.engine._zone.model.record_sets import Seen, fits, picked
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.fingerprints import has_ids
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
+from libdnsapi.rules.ownership.markers import marker_names, owner_of, owners_in
 
 TXT = "TXT"
 ALIASED = ("A", "AAAA", "CNAME")

@@ -6,8 +6,6 @@ Such a marker would vouch for whatever somebody makes at that name later, and a 
 from collections.abc import Container, Iterator, Sequence
 
 from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.dns._marked_records import read_markers
-from libdnsapi.dns._markers import MARKED_TYPES, marker_names
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.marker_survey import Marker
@@ -17,6 +15,8 @@ from libdnsapi.engine._zone.plan.evidence.ownership import owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.markers.changes import ALIASED, TXT
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.rules.ownership.marked_records import read_markers
+from libdnsapi.rules.ownership.markers import MARKED_TYPES, marker_names
 
 
 def list_migrations(item: Item, context: ZoneContext) -> list[MarkerSettings]:

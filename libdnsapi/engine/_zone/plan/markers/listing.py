@@ -18,7 +18,6 @@ from libdnsapi.api.dns._marker_report import (
     MarkerRequest,
 )
 from libdnsapi.api.printable import printable
-from libdnsapi.dns._markers import MARKED_TYPES, marker_names, owners_in
 from libdnsapi.engine._zone.model.ledger import at_names
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.marker_survey import MarkerSurvey
@@ -27,6 +26,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.markers import OwnMarkers, Records, first_marker, markers_of
 from libdnsapi.engine._zone.plan.markers.changes import TXT, has_marker, is_claimed, kept, removal_of
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.rules.ownership.markers import MARKED_TYPES, marker_names, owners_in
 
 _DEFAULT_TYPES = frozenset({"A", "AAAA", "CNAME"})
 """The record types that ExternalDNS manages by default."""

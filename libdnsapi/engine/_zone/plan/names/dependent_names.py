@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._adoptable import FOUND_LENGTH, Adoptable, adoption_token
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._dependent_names import Harm, Record, continues, describe_effects, describe_wait, find_harms
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item
@@ -15,6 +14,14 @@ from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine._zone.plan.names.confirmations import describe_scope, spell_command
 from libdnsapi.engine._zone.plan.names.draft import NameDraft
 from libdnsapi.engine._zone.plan.names.other_types import find_other_types
+from libdnsapi.rules.ownership.dependent_names import (
+    Harm,
+    Record,
+    continues,
+    describe_effects,
+    describe_wait,
+    find_harms,
+)
 
 
 def refuse_harm_to_other_names(states: Sequence[RecordState], draft: NameDraft, context: ZoneContext) -> None:

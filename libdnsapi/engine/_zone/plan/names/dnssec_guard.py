@@ -11,7 +11,7 @@ from libdnsapi.api._dnssec import SigningCause, SigningState
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._dnssec import DSReport, SigningReport
-from libdnsapi.dns._dnssec import canonical, fits
+from libdnsapi.dns.dnssec import canonical, fits
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.dnssec import ANSWER_TIME, RelatedZone, effective_ttl, last_expiry, shown_time
 from libdnsapi.engine._zone.model.snapshot import earliest

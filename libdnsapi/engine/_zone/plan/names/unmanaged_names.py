@@ -1,16 +1,16 @@
-"""Applies the rules of `libdnsapi.dns._unmanaged_names` to what the provider has at an item's name. Pure."""
+"""Applies the rules of `libdnsapi.rules.ownership.unmanaged_names` to what the provider has at an item's name. Pure."""
 
 from collections.abc import Collection, Mapping
 from itertools import chain
 
-from libdnsapi.dns._record_set_key import RecordSetKey
-from libdnsapi.dns._unmanaged_names import Answer, find_harmed, find_rival_addresses
+from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.record_sets import clash, is_empty, is_flattened
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine._zone.plan.evidence.ownership import is_marked, owns
 from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.rules.ownership.unmanaged_names import Answer, find_harmed, find_rival_addresses
 
 Keys = Collection[RecordSetKey]
 

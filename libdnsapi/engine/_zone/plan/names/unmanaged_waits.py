@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
-from libdnsapi.dns._record_set_key import RecordSetKey
+from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.outcomes import is_final
 from libdnsapi.engine._zone.model.record_sets import blocked_by

@@ -7,14 +7,14 @@ The record itself works, so the warning is no problem.
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH, StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._dependent_names import HarmKind, Record, find_harms
-from libdnsapi.dns._wildcards import find_ended_wildcard
-from libdnsapi.dns.visibility_advice import describe_lost_parent
+from libdnsapi.dns.wildcards import find_ended_wildcard
 from libdnsapi.engine._zone.model.actions import Waiting
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
+from libdnsapi.rules.ownership.dependent_names import HarmKind, Record, find_harms
+from libdnsapi.rules.warnings.visibility_advice import describe_lost_parent
 
 
 def find_lost_parents(

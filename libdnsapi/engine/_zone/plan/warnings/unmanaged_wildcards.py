@@ -8,14 +8,14 @@ from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._wildcards import ancestors
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import Published, find_lost_wildcard
-from libdnsapi.dns.visibility_advice import describe_lost_wildcard
+from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.engine._zone.model.actions import Notice
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
+from libdnsapi.rules.warnings.visibility_advice import describe_lost_wildcard
 
 _NOBODY = ObjectKey("", "")
 _KNOWN_TYPES = frozenset(RecordType)

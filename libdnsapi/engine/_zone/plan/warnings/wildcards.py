@@ -6,7 +6,7 @@ from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH, StatusWarning
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.dns._wildcards import ADDRESS_TYPES, find_ended_wildcard, host_of
+from libdnsapi.dns.wildcards import ADDRESS_TYPES, find_ended_wildcard, host_of
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.observation import Observation

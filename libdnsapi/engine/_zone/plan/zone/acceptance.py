@@ -10,10 +10,10 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import accepted, refused, undecided, unprogrammed
-from libdnsapi.dns._permissions import find_domain_refusal
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import ACCOUNT_FORM
 from libdnsapi.engine.adapter import Dialect, InvalidPayloadError, ZonePolicy
+from libdnsapi.rules.access.permissions import find_domain_refusal
 
 
 class Extent(IntEnum):

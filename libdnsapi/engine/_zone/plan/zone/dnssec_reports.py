@@ -11,7 +11,7 @@ from hashlib import sha256
 from libdnsapi.api import _dnssec
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS, SigningReport
-from libdnsapi.dns._dnssec import canonical, fits
+from libdnsapi.dns.dnssec import canonical, fits
 from libdnsapi.engine._zone.model.dnssec import RelatedZone, cached_until, effective_ttl
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.observation import Observation

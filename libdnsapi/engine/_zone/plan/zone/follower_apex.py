@@ -5,7 +5,6 @@ from datetime import datetime
 from libdnsapi.api.dns._child_report import server_names
 from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
-from libdnsapi.dns._followers import lacks_address
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine._zone.model.actions import ChangeApex
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, cached_until
@@ -14,6 +13,7 @@ from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork, is_used_by_others, pause_message, paused
 from libdnsapi.engine.adapter import ProviderZone, RecordSet
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.rules.zones.followers import lacks_address
 
 _SIGNED = (
     "The zone is signed at the provider, so resolvers would refuse another provider's answers. Stop signing first."

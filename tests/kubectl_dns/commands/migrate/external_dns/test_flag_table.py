@@ -15,7 +15,7 @@ from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, SECTIO
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
 from kubectl_dns.commands.migrate.external_dns.translation import PROVIDERS
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 from tests.docs.pages import PERMISSIONS, granted
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,

@@ -13,7 +13,7 @@ from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
 from kubectl_dns.commands.migrate.external_dns.target import Target
-from libdnsapi.dns._pipeline_filters import SOURCE_NAMES
+from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 from tests.kubectl_dns.commands.migrate.external_dns.installations import BASES, VALUES, Document, deployment
 
 REQUEST = Request(witnesses=["example.com=_dnsapi/TXT", "example.org=_dnsapi/TXT"])

@@ -9,8 +9,8 @@ from libdnsapi.api.externaldns._labels import hashed, pipeline_name
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._open_rules import warn_of_open_pipeline
-from libdnsapi.dns.patterns import matches_fully
+from libdnsapi.rules.access.open_rules import warn_of_open_pipeline
+from libdnsapi.rules.access.patterns import matches_fully
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (

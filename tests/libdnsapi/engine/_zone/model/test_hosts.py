@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from libdnsapi.dns._wildcards import find_ended_wildcard
+from libdnsapi.dns.wildcards import find_ended_wildcard
 from libdnsapi.engine._zone.model.hosts import HostIndex, Records
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 import pytest
 
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.dns._traefik_rules import RuleError, rule_hosts
+from libdnsapi.sources.kinds.traefik.rules import RuleError, rule_hosts
 from sources_controller.settings import ALL_SOURCES
 from tests.libdnsapi.sources.kinds.traefik.traefik_objects import HTTP, KINDS, LEGACY, TARGET, TCP, UDP, route
 from tests.sources_controller.world import INGRESSES, SERVICES, Document, World, load_balancer

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns._markers import marker_names
+from libdnsapi.rules.ownership.markers import marker_names
 from libdnsapi.testing.items import DOMAIN, a, cname, item, leaving, rdata, txt
 from tests.libdnsapi.engine._zone.observe.referrers import dangling
 from tests.libdnsapi.engine._zone.plan.names.groups import PROGRAMMED

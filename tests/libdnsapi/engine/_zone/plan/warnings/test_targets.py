@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.dns._targets import targets_of
+from libdnsapi.dns.targets import targets_of
 from libdnsapi.engine._zone.observe.referrers import Referrers
 from libdnsapi.engine._zone.plan.warnings.targets import TargetState, TargetZone, look_up
 from libdnsapi.engine.adapter import RecordKey, RecordSet

@@ -8,9 +8,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.dns._followers import lacks_address
 from libdnsapi.engine._zone.model.hosts import UncoveredHosts
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.rules.zones.followers import lacks_address
 from route53_controller.service import Route53Service
 from tests.libdnsapi.engine._zone.plan.zone.apex import CHANGE, COMPARISON, ONE, Apex
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, a
