@@ -11,9 +11,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from benchmarks.in_memory import DOMAIN, ZONE, Step, ZoneInMemory, main
 from e2e.bulk_objects import NAMESPACE, PROVIDER
 from e2e.kube import Document
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 
 EDITS, EDIT_SECONDS = 50, 5

@@ -27,9 +27,7 @@ from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, FLOOD, LONG_SERIES, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import IMMEDIATE
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import ours
@@ -42,7 +40,9 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
     ALLOW_RETAIN_ANNOTATION,
+    CHOSEN_DELETIONS_ANNOTATION,
     DELETION_POLICY_ANNOTATION,
     KEEP_RECORDS_ANNOTATION,
     RECORDSET_FINALIZER,

@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import AfterValidator, Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.names import ROUTE53_CONTROLLER, ROUTE53_PROVIDER
+from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP
 from libdnsapi.engine.budget.account import AccountLimits
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
@@ -37,7 +37,7 @@ class Route53Settings(EngineSettings):
     title = "Route 53"
 
     controller_name: ControllerName = ROUTE53_CONTROLLER
-    provider_name: ProviderName = ROUTE53_PROVIDER
+    provider_name: ProviderName = ROUTE53_GROUP
 
     change_poll_initial: Duration = Field(timedelta(seconds=2), ge=timedelta(milliseconds=100))
     """Delay before the first poll of a submitted change."""

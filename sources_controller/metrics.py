@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from prometheus_client import CollectorRegistry, Counter, Gauge
 
-from libdnsapi.api.externaldns._labels import pipeline_name
+from libdnsapi.api.externaldns.dnsprovider import pipeline_name
 from libdnsapi.api.meta import ObjectKey
 
 

@@ -3,12 +3,15 @@
 from typing import NamedTuple
 
 from libdnsapi.api import names
-from libdnsapi.api._acme import KEEP_WILDCARDS_ANNOTATION, REMOVE_TOKENS_ANNOTATION
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
+from libdnsapi.api.names import (
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
+    CHOSEN_DELETIONS_ANNOTATION,
+    KEEP_WILDCARDS_ANNOTATION,
+    LIST_UNMANAGED_ANNOTATION,
+    REMOVE_TOKENS_ANNOTATION,
+)
 
 
 class Marking(NamedTuple):

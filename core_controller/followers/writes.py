@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from core_controller.followers.snapshot import owner_of
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN
-from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns._history_pages import history_label
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
@@ -13,7 +12,7 @@ from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION
+from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION, WILDCARD_COPY_LABEL
 
 Values = Mapping[str, str | None]
 """Labels or annotations. None removes one."""

@@ -7,7 +7,7 @@ from e2e.active_passive.answers import Question
 from e2e.followers.site import with_spec
 from e2e.kube import Document
 from e2e.suite import manifests, sources
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 
 GROUP = {"group": "prod"}
 PIPELINE: Document = {

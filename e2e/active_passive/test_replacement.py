@@ -22,7 +22,7 @@ from e2e.gitops.health import HEALTHY, by_argocd, by_flux
 from e2e.pages import commands, pasted
 from e2e.polling import eventually
 from e2e.stack import ROUTE53
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 
 GUIDE = Path(__file__).parents[2] / "docs" / "how-to" / "replace-a-cluster.md"
 

@@ -10,8 +10,7 @@ from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.users import dns
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
-from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 
 
 def test_a_strangers_record_is_listed_and_adopted(cluster: Cluster, team: str, domain: str) -> None:

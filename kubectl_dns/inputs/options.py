@@ -20,7 +20,7 @@ from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML, say
 from libdnsapi.api._durations import TIMEOUT, read_seconds
-from libdnsapi.api.dns.references import is_namespace_name
+from libdnsapi.api.meta import is_namespace_name
 
 COLOURS = {"auto": None, "always": True, "never": False}
 NO_NAMESPACE = "the name of a namespace has up to 63 lower-case letters, digits and inner hyphens"

@@ -3,8 +3,8 @@
 import re
 
 from kubectl_dns.objects.models import RecordSet
+from libdnsapi.api.dns._adoption import asks_for_marker
 from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_from_elsewhere
-from libdnsapi.api.externaldns._marker_queries import asks_for_marker
 from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 
 
@@ -15,7 +15,7 @@ def is_of_source(claim: RecordSet) -> bool:
 
 def is_named_by_a_source(claim: RecordSet) -> bool:
     """Return True for an object name that ends as the sources' do. Without a history, nothing else tells the origin."""
-    from libdnsapi.api.externaldns._labels import HASH_LENGTH  # noqa: PLC0415 — slow imports for deleted records only
+    from libdnsapi.api.externaldns.dnsprovider import HASH_LENGTH  # noqa: PLC0415 — slow imports for deleted records only
 
     ending = rf"-{claim.spec.type.lower()}(-[a-z0-9]+)*-[0-9a-f]{{{HASH_LENGTH}}}$"
     return re.search(ending, claim.metadata.name) is not None

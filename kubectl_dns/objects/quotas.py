@@ -13,8 +13,8 @@ from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.models import RecordSet, Zone, ZoneGrant
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.dns.zone import Quota
+from libdnsapi.api.names import is_wildcard_copy
 
 LARGEST = 5
 _LEFT_OVER = (

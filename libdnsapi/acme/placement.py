@@ -11,7 +11,7 @@ from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
 from libdnsapi.dns.names import target_name_problem
 from libdnsapi.dns.targets import normalized
@@ -87,7 +87,7 @@ class PlacedRecord:
         """The key of the RecordSet. Its hash covers the fields that a RecordSet cannot change."""
         readable = "-".join(re.findall("[a-z0-9]+", self.record.fqdn[:_READABLE_LENGTH])) or "acme"
         identity = f"{self.zone.key}|{self.zone.spec.provider.name}|{self.name}|{self.record.fqdn}"
-        return ObjectKey(self.record.namespace, f"{readable}-{hashed(identity)}")
+        return ObjectKey(self.record.namespace, f"{readable}-{short_hash(identity)}")
 
 
 def record_of(challenge: Challenge) -> ChallengeRecord | Unsolvable:

@@ -13,7 +13,8 @@ from functools import lru_cache
 from hashlib import sha256
 from typing import NamedTuple
 
-CHOSEN_DELETIONS_ANNOTATION = "dns.appthrust.io/chosen-deletions"
+from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION
+
 _ENTRY = re.compile(r"(2[\d-]{9}T[\d:.]+Z)(?:=([\w,-]*)/([\w,-]*))?")
 
 

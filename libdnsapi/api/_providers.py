@@ -9,8 +9,10 @@ from dataclasses import dataclass
 from importlib import import_module
 from types import ModuleType
 
-from libdnsapi.api.bridge.names import INSTANCE_PATTERN
 from libdnsapi.api.names import GROUP, VERSION
+
+INSTANCE_PATTERN = "^[a-z]([-a-z0-9]{0,18}[a-z0-9])?$"
+"""For the instances of the bridge. Short, because it becomes a part of the names of Kubernetes objects."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,4 @@
-"""The CRD rule for references that never change."""
+"""The fields of a spec that never change, and the CRD rule for references among them."""
 
 from pydantic.config import JsonDict
 
@@ -8,6 +8,11 @@ ZONE_FIELDS = ("zoneRef", "provider")
 OTHER_ZONE = "for another Zone, keep this object and use another metadata.name (kubectl dns import: --name-suffix)"
 """The advice when one of those fields of a RecordSet changes. A public and a private Zone often have equal names of
 objects, and to delete the stored one would delete a live record."""
+IMMUTABLE_FIELDS = {
+    "RecordSet": ("zoneRef", "provider", "type", "name", "setIdentifier"),
+    "Zone": ("domainName", "zoneClassRef", "provider"),
+    "ZoneClass": ("provider", "controllerName"),
+}
 
 
 def immutable_reference(name: str, *, in_parent: bool = False, advice: str = "") -> JsonDict:

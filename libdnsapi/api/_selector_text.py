@@ -4,8 +4,7 @@ import re
 
 from pydantic import ValidationError
 
-from libdnsapi.api._labels import key_problem, value_problem
-from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement
+from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement, label_key_problem, label_value_problem
 
 _KEY = r"[A-Za-z0-9](?:[-A-Za-z0-9._/]*[A-Za-z0-9])?"
 _SET = re.compile(rf"(?P<key>{_KEY})\s+(?P<operator>in|notin)\s*\((?P<values>[^()]*)\)")
@@ -37,7 +36,9 @@ def selector_problem(text: str) -> str | None:
         return "is too long: a selector has at most 100 parts, each with one key and at most 100 values"
     except ValueError as error:
         return f"{error}; write parts such as a=b, a!=b, a in (b,c), a or !a, with commas between them"
-    problems = (problem for part in parts for problem in (key_problem(part.key), *map(value_problem, part.values)))
+    problems = (
+        problem for part in parts for problem in (label_key_problem(part.key), *map(label_value_problem, part.values))
+    )
     return next(filter(None, problems), None)
 
 

@@ -2,6 +2,14 @@
 
 from enum import StrEnum
 
+RECONCILING = "Reconciling"
+STALLED = "Stalled"
+KSTATUS_TYPES = frozenset({RECONCILING, STALLED})
+"""The conditions that kstatus reads, with which Helm 4 and Flux wait.
+
+A Zone or RecordSet has at most one of them, and only while it is True.
+"""
+
 
 class ConditionStatus(StrEnum):
     """The three values of a condition's status."""

@@ -3,6 +3,7 @@
 They follow the Kubernetes API conventions. The models have only the fields that this project reads.
 """
 
+import re
 from dataclasses import dataclass
 from datetime import datetime
 from functools import lru_cache
@@ -14,6 +15,12 @@ from pydantic.alias_generators import to_camel
 from libdnsapi.api import _model_options
 
 JsonObject = dict[str, JsonValue]
+
+OBJECT_NAME_MAX_LENGTH = 253
+NAMESPACE_MAX_LENGTH = 63
+_LABEL = r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
+_NAMESPACE = re.compile(_LABEL)
+_OBJECT_NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL})*")
 
 
 class WireModel(BaseModel):
@@ -33,9 +40,30 @@ class WireModel(BaseModel):
         return self.model_dump(mode="json", by_alias=True, exclude_none=True, exclude_unset=True)
 
 
+class ClosedModel(WireModel):
+    """A payload without unknown fields."""
+
+    model_config = ConfigDict(
+        alias_generator=to_camel,
+        populate_by_name=True,
+        frozen=True,
+        extra="forbid",
+    )
+
+
 def unfit_fields(error: ValidationError) -> list[str]:
     """Return the sorted paths of the fields that do not fit a model. They contain no values, so they can be shown."""
     return sorted({".".join(map(str, problem["loc"])) for problem in error.errors()})
+
+
+def is_object_name(text: str) -> bool:
+    """Return True if an object can have this name: an RFC 1123 subdomain (Kubernetes, "Object Names and IDs")."""
+    return len(text) <= OBJECT_NAME_MAX_LENGTH and _OBJECT_NAME.fullmatch(text) is not None
+
+
+def is_namespace_name(text: str) -> bool:
+    """Return True if a namespace can have this name: an RFC 1123 label."""
+    return len(text) <= NAMESPACE_MAX_LENGTH and _NAMESPACE.fullmatch(text) is not None
 
 
 class ObjectKey(NamedTuple):

@@ -1,12 +1,16 @@
-"""Label selectors. They work as in Kubernetes."""
+"""Labels and their selectors. They work as in Kubernetes (its documentation, "Labels and Selectors")."""
 
+import re
 from collections.abc import Mapping
 from typing import Literal
 
 from pydantic import ConfigDict, Field
 
-from libdnsapi.api.meta import WireModel
+from libdnsapi.api.meta import WireModel, is_object_name
 from libdnsapi.api.schema import rule, validations
+
+_LABEL_TEXT = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?")
+LABEL_MAX_LENGTH = 63
 
 
 class LabelSelectorRequirement(WireModel):
@@ -60,3 +64,18 @@ class LabelSelector(WireModel):
         return all(labels.get(k) == v for k, v in self.match_labels.items()) and all(
             requirement.matches(labels) for requirement in self.match_expressions
         )
+
+
+def label_key_problem(key: str) -> str | None:
+    """Return why no label can have this key, or None."""
+    prefix, slash, name = key.rpartition("/")
+    if (slash and not is_object_name(prefix)) or len(name) > LABEL_MAX_LENGTH or not _LABEL_TEXT.fullmatch(name):
+        return f'"{key}" is not a label key: write name or domain/name, such as appthrust.io/tenant'
+    return None
+
+
+def label_value_problem(value: str) -> str | None:
+    """Return why no label can have this value, or None."""
+    if value and (len(value) > LABEL_MAX_LENGTH or not _LABEL_TEXT.fullmatch(value)):
+        return f'"{value}" is not a label value: at most 63 letters, digits, "-", "_" and "."'
+    return None

@@ -1,5 +1,6 @@
 """Which two different record types cannot exist at one name, for code that has no Provider object to ask."""
 
+from libdnsapi.api.cloudflare._advice import cloudflare_excludes
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 
 UNHIDE = "Replace the CNAME with addresses, turn its proxy on, or use another name."
@@ -9,15 +10,6 @@ UNHIDE = "Replace the CNAME with addresses, turn its proxy on, or use another na
 def dns_excludes(one: str, other: str) -> bool:
     """Return True if one of the types is CNAME, which must be alone at its name (RFC 1034, section 3.6.2)."""
     return "CNAME" in {one, other}
-
-
-def cloudflare_excludes(one: str, other: str) -> bool:
-    """Return True if Cloudflare refuses the pair: NS with anything but DS, or CNAME with addresses.
-
-    NS means a delegation. NS records at the apex exclude nothing, so do not ask about them.
-    """
-    types = {one, other}
-    return ("NS" in types and "DS" not in types) or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))
 
 
 def allows_beside_cname(provider: str, type_: str, other: str) -> bool:

@@ -6,7 +6,7 @@ A spec is plain JSON here, because it may come from an unchecked manifest or fro
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from libdnsapi.api._resource_aliases import shown_alias
+from libdnsapi.api.azure._resources import shown_alias
 from libdnsapi.api.printable import printable
 from libdnsapi.dns import quoting, rdata
 

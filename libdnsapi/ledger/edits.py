@@ -11,10 +11,9 @@ from datetime import datetime
 
 import orjson
 
-from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem, ZoneUnitSpec
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta
+from libdnsapi.api.meta import OBJECT_NAME_MAX_LENGTH, JsonObject, ObjectKey, ObjectMeta
 from libdnsapi.api.names import RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
 from libdnsapi.ledger.documents import claim_key, entries
 from libdnsapi.ledger.restores import as_restored

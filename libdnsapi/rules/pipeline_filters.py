@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._labels import key_problem, value_problem
 from libdnsapi.api._selector_text import selector_problem
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.api.externaldns.dnsprovider import REGEX_BESIDE_LISTS, DomainFilter, PipelineDefaults, PipelineSpec
 from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
+from libdnsapi.api.meta import is_namespace_name
+from libdnsapi.api.selectors import label_key_problem, label_value_problem
 from libdnsapi.dns.names import is_address, target_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.patterns import pattern_problem
@@ -43,7 +43,7 @@ def _label_problems(defaults: PipelineDefaults) -> Iterator[Problem]:
         for key, value in labels.items():
             if key == MANAGED_BY_LABEL or ".dns.appthrust.io/" in f".{key}":
                 yield Problem(f"spec.defaults.{field}", f'"{key}" is reserved for dnsapi')
-            elif wrong := key_problem(key) or value_problem(value):
+            elif wrong := label_key_problem(key) or label_value_problem(value):
                 yield Problem(f"spec.defaults.{field}", wrong)
 
 

@@ -7,8 +7,7 @@ from dataclasses import replace
 
 from azure_controller.payloads import ClassParameters, RecordSetOptions, ZoneAdoption
 from azure_controller.records import FIELDS, MOST_VALUES, alias_of
-from libdnsapi.api._resource_aliases import shown_alias
-from libdnsapi.api.azure._resources import dns_resource
+from libdnsapi.api.azure._resources import dns_resource, shown_alias
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.names import fqdn

@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from libdnsapi.api.route53.payloads import ClosedModel
+from libdnsapi.api.meta import ClosedModel
 
 
 class ClassParameters(ClosedModel):

@@ -5,7 +5,7 @@ from typing import ClassVar
 from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.names import CLOUDFLARE_CONTROLLER, CLOUDFLARE_PROVIDER
+from libdnsapi.api.cloudflare.identity import CLOUDFLARE_CONTROLLER, CLOUDFLARE_GROUP
 from libdnsapi.engine.rest.settings import ApiUrl, RestSettings
 from libdnsapi.engine.settings import ControllerName, ProviderName
 
@@ -19,7 +19,7 @@ class CloudflareSettings(RestSettings):
     title: ClassVar[str] = "Cloudflare"
 
     controller_name: ControllerName = CLOUDFLARE_CONTROLLER
-    provider_name: ProviderName = CLOUDFLARE_PROVIDER
+    provider_name: ProviderName = CLOUDFLARE_GROUP
     requests_per_second: float = Field(3.0, gt=0, le=100)
     """Requests per second for each API token. Cloudflare allows each user four, including the dashboard's."""
     api_url: ApiUrl = API_URL

@@ -7,7 +7,7 @@ from typing import ClassVar
 from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.names import RFC2136_CONTROLLER, RFC2136_PROVIDER
+from libdnsapi.api.rfc2136.identity import RFC2136_CONTROLLER, RFC2136_GROUP
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
@@ -24,7 +24,7 @@ class Rfc2136Settings(EngineSettings):
     title: ClassVar[str] = "the DNS server"
 
     controller_name: ControllerName = RFC2136_CONTROLLER
-    provider_name: ProviderName = RFC2136_PROVIDER
+    provider_name: ProviderName = RFC2136_GROUP
     serial_interval: Duration = Field(timedelta(seconds=30), ge=timedelta(seconds=1))
     """How often to query a zone's serial to notice edits by others.
 

@@ -1,8 +1,7 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
 from libdnsapi.api._retain_advice import ZONE_RECIPE
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
+from libdnsapi.api.externaldns.dnsprovider import pipeline_name, pipeline_resource, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import reference_to
 from libdnsapi.runtime.events import Event
@@ -11,7 +10,7 @@ from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
 
 def deletion_notice(source: PipelineObject) -> Event:
     """Return the event about a pipeline that is gone."""
-    label = f"{PIPELINE_LABEL}={hashed(pipeline_name(source.key))}"
+    label = f"{PIPELINE_LABEL}={short_hash(pipeline_name(source.key))}"
     note = (
         "the pipeline was deleted, but its RecordSets stay. Deleting them deletes their records, unless you retain them"
         f" ({ZONE_RECIPE}). To delete those that no other pipeline inherits:"

@@ -4,14 +4,13 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from libdnsapi.api import _problem_warnings
-from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
 from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.api.reasons import COMPARED_REASONS, PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import LIVE
 from libdnsapi.sources.pipelines.status import PASSING

@@ -15,7 +15,7 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, SECRETS, ObjectKey, ResourceType
-from libdnsapi.api.names import RFC2136_PROVIDER
+from libdnsapi.api.rfc2136.identity import RFC2136_GROUP
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from tests.sources_controller.world import (
     CRDS,
@@ -109,7 +109,7 @@ async def test_a_gateway_with_two_listeners_and_three_routes() -> None:
 async def test_split_horizon_publishes_one_route_with_another_address_in_each_zone() -> None:
     world = await live("split-horizon")
     world.zone("corp.example.com", "corp-outside", "dns-platform")
-    world.zone("corp.example.com", "corp-inside", "dns-platform", provider=RFC2136_PROVIDER)
+    world.zone("corp.example.com", "corp-inside", "dns-platform", provider=RFC2136_GROUP)
     await world.settle()
 
     found = {one["spec"]["zoneRef"]["name"]: one["spec"]["a"]["addresses"] for one in world.record_sets()}

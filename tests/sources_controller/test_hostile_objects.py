@@ -8,8 +8,7 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, short_hash
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -201,7 +200,7 @@ async def test_a_zone_that_a_tenant_labels_as_a_cluster_pipelines_is_not_taken_f
     """Neither does it make others' names ambiguous nor draw them into itself."""
     await world.delete(CLUSTER_DNS_PROVIDERS, "", "main")
     world.settings = world.settings.model_copy(update={"pipeline_namespace": "infra"})
-    label = {PIPELINE_LABEL: hashed("ClusterDNSProvider/prod"), MANAGED_BY_LABEL: MANAGED_BY}
+    label = {PIPELINE_LABEL: short_hash("ClusterDNSProvider/prod"), MANAGED_BY_LABEL: MANAGED_BY}
     for namespace, domain in (("infra", "prod.example.com"), ("default", zone_name)):
         world.zone(domain, "theirs", namespace)
         zone = world.api.read(ZONES, ObjectKey(namespace, "theirs"))

@@ -1,4 +1,4 @@
-from libdnsapi.api import _acme, _chosen_deletions, _followers, _inventory, _marker_adoption, names
+from libdnsapi.api import _followers, names
 from libdnsapi.api.advice import ACTORS, ADVICE, NOBODY, NOTHING
 from libdnsapi.api.reasons import Reason
 from tools import reference
@@ -45,8 +45,7 @@ def test_every_reason_stands_in_a_table() -> None:
 
 
 def test_every_annotation_that_people_write_is_described() -> None:
-    defined = vars(names) | vars(_acme) | vars(_chosen_deletions) | vars(_followers) | vars(_inventory)
-    defined |= vars(_marker_adoption)
+    defined = vars(names) | vars(_followers)
     annotations = {value for name, value in defined.items() if name.endswith("_ANNOTATION")}
     page = annotations_page()
 

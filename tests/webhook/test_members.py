@@ -3,11 +3,10 @@
 import pytest
 
 from kubectl_dns.generated.built_in import PROVIDERS
-from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.names import RECORDSET_FINALIZER, ROUTE53_PROVIDER
+from libdnsapi.api.names import RECORDSET_FINALIZER, ROUTE53_PROVIDER, WILDCARD_COPY_LABEL
 from tests.route53_controller.members import ALIAS, CHECK, POLICIES
 from tests.webhook.objects import creation, record_set, update, zone
 from tests.webhook.route53 import ALIASED, BUILT_IN, member, refusal

@@ -8,11 +8,10 @@ from functools import cache
 from pydantic import ValidationError
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.dns.references import is_namespace_name, is_object_name
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.meta import ObjectKey, PartialObject
+from libdnsapi.api.meta import ObjectKey, PartialObject, is_namespace_name, is_object_name
 from libdnsapi.contract.cel.engine import Deadline
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility, visibility

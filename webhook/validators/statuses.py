@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from libdnsapi.api._kstatus import KSTATUS_TYPES
+from libdnsapi.api.condition_types import KSTATUS_TYPES
 from libdnsapi.api.conditions import Condition, ConditionType
 from libdnsapi.api.dns.references import ProviderPublic
 from libdnsapi.api.reasons import ReasonTable, is_known

@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from libdnsapi.api._followers import TOGETHER, FollowerState
+from libdnsapi.api._references import IMMUTABLE_FIELDS
 from libdnsapi.api._retain_advice import REPLACE_ZONE
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
-from libdnsapi.contract.specs.immutable import IMMUTABLE
 from libdnsapi.contract.specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
@@ -33,7 +33,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(zone)
     declared = declared_version(zone.spec.provider, Target.ZONE, snapshot)
     problems = (
-        *immutable_problems(review, *IMMUTABLE["Zone"], advice=REPLACE_ZONE),
+        *immutable_problems(review, *IMMUTABLE_FIELDS["Zone"], advice=REPLACE_ZONE),
         *zone_problems(zone, review.object, declared, snapshot.deadline, review.old),
         *relation_problems(zone, snapshot.relatives, snapshot.classes),
     )

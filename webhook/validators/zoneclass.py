@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
+from libdnsapi.api._references import IMMUTABLE_FIELDS
 from libdnsapi.api.dns.zoneclass import (
     NamespacesFrom,
     ZoneClass,
 )
 from libdnsapi.api.reasons import ZONE_CLASS_REASONS
 from libdnsapi.contract.provider_rules import payload_advice
-from libdnsapi.contract.specs.immutable import IMMUTABLE
 from libdnsapi.contract.specs.zone_classes import zone_class_problems
 from libdnsapi.contract.targets import Target
 from webhook.answer import AdmissionAnswer
@@ -28,7 +28,7 @@ def validate_spec(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
         return AdmissionAnswer(zone_class)
     declared = declared_version(zone_class.spec.provider, Target.ZONE_CLASS, snapshot)
     problems = (
-        *immutable_problems(review, *IMMUTABLE["ZoneClass"]),
+        *immutable_problems(review, *IMMUTABLE_FIELDS["ZoneClass"]),
         *zone_class_problems(zone_class, review.object, review.old, declared, snapshot.deadline),
     )
     advice = () if problems else payload_advice(object_at(review.object, "spec"))

@@ -3,9 +3,8 @@
 from dataclasses import dataclass
 
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
+from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, has_mark
 from libdnsapi.api.reasons import UNPUBLISHABLE_REASONS, Reason
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.rules.ownership.waiting_teams import yields_to_zone_owner

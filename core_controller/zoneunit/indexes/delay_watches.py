@@ -4,7 +4,6 @@ from collections.abc import Callable
 
 from core_controller.zoneunit.indexes.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.indexes.neighbours import Mark
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._deletion_delay import MAX_WAITING
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.recordset import RecordSet
@@ -12,7 +11,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION
+from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.store import Change
 

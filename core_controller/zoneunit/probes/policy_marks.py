@@ -16,8 +16,13 @@ from core_controller.zoneunit.snapshot import PolicyMark, UnitSnapshot
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
-from libdnsapi.api.externaldns._labels import pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.dnsprovider import (
+    CLUSTER_DNS_PROVIDERS,
+    DNS_PROVIDERS,
+    ClusterDNSProvider,
+    DNSProvider,
+    pipeline_name,
+)
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION

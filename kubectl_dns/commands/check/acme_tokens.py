@@ -10,9 +10,8 @@ from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
+from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP, REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 
 PAGE = "how-to/certificates.md"

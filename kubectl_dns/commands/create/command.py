@@ -8,7 +8,7 @@ from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, names
 from kubectl_dns.shared.edits import placement, results, run, values
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import is_object_name
 
 
 @click.command(cls=CommandWithExamples)

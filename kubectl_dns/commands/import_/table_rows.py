@@ -15,7 +15,7 @@ from kubectl_dns.readers import values, zone_lines, zone_records
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.dns.references import is_namespace_name
+from libdnsapi.api.meta import is_namespace_name
 from libdnsapi.dns import quoting
 
 _RUINED = re.compile(r"#[A-Z/0]+[?!]|#N/?[AV]|#{3,}|Err:\d+|-?\d([.,]\d+)?[Ee]\+\d+")

@@ -23,7 +23,7 @@ from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests, spec_of
 from kubectl_dns.terminal.output import join_first
-from libdnsapi.api.dns._marks import has_mark
+from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.objects.endpoints import SourceKey
 from libdnsapi.sources.records.published import contributors_of

@@ -21,8 +21,7 @@ from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api._waits import UNMANAGED_CAUSES
-from libdnsapi.api.dns._marks import has_mark
-from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.dns.zoneunit import RecordSetItem, has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise

@@ -17,7 +17,7 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, value
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.pairs import provider_field
 from libdnsapi.api.dns._adoption import is_preview
-from libdnsapi.api.dns._marks import has_mark
+from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.reasons import UNPUBLISHABLE_REASONS

@@ -11,8 +11,7 @@ from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.commands.ui.snapshot import Snapshot
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.dns.references import is_namespace_name, is_object_name
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import ObjectKey, is_namespace_name, is_object_name
 
 ROWS = 100
 TEXT = "text/plain"

@@ -18,7 +18,7 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
-from libdnsapi.api.externaldns._marker_queries import asks_for_marker
+from libdnsapi.api.dns._adoption import asks_for_marker
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 

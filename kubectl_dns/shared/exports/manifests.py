@@ -5,10 +5,10 @@ from typing import NamedTuple
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.exports.selection import unpublished
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import (
+    CHOSEN_DELETIONS_ANNOTATION,
     CLOUDFLARE_PROVIDER,
     CONFIRM_ADOPTIONS_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,

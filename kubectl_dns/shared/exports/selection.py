@@ -2,8 +2,8 @@
 
 from kubectl_dns.objects import claims, origins
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.states import summarise
 

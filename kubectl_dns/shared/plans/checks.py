@@ -7,14 +7,13 @@ from kubectl_dns.shared.plans import forms, schema_rules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.shared.plans.spelling import closest
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._references import OTHER_ZONE, ZONE_FIELDS
+from libdnsapi.api._references import IMMUTABLE_FIELDS, OTHER_ZONE, ZONE_FIELDS
 from libdnsapi.api._retain_advice import REPLACE_ZONE
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.contract.specs.deletion_policy import misplaced_policy_problems
-from libdnsapi.contract.specs.immutable import IMMUTABLE
 from libdnsapi.contract.specs.record_sets import record_set_problems
 from libdnsapi.contract.specs.versions import Declared, served_version
 from libdnsapi.contract.specs.zone_classes import zone_class_problems
@@ -43,7 +42,7 @@ def problems(kind: str, document: Document, before: Document | None, providers: 
 
 
 def _edited(kind: str, spec: Document, before: Document | None, namespace: str) -> Iterator[str]:
-    for name in IMMUTABLE[kind]:
+    for name in IMMUTABLE_FIELDS[kind]:
         if before is not None and (name in before or name in _OPTIONAL) and before.get(name) != spec.get(name):
             yield f"spec.{name}: is immutable{_advice(kind, name, before.get(name), spec.get(name), namespace)}"
 

@@ -8,15 +8,14 @@ from typing import NamedTuple, get_args
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.validation import misread, modelled
 from kubectl_dns.shared.plans.spelling import closest
-from libdnsapi.api._labels import key_problem, value_problem
 from libdnsapi.api.dns._omitted import OMITTED
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
-from libdnsapi.api.dns.references import is_namespace_name, is_object_name
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClassSpec
-from libdnsapi.api.meta import WireModel
+from libdnsapi.api.meta import WireModel, is_namespace_name, is_object_name
 from libdnsapi.api.names import API_VERSION
+from libdnsapi.api.selectors import label_key_problem, label_value_problem
 
 SPECS: Mapping[str, type[WireModel]] = {"RecordSet": RecordSetSpec, "Zone": ZoneSpec, "ZoneClass": ZoneClassSpec}
 EXAMPLES = {
@@ -109,8 +108,8 @@ def _entry_problem(field: str, key: str, text: object) -> str | None:
     if not isinstance(text, str):
         return NEEDS_QUOTES
     if field == "labels":
-        return key_problem(key) or value_problem(text)
-    return key_problem(key.lower())
+        return label_key_problem(key) or label_value_problem(text)
+    return label_key_problem(key.lower())
 
 
 def _spec(model: type[WireModel], spec: Document) -> list[str]:

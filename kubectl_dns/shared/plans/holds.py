@@ -14,7 +14,7 @@ from kubectl_dns.terminal.output import count
 from libdnsapi.api._deletion_delay import asks_for_deletion, is_acme_challenge
 from libdnsapi.api._transitions import guard
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._marks import has_mark
+from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.reasons import Reason
 from libdnsapi.ledger.zone_size import is_too_small, would_hold
 

@@ -8,7 +8,7 @@ from kubectl_dns.objects.models import RecordSet, Zone, ZoneGrant
 from kubectl_dns.objects.reading import make_list_path
 from kubectl_dns.shared.plans.changes import PlannedChange
 from kubectl_dns.shared.plans.draft import is_made
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import is_object_name
 
 
 def list_paths(changes: Sequence[PlannedChange], *, may_list_zones: bool) -> list[str]:

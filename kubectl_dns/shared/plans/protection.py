@@ -18,8 +18,7 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from libdnsapi.api._deletion_delay import DEFAULT_DELAY, delay_for
 from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.admission_warnings import RECORD_STAYS
-from libdnsapi.api.dns.references import is_object_name
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import ObjectKey, is_object_name
 
 NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns restore`."
 UNSEEN = "You may not read Zone {zone}. A waiting or kept record there can block a new name."

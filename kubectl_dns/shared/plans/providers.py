@@ -6,7 +6,7 @@ from contextlib import suppress
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.generated.built_in import PROVIDERS
 from libdnsapi.api.dns.provider import Provider
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import is_object_name
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.contract.versions import Contract, compile_contract
 

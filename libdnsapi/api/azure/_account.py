@@ -1,8 +1,7 @@
 """Builds an AzureIdentity from the settings that managed pipelines and `kubectl dns init` share."""
 
 from libdnsapi.api.azure import _pipeline as keys
-from libdnsapi.api.externaldns._credentials import secret_ref
-from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec, secret_ref
 from libdnsapi.api.meta import JsonObject
 
 

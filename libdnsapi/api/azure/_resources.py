@@ -18,6 +18,7 @@ _RESOURCE = re.compile(
     r"(?:/[a-z]+/([^/]+))?",
     re.IGNORECASE,
 )
+ALIAS_TO = "alias to "
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,3 +66,9 @@ def dns_resource(resource_id: str) -> DnsResource | None:
         return None
     subscription, group, private, domain, name = found.groups("")
     return DnsResource(ZoneScope(subscription, group, bool(private)), domain.lower(), name.lower())
+
+
+def shown_alias(resource_id: str) -> str:
+    """Return kind and name of an alias's target. Its whole id would show the subscription."""
+    _, provider, rest = resource_id.lower().partition("/providers/")
+    return ALIAS_TO + (rest.partition("/")[2] if provider else "a resource")

@@ -6,8 +6,9 @@ from typing import get_args
 
 from pydantic import ValidationError
 
+from libdnsapi.api._providers import INSTANCE_PATTERN
 from libdnsapi.api.bridge.identity import MAX_ZONES, BridgeIdentitySpec, BridgeType, BridgeZone, TxtForm, Witness
-from libdnsapi.api.bridge.names import INSTANCE_PATTERN, INSTANCE_WORDS
+from libdnsapi.api.bridge.names import INSTANCE_WORDS
 from libdnsapi.api.externaldns._types import PipelineType, Setting
 
 TYPE = "webhook"

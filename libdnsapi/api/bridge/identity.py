@@ -6,7 +6,8 @@ from typing import Literal
 from pydantic import Field
 
 from libdnsapi.api._domains import is_subdomain, relative_name
-from libdnsapi.api.bridge.names import BRIDGE_GROUP, INSTANCE_PATTERN, INSTANCE_WORDS
+from libdnsapi.api._providers import INSTANCE_PATTERN
+from libdnsapi.api.bridge.names import BRIDGE_GROUP, INSTANCE_WORDS
 from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
 from libdnsapi.api.meta import ResourceType, WireModel
 from libdnsapi.api.names import VERSION

@@ -4,8 +4,6 @@ from libdnsapi.api.names import GROUP
 
 BRIDGE_GROUP = f"bridge.{GROUP}"
 """The API group of the identities, and the name of the Provider object."""
-INSTANCE_PATTERN = "^[a-z]([-a-z0-9]{0,18}[a-z0-9])?$"
-"""Short, because it becomes a part of the names of Kubernetes objects."""
 INSTANCE_WORDS = "must be a key of the chart value bridge.instances: up to 20 lower-case letters, digits and hyphens"
 
 

@@ -1,7 +1,6 @@
 """Builds a CloudflareIdentity from the settings that managed pipelines and `kubectl dns init` share."""
 
-from libdnsapi.api.externaldns._credentials import secret_ref
-from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec, secret_ref
 from libdnsapi.api.meta import JsonObject
 
 SECRET_KEY = "token"  # noqa: S105 — the name of a key

@@ -1,4 +1,4 @@
-"""Warnings about CNAMEs that need Cloudflare's proxy or must not have it."""
+"""Cloudflare's own rules for records: which types exclude each other, and which CNAMEs need its proxy."""
 
 from collections.abc import Iterator
 
@@ -18,3 +18,12 @@ def proxy_advice(name: str, target: str, *, proxied: bool) -> Iterator[str]:
             "spec.options.proxied hides the CNAME behind the proxy's addresses, so checks of this name fail, "
             "such as ACME and DKIM; remove spec.options.proxied"
         )
+
+
+def cloudflare_excludes(one: str, other: str) -> bool:
+    """Return True if Cloudflare refuses the pair: NS with anything but DS, or CNAME with addresses.
+
+    NS means a delegation. NS records at the apex exclude nothing, so do not ask about them.
+    """
+    types = {one, other}
+    return ("NS" in types and "DS" not in types) or ("CNAME" in types and not types.isdisjoint({"A", "AAAA"}))

@@ -8,9 +8,12 @@ from libdnsapi.api.cloudflare.payloads import ID_PATTERN
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, Identity, IdentityKind, IdentityStatus, ZoneDiscovery
 from libdnsapi.api.dns.references import SecretKeyRef
 from libdnsapi.api.meta import ResourceType, WireModel
-from libdnsapi.api.names import CLOUDFLARE_GROUP, VERSION
+from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import in_order, list_map, spoken
 
+CLOUDFLARE_GROUP = f"cloudflare.{GROUP}"
+"""The API group of the identities, and the name of the Provider object."""
+CLOUDFLARE_CONTROLLER = f"{CLOUDFLARE_GROUP}/controller"
 CLOUDFLARE_IDENTITIES = ResourceType(CLOUDFLARE_GROUP, VERSION, "CloudflareIdentity", "cloudflareidentities")
 ACCOUNT_ID_WORDS = "must be a Cloudflare account id: 32 digits and letters a to f, in lower case"
 

@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from libdnsapi.api.dns._adoption import CommonAdoption
-from libdnsapi.api.route53.payloads import ClosedModel
+from libdnsapi.api.meta import ClosedModel
 
 ID_PATTERN = "^[0-9a-f]{32}$"
 """The form of Cloudflare's ids for accounts, zones and records."""

@@ -1,9 +1,11 @@
 """The members of a RecordSet's `adoption` that mean the same at every provider. Core and the engine read them."""
 
+from collections.abc import Mapping
 from typing import Literal
 
 from pydantic import ConfigDict, Field
 
+from libdnsapi.api.externaldns.names import MARKER_QUERY_ANNOTATION
 from libdnsapi.api.meta import JsonObject, WireModel
 from libdnsapi.api.schema import rule, validations
 
@@ -59,3 +61,11 @@ def needs_permission(adoption: JsonObject | None) -> bool:
     if adoption is None or adoption in (OWN_RECORD_ONLY, LAST_LOOK):
         return False
     return adoption.get("whenDifferent") == "Overwrite" or "marker" in adoption
+
+
+def asks_for_marker(annotations: Mapping[str, str], adoption: JsonObject | None) -> bool:
+    """Return True for a marker query, with which a migration looks for a marked wildcard of `spec.tls`.
+
+    Only a preview is one, because a team can put the annotation on any RecordSet.
+    """
+    return MARKER_QUERY_ANNOTATION in annotations and is_preview(adoption)

@@ -7,8 +7,7 @@ from pydantic import Field
 
 from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
-from libdnsapi.api.dns.references import NAMESPACE_MAX_LENGTH, OBJECT_NAME_MAX_LENGTH
-from libdnsapi.api.meta import WireModel
+from libdnsapi.api.meta import NAMESPACE_MAX_LENGTH, OBJECT_NAME_MAX_LENGTH, WireModel
 from libdnsapi.api.schema import rule, validations
 
 _Sentence = Annotated[str, Field(max_length=WARNING_MAX_LENGTH)]

@@ -12,10 +12,10 @@ from typing import Self
 
 from pydantic import ValidationError
 
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._marker_report import marker_settings
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,12 +8,12 @@ from enum import StrEnum
 
 from pydantic import Field
 
-from libdnsapi.api.dns._held_namespaces import MOST_HELD_NAMESPACES, HeldNamespace
 from libdnsapi.api.meta import WireModel
 
 MAX_WARNINGS = 16
 WARNING_MAX_LENGTH = 1024
 REQUEST_MAX_LENGTH = 253
+MOST_HELD_NAMESPACES = 20
 
 
 class Delegation(StrEnum):
@@ -39,6 +39,15 @@ class Pause(WireModel):
 
     since: datetime
     """When the pause began."""
+
+
+class HeldNamespace(WireModel):
+    """The held deletions of one namespace."""
+
+    name: str
+    """The namespace."""
+    count: int
+    """How many of its record sets are to be deleted."""
 
 
 class HeldDeletions(WireModel):

@@ -1,5 +1,7 @@
 """RecordSet: asks for one record set in a Zone."""
 
+from datetime import datetime
+
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
@@ -7,14 +9,13 @@ from libdnsapi.api._references import OTHER_ZONE, immutable_reference
 from libdnsapi.api._retain_advice import REPLACE_RECORD_SET
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
-from libdnsapi.api.dns._last_edit import LastEdit
 from libdnsapi.api.dns._waits_for import WaitsFor
 from libdnsapi.api.dns.bodies import MAX_VALUES, RDATA_WORDS, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
-from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
+from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, immutable_field, rule, validations
+from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable_field, rule, validations
 
 RECORD_SETS = ResourceType(GROUP, VERSION, "RecordSet", "recordsets")
 
@@ -61,6 +62,8 @@ _KEEPS_SET_IDENTIFIER = rule(
     "setIdentifier",
 )
 """The rule of an optional field runs only if the old and the new object both have the field."""
+MAX_OLD_BYTES = 64 * 1024
+"""The size of `LastEdit.old`. A team may not read its Zone's history, so that field is its way back."""
 
 
 class RecordSetSpec(RecordContent):
@@ -96,6 +99,17 @@ class ResolvedZone(WireModel):
 
     ref: FullRef
     """Namespace and name of the Zone."""
+
+
+class LastEdit(WireModel):
+    """The last change of TTL, values or options, up to the status's observedGeneration."""
+
+    time: datetime
+    """When core saw the edit."""
+    old: JsonObject | None = Field(default=None, json_schema_extra=OPEN_OBJECT)
+    """The content that core had accepted before, as fields of the spec. Absent if it is unknown or too large."""
+    reverts: bool | None = None
+    """True if the edit brought back what the edit before it had replaced."""
 
 
 class RecordSetStatus(WireModel):

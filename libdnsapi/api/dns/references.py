@@ -1,31 +1,22 @@
 """References and payload fields that several kinds use."""
 
-import re
 from typing import Annotated
 
 from pydantic import Field, SerializeAsAny
 
-from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
+from libdnsapi.api.meta import (
+    NAMESPACE_MAX_LENGTH,
+    OBJECT_NAME_MAX_LENGTH,
+    JsonObject,
+    ObjectKey,
+    WireModel,
+    is_namespace_name,
+    is_object_name,
+)
 from libdnsapi.api.schema import DOMAIN_NAME, OPEN_OBJECT
-
-OBJECT_NAME_MAX_LENGTH = 253
-NAMESPACE_MAX_LENGTH = 63
-_LABEL = r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
-_NAMESPACE = re.compile(_LABEL)
-_OBJECT_NAME = re.compile(rf"{_LABEL}(?:\.{_LABEL})*")
 
 ZoneDomain = Annotated[str, Field(min_length=1, max_length=253, json_schema_extra=DOMAIN_NAME)]
 """The canonical name of a zone."""
-
-
-def is_object_name(text: str) -> bool:
-    """Return True if an object can have this name: an RFC 1123 subdomain (Kubernetes, "Object Names and IDs")."""
-    return len(text) <= OBJECT_NAME_MAX_LENGTH and _OBJECT_NAME.fullmatch(text) is not None
-
-
-def is_namespace_name(text: str) -> bool:
-    """Return True if a namespace can have this name: an RFC 1123 label."""
-    return len(text) <= NAMESPACE_MAX_LENGTH and _NAMESPACE.fullmatch(text) is not None
 
 
 class ProviderRef(WireModel):

@@ -1,7 +1,6 @@
 """Builds a GoogleIdentity from the settings that managed pipelines and `kubectl dns init` share."""
 
-from libdnsapi.api.externaldns._credentials import secret_ref
-from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec, secret_ref
 from libdnsapi.api.google._pipeline import IMPERSONATE, KEY_FILE, PROJECT
 from libdnsapi.api.meta import JsonObject
 

@@ -1,7 +1,6 @@
 """Builds an Rfc2136Identity from the settings that managed pipelines and `kubectl dns init` share."""
 
-from libdnsapi.api.externaldns._credentials import secret_ref
-from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.dnsprovider import PipelineSpec, secret_ref
 from libdnsapi.api.externaldns.rfc2136 import server_of
 from libdnsapi.api.meta import JsonObject
 

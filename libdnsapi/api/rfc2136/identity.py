@@ -11,9 +11,12 @@ from pydantic.config import JsonDict
 from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
 from libdnsapi.api.dns.references import SecretKeyRef
 from libdnsapi.api.meta import ResourceType, WireModel
-from libdnsapi.api.names import RFC2136_GROUP, VERSION
+from libdnsapi.api.names import GROUP, VERSION
 from libdnsapi.api.schema import claim_validations, rule, spoken
 
+RFC2136_GROUP = f"rfc2136.{GROUP}"
+"""The API group of the identities, and the name of the Provider object."""
+RFC2136_CONTROLLER = f"{RFC2136_GROUP}/controller"
 RFC2136_IDENTITIES = ResourceType(RFC2136_GROUP, VERSION, "Rfc2136Identity", "rfc2136identities")
 DNS_PORT = 53
 PORT_PATTERN = "[1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]"

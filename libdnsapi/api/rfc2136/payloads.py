@@ -3,7 +3,7 @@
 from typing import Literal
 
 from libdnsapi.api.dns._adoption import CommonAdoption
-from libdnsapi.api.route53.payloads import ClosedModel
+from libdnsapi.api.meta import ClosedModel
 
 
 class Rfc2136ZoneClassParameters(ClosedModel):

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef, is_namespace_name, is_object_name
+from libdnsapi.api.dns.references import FullRef, LocalRef, NameRef
+from libdnsapi.api.meta import is_namespace_name, is_object_name
 from libdnsapi.dns.problems import Problem
 
 

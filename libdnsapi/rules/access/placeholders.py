@@ -9,8 +9,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
 
-from libdnsapi.api._labels import key_problem
 from libdnsapi.api.dns.zone import AllowedRecords
+from libdnsapi.api.selectors import label_key_problem
 from libdnsapi.rules.access.patterns import CACHED_PATTERNS
 
 _MAX_LENGTH = 1024
@@ -160,7 +160,7 @@ def _match_placeholder(token: re.Match[str]) -> re.Match[str] | None:
     if placeholder is None:
         return None
     label_key = placeholder[1]
-    if label_key and key_problem(label_key):
+    if label_key and label_key_problem(label_key):
         return None
     return placeholder
 

@@ -7,8 +7,8 @@ because users must not learn what a Zone allows to others.
 from collections.abc import Iterable, Mapping
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.references import is_namespace_name
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, NamePattern, Zone
+from libdnsapi.api.meta import is_namespace_name
 from libdnsapi.dns.names import UNDERSCORE_TYPES
 from libdnsapi.rules.access.exceptions import is_excepted
 from libdnsapi.rules.access.patterns import matches_fully

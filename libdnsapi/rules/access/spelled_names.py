@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from functools import lru_cache
 from string import ascii_lowercase, digits
 
-from libdnsapi.api.dns._team_limits import MAX_NAME_PATTERNS, MAX_NAME_PATTERNS_LENGTH
 from libdnsapi.api.dns.zone import ZoneSpec
+from libdnsapi.api.dns.zoneunit import MAX_NAME_PATTERNS, MAX_NAME_PATTERNS_LENGTH
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.rules.access.patterns import matches_fully
 from libdnsapi.rules.access.placeholders import fill_pattern, split_choices

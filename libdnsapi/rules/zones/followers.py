@@ -10,10 +10,9 @@ from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api._followers import TOGETHER, FollowerState
 from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import ObjectKey, is_object_name
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.wildcards import TypesAt, ancestors

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Self
 
-from libdnsapi.api._labels import PART_MAX_LENGTH
+from libdnsapi.api.selectors import LABEL_MAX_LENGTH
 
 _LONG = "\0"
 """A placeholder for values that are too long for a selector. No selector can match it."""
@@ -56,5 +56,5 @@ def _pick(pairs: tuple[tuple[str, str], ...], keys: Iterable[str]) -> dict[str, 
 
 def _pairs(values: Mapping[str, str]) -> tuple[tuple[str, str], ...]:
     return tuple(
-        sorted((sys.intern(key), value if len(value) <= PART_MAX_LENGTH else _LONG) for key, value in values.items())
+        sorted((sys.intern(key), value if len(value) <= LABEL_MAX_LENGTH else _LONG) for key, value in values.items())
     )

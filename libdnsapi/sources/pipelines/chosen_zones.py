@@ -5,8 +5,7 @@ from collections.abc import Iterable
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider, pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
 
@@ -21,7 +20,7 @@ def chooses_zone(source: PipelineObject, zone: Zone, home: str) -> bool:
         return False
     labels = zone.metadata.labels
     if source.spec.zones is None:
-        has_its_label = labels.get(PIPELINE_LABEL) == hashed(pipeline_name(source.key))
+        has_its_label = labels.get(PIPELINE_LABEL) == short_hash(pipeline_name(source.key))
         return has_its_label and zone.metadata.namespace == (source.metadata.namespace or home)
     if zone.key in find_named_zones(source):
         return True

@@ -8,15 +8,12 @@ from dataclasses import dataclass, field, replace
 
 from pydantic import JsonValue
 
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns._permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import ZONES, NamePattern, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
-from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ClusterDNSProvider, PipelineSpec
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ClusterDNSProvider, PipelineSpec, short_hash
 from libdnsapi.api.externaldns.names import (
     FORMER_PIPELINES_ANNOTATION,
     MANAGED_BY,
@@ -25,7 +22,13 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_LABEL,
 )
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION, VERSION
+from libdnsapi.api.names import (
+    ALLOW_ADOPTION_ANNOTATION,
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
+    LIST_UNMANAGED_ANNOTATION,
+    PREVIEW_ANNOTATION,
+    VERSION,
+)
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.accounts.table import ACCOUNT_TYPES
@@ -145,7 +148,7 @@ def managed_objects(
 def zone_name(pipeline: Pipeline, zone: FoundZone) -> str:
     """Return the name of the Zone that a pipeline makes for a zone."""
     readable = zone.domain.replace("/", "-")  # A classless reverse zone has a slash, which no object's name may have.
-    return f"{readable[:_NAME_LENGTH].rstrip('.-')}-{hashed(pipeline.label + zone.id)[:8]}"
+    return f"{readable[:_NAME_LENGTH].rstrip('.-')}-{short_hash(pipeline.label + zone.id)[:8]}"
 
 
 def inherited_objects(source: PipelineObject, pipeline: Pipeline, zones: Iterable[Zone]) -> list[ManagedObject]:

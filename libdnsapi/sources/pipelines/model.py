@@ -10,8 +10,7 @@ from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, pipeline_resource
+from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, pipeline_name, pipeline_resource, short_hash
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
 from libdnsapi.dns.hostnames import WILDCARD, domains_around
@@ -153,7 +152,7 @@ class Pipeline:
     @property
     def label(self) -> str:
         """A hash of the pipeline's full name, for use in labels."""
-        return hashed(self.full_name)
+        return short_hash(self.full_name)
 
     @property
     def hands_over(self) -> bool:

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
+from libdnsapi.api._source_advice import UNLISTED_KINDS_STEP, describe_unlisted_kinds
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns._compatibility import OmittedName
-from libdnsapi.api.externaldns._unlisted import REPAIR, describe_wait
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
@@ -156,7 +156,7 @@ def _list_notes(state: PipelineState, *, is_ready: bool) -> list[str]:
         *skipped(state.skipped),
     ]
     if kinds := _list_awaited_kinds(state):
-        notes.append(f"{describe_wait(kinds)}. {REPAIR}")
+        notes.append(f"{describe_unlisted_kinds(kinds)}. {UNLISTED_KINDS_STEP}")
     # Without any Zone, a failed listing is the verdict itself.
     if state.pipeline.zones:
         if failed := _failed_listing(state):

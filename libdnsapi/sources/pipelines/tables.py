@@ -7,8 +7,7 @@ from operator import attrgetter
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider, pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import Namespace, ObjectKey
 from libdnsapi.sources.objects.watches import Objects
@@ -48,7 +47,7 @@ class PipelineStores:
 
     def labels(self) -> set[str]:
         """Return the labels of all pipelines, also of those that do not fit their model."""
-        return {hashed(pipeline_name(key)) for key in self.pipelines.keys() + self.cluster_pipelines.keys()}
+        return {short_hash(pipeline_name(key)) for key in self.pipelines.keys() + self.cluster_pipelines.keys()}
 
     def all_zones(self) -> list[Zone]:
         """Return all Zones that fit their model."""

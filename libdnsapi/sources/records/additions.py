@@ -13,7 +13,7 @@ from pydantic import JsonValue
 
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     ENTRIES_ANNOTATION,
@@ -50,7 +50,7 @@ def with_additions(
     return replace(
         wanted,
         contributors=contributors,
-        labels={**wanted.labels, SOURCE_LABEL: hashed(str(contributors[0]))},
+        labels={**wanted.labels, SOURCE_LABEL: short_hash(str(contributors[0]))},
         annotations={**annotations, CONTRIBUTORS_ANNOTATION: ",".join(map(str, contributors))},
         spec=spec,
     )

@@ -15,15 +15,15 @@ from dataclasses import dataclass, replace
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.dns.references import OBJECT_NAME_MAX_LENGTH, ProviderRef
+from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.externaldns._generated import is_from_elsewhere
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.externaldns.names import (
     FIRST_OWNER_ANNOTATION,
     HOSTNAME_ANNOTATION,
     OWNER_ANNOTATION,
 )
-from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.meta import OBJECT_NAME_MAX_LENGTH, ObjectKey
 from libdnsapi.sources.records.published import SetKey, competes, has_record, is_ready
 
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")
@@ -52,9 +52,9 @@ class RecordIdentity:
         words = [self.type.value.lower()]
         if self.identifier:
             # Hashed first, so that no identifier can end like a spare name.
-            identity += f"|member {hashed(self.identifier)}"
+            identity += f"|member {short_hash(self.identifier)}"
             words += filter(None, _NOT_IN_WORDS.split(self.identifier.lower()[:_WORD_LENGTH]))
-        suffixes = (f"-{'-'.join(words)}-{hashed(identity + variant)}" for variant in _VARIANTS)
+        suffixes = (f"-{'-'.join(words)}-{short_hash(identity + variant)}" for variant in _VARIANTS)
         return [readable[: OBJECT_NAME_MAX_LENGTH - len(suffix)].rstrip(".-") + suffix for suffix in suffixes]
 
 

@@ -7,7 +7,7 @@ one namespace.
 from collections.abc import Iterator
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.externaldns.names import (
     FIRST_OWNER_ANNOTATION,
     ORPHANED_LABEL,
@@ -104,7 +104,7 @@ def _is_inherited_record(record_set: RecordSet) -> bool:
 
 def _passed_to(successor: Pipeline, old: RecordSet) -> JsonObject:
     return {
-        "labels": {OWNER_LABEL: hashed(successor.owner_id), PIPELINE_LABEL: successor.label, ORPHANED_LABEL: None},
+        "labels": {OWNER_LABEL: short_hash(successor.owner_id), PIPELINE_LABEL: successor.label, ORPHANED_LABEL: None},
         "annotations": {
             OWNER_ANNOTATION: successor.owner_id,
             PIPELINE_ANNOTATION: successor.full_name,

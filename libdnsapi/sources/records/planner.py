@@ -19,13 +19,13 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     DIFFERENCES_ANNOTATION,
     ENTRIES_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
+    KEPT_WITHOUT_ADDRESS_ANNOTATION,
     MARKER_QUERY_ANNOTATION,
     ORPHANED_LABEL,
     SETTINGS_ANNOTATION,

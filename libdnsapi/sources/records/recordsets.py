@@ -10,7 +10,7 @@ from functools import cached_property
 from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.externaldns.names import (
     CONTRIBUTORS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
@@ -206,9 +206,9 @@ def _build_record_set(around: _Surroundings, content: Content, asked: Sequence[S
         labels={
             **_choose_labels(pipeline, content, asked),
             MANAGED_BY_LABEL: MANAGED_BY,
-            OWNER_LABEL: hashed(pipeline.owner_id),
+            OWNER_LABEL: short_hash(pipeline.owner_id),
             PIPELINE_LABEL: pipeline.label,
-            SOURCE_LABEL: hashed(str(content.contributors[0])),
+            SOURCE_LABEL: short_hash(str(content.contributors[0])),
         },
         annotations={
             OWNER_ANNOTATION: pipeline.owner_id,

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.externaldns.names import SOURCES_GROUP
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
@@ -22,7 +22,7 @@ def refused_tags(spec: JsonObject, existing: Iterable[RecordSet]) -> str | None:
     """Return the hash of a wanted spec's tags if the provider has refused its RecordSet with them."""
     if not (tags := _tags(spec)):
         return None
-    digest = hashed(repr(tags))
+    digest = short_hash(repr(tags))
     for old in existing:
         is_known = old.metadata.annotations.get(REFUSED_TAGS_ANNOTATION) == digest
         if is_known or (_is_refused(old) and _settings(old.spec.to_json()) == _settings(spec)):

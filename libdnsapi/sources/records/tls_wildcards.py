@@ -13,9 +13,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns._adoption import asks_for_marker, is_preview
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._marker_queries import asks_for_marker
 from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, MARKER_QUERY_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.sources.objects.endpoints import SourceEndpoint

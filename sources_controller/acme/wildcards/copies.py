@@ -8,7 +8,7 @@ from libdnsapi.acme.challenge import SOLVER
 from libdnsapi.api.conditions import Condition, is_current
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.rules.access.policy import zone_refusal
@@ -45,7 +45,7 @@ class Copy:
         spec = self.source.spec
         fixed = (self.source.zone_key, spec.provider.name, spec.provider.version, self.name, spec.type.value)
         readable = "-".join(re.findall("[a-z0-9]+", self.name[:_READABLE_LENGTH]))
-        digest = hashed("|".join(map(str, (*fixed, spec.set_identifier or ""))))
+        digest = short_hash("|".join(map(str, (*fixed, spec.set_identifier or ""))))
         return ObjectKey(self.namespace, f"wildcard-copy-{readable}-{digest}")
 
     @property

@@ -1,7 +1,7 @@
 """Short ways to read what a world has come to."""
 
-from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api.condition_types import KSTATUS_TYPES
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey

@@ -14,8 +14,8 @@ import kubectl_dns
 from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.start.program import COMMANDS
 from kubectl_dns.terminal.commands import omit_identity, repeat_connection, spell_dns, spell_helm, spell_kubectl
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.names import (
+    CHOSEN_DELETIONS_ANNOTATION,
     CONFIRM_DELETIONS_ANNOTATION,
     END_DELAY_ANNOTATION,
     KEEP_RECORDS_ANNOTATION,

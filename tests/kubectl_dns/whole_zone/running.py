@@ -14,7 +14,6 @@ from core_controller.settings import CoreSettings
 from e2e.bulk_objects import NAMESPACE, PROVIDER, zone_of
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.ledgers import read_ledgers
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -23,7 +22,12 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
-from libdnsapi.api.names import API_VERSION, CONFIRM_ADOPTIONS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
+from libdnsapi.api.names import (
+    API_VERSION,
+    CONFIRM_ADOPTIONS_ANNOTATION,
+    LIST_UNMANAGED_ANNOTATION,
+    RECONCILE_REQUEST_ANNOTATION,
+)
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.runtime.manager import Manager
 from route53_controller.dialect import ROUTE53

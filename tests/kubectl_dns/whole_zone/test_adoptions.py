@@ -9,10 +9,9 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, SHARED_TAG
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, LIST_UNMANAGED_ANNOTATION, SHARED_TAG
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
 from tests.kubectl_dns.whole_zone.running import (

@@ -14,8 +14,8 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import dry_run
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
 from tests.kubectl_dns.whole_zone.running import TEAMS, ZONE, read_json, record_set, stranger

@@ -7,11 +7,15 @@ from collections.abc import Callable
 import pytest
 import yaml
 
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, LIST_MARKERS_ANNOTATION, REMOVE_MARKERS_ANNOTATION
+from libdnsapi.api.names import (
+    ALLOW_ADOPTION_ANNOTATION,
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
+    LIST_MARKERS_ANNOTATION,
+    REMOVE_MARKERS_ANNOTATION,
+)
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.publishing import Publishing
 from tests.kubectl_dns.whole_zone.running import ADOPTS, NEW, OLD, OVERWRITES, ZONE, record_set, states, stranger

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
+from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
 from tests.kubectl_dns.whole_zone.publishing import Publishing
 from tests.kubectl_dns.whole_zone.running import ADOPTS, NEW, OLD, OVERWRITES, record_set, states, stranger
 

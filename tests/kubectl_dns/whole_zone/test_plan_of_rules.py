@@ -14,12 +14,11 @@ from kubectl_dns.commands.plan.rule_effects import FREEZES, MAY_CHANGE, NEEDS_RE
 from kubectl_dns.objects.ledgers import read_ledgers
 from kubectl_dns.shared.plans import dry_run
 from kubectl_dns.shared.plans.texts import MOST_ALIKE
-from libdnsapi.api.dns._marks import has_mark
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
+from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.kubectl_dns.calls import called
@@ -311,7 +310,7 @@ def test_a_zone_and_its_pipeline_change_together(publish: Publish) -> None:
 def test_a_managed_pipeline_hands_its_rules_to_its_zones(publish: Publish) -> None:
     running = publish(allowedRecordSets=[rule("www|api")])
     running.put(*(record_set("team-a", name, "A", OLD) for name in ("www", "api", "shop")))
-    label = {"metadata": {"labels": {PIPELINE_LABEL: hashed(pipeline_name(MAIN))}}}
+    label = {"metadata": {"labels": {PIPELINE_LABEL: short_hash(pipeline_name(MAIN))}}}
     running.run(running.api.merge_patch(ZONES, ZONE, label))
     records = {"name": {"pattern": "www|shop"}, "types": [*TYPES]}
     config = {"aws-account-id": "123456789012"}

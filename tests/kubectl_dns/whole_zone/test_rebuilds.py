@@ -10,9 +10,9 @@ import yaml
 
 from kubectl_dns.commands.check import findings
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.engine._zone.gather import gatherer
 from libdnsapi.engine._zone.model.active_passive import GroupZones
 from libdnsapi.engine.settings import EngineSettings

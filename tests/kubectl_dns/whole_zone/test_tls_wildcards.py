@@ -7,10 +7,10 @@ import pytest
 from structlog.testing import capture_logs
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.engine.adapter import RecordSet
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress

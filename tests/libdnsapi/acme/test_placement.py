@@ -8,8 +8,8 @@ import yaml
 from kubectl_dns.commands.init.teams import build_open_rule
 from libdnsapi.acme.challenge import Challenge
 from libdnsapi.acme.placement import PlacedRecord, Unsolvable, place_record, record_of
-from libdnsapi.api.dns.references import is_object_name
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.meta import is_object_name
 from libdnsapi.dns.names import is_subdomain
 from tests.kubectl_dns.calls import called
 from tests.libdnsapi.acme.objects import FQDN, NAME, NAME_LABEL, challenge, rule, zone

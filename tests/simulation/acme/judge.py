@@ -4,7 +4,7 @@ from base64 import urlsafe_b64encode
 from collections.abc import Container
 from hashlib import sha256
 
-from libdnsapi.api._acme import is_wildcard_copy
+from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.acme.answers import AnswerJudge
 from tests.simulation.judge.exceptions import Excuse

@@ -3,10 +3,10 @@
 import re
 
 from libdnsapi.acme.challenge import CHALLENGES, SOLVER
-from libdnsapi.api._acme import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.names import REMOVE_TOKENS_ANNOTATION
 from sources_controller.acme.assembly import add_challenges
 from tests.simulation.acme.judge import TokenJudge, token
 from tests.simulation.acme.wildcard import Wildcard

@@ -8,7 +8,8 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RFC2136_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.rfc2136.identity import RFC2136_GROUP
 from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
@@ -182,7 +183,7 @@ async def test_a_mistyped_pipeline_keeps_its_own_records_and_not_those_of_others
     ("provider", "adoption"),
     [
         (ROUTE53_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
-        (RFC2136_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
+        (RFC2136_GROUP, {"enabled": True, "whenMissing": "Create"}),
         (CLOUDFLARE_PROVIDER, {"enabled": True, "whenMissing": "Create"}),
         ("other.example", None),
     ],

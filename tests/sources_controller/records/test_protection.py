@@ -4,14 +4,17 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.api._inventory import LIST_UNMANAGED_ANNOTATION
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, RECORDSET_FINALIZER
+from libdnsapi.api.names import (
+    ALLOW_ADOPTION_ANNOTATION,
+    ALLOW_MARKER_ADOPTION_ANNOTATION,
+    LIST_UNMANAGED_ANNOTATION,
+    RECORDSET_FINALIZER,
+)
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import condition

@@ -1,11 +1,10 @@
 """What core decides about a claim's `adoption`: who may take over records that differ, and who may be a preview."""
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
 from libdnsapi.rules.access.permissions import lacks_adoption_permission

@@ -8,13 +8,13 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._acme import is_wildcard_copy
 from libdnsapi.api._deletion_delay import is_token_set
 from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RdataBody
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.contract.conversion import Converted
 
 _PAYLOAD_FIELDS = frozenset({"options", "adoption"})

@@ -6,8 +6,6 @@ from collections.abc import Iterable, Sequence
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
-from libdnsapi.api._acme import is_wildcard_copy
-from libdnsapi.api._comparisons import COMPARED_REASONS
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.provider import PROVIDERS
@@ -15,7 +13,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, reference_to
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.names import is_wildcard_copy
+from libdnsapi.api.reasons import COMPARED_REASONS, Reason
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.ownership.readers import TenantReader
 from libdnsapi.rules.warnings.advice import Advice

@@ -10,12 +10,11 @@ from core_controller.zoneunit.plan.actions import Action, UnitPlan, WriteRecordS
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict, name_owners
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api._comparisons import COMPARED_REASONS
-from libdnsapi.api._kstatus import KSTATUS_TYPES, RECONCILING, STALLED
+from libdnsapi.api.condition_types import KSTATUS_TYPES, RECONCILING, STALLED
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import COMPARED_REASONS, Reason
 from libdnsapi.api.states import WAITING_REASONS
 
 

@@ -11,9 +11,8 @@ from core_controller.zoneunit.plan.ownership.items import desired_item, newest_p
 from core_controller.zoneunit.plan.status.projection import shown_values
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._last_edit import MAX_OLD_BYTES, LastEdit
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
-from libdnsapi.api.dns.recordset import RecordSetStatus
+from libdnsapi.api.dns.recordset import MAX_OLD_BYTES, LastEdit, RecordSetStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract.conversion import Converted

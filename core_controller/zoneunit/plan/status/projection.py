@@ -16,8 +16,8 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, removal, waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._kstatus import KSTATUS_TYPES
 from libdnsapi.api._waits import HELD_CAUSES, WaitCause
+from libdnsapi.api.condition_types import KSTATUS_TYPES
 from libdnsapi.api.conditions import (
     Condition,
     ConditionType,

@@ -13,8 +13,8 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import events, marks, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fine
 from kubectl_dns.shared.sources.reading import SourceReader
+from libdnsapi.api._source_advice import describe_unlisted_kinds
 from libdnsapi.api.advice import OPERATOR
-from libdnsapi.api.externaldns._unlisted import describe_wait
 from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, PIPELINE_ANNOTATION
 
 if TYPE_CHECKING:
@@ -131,5 +131,5 @@ def _explain_waiting_deletions(claim: RecordSet, reader: SourceReader) -> Iterat
     for pipeline in reader.listed(EXTERNALDNS_GROUP, resource, namespace) or ():
         kinds = pipeline.get("status", {}).get("unlistedKinds")
         if kinds and pipeline["metadata"]["name"] == name:
-            step = Step("pipeline", ExplanationResult.WARN, describe_wait(kinds))
+            step = Step("pipeline", ExplanationResult.WARN, describe_unlisted_kinds(kinds))
             yield Finding(step, Action(OPERATOR, "Find the error in the sources' log, and repair its cause."))

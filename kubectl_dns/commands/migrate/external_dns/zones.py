@@ -16,16 +16,16 @@ from kubectl_dns.readers.target import given_zone
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._marker_adoption import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.bridge._pipeline import zones_of as bridged_zones
 from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns._permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.externaldns._described import SETTINGS
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
+from libdnsapi.api.externaldns.dnsprovider import pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.externaldns.rfc2136 import zones_of
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.rules.access.patterns import matches_anywhere
 
@@ -135,7 +135,7 @@ def use(draft: Draft, selection: Document) -> None:
 
 def label_of(draft: Draft) -> str:
     """Return the label that the Zones of a managed pipeline have."""
-    return hashed(pipeline_name(draft.key))
+    return short_hash(pipeline_name(draft.key))
 
 
 def select_zones_of(draft: Draft) -> Document:

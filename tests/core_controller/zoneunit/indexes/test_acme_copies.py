@@ -2,9 +2,9 @@
 
 import pytest
 
-from libdnsapi.api._acme import WILDCARD_COPY_LABEL
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import WILDCARD_COPY_LABEL
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.edits import REFUSED, quota
 from tests.core_controller.zoneunit.objects import allow, namespace, record_set, zone

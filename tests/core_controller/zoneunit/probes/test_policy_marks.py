@@ -8,8 +8,7 @@ from core_controller.zoneunit.probes.policy_marks import judge_policy_mark, with
 from core_controller.zoneunit.snapshot import PolicyMark
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
-from libdnsapi.api.externaldns._labels import hashed
-from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, DNSProvider, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
@@ -57,7 +56,7 @@ def test_the_pipeline_must_never_delete_and_serve_both(spec: dict, mark: PolicyM
 
 @pytest.mark.parametrize(
     ("zones", "labels"),
-    [({"selector": {"matchLabels": {"a": "b"}}}, {"a": "b"}), (None, {PIPELINE_LABEL: hashed(MAIN)})],
+    [({"selector": {"matchLabels": {"a": "b"}}}, {"a": "b"}), (None, {PIPELINE_LABEL: short_hash(MAIN)})],
 )
 def test_a_pipeline_serves_the_zones_that_it_selects_or_has_made(zones: dict | None, labels: dict) -> None:
     assert judge([pipeline(zones=zones)], labels=labels) is CONFIRMED

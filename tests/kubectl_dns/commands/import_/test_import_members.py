@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.dns.references import is_object_name
+from libdnsapi.api.meta import is_object_name
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.exported import DOMAIN, LIVE, alias, all_stored, content, exported, stored

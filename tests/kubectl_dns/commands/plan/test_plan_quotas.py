@@ -7,8 +7,8 @@ import pytest
 
 from kubectl_dns.commands.check import findings
 from kubectl_dns.shared.plans.context import Absent, PlanContext
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.records import waiting as with_wait

@@ -1,7 +1,7 @@
 """Objects for a cluster in memory, with the names and values that real zones have."""
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._inventory import INVENTORY_LABEL
+from libdnsapi.api.names import INVENTORY_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.commands.ui.records import refusal
 from tests.kubectl_dns.histories import page, ref, write

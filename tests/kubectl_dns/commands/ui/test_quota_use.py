@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api._acme import WILDCARD_COPY_LABEL
+from libdnsapi.api.names import WILDCARD_COPY_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.ui.clients import Start

@@ -7,7 +7,8 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
-from libdnsapi.api.names import RFC2136_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.names import ROUTE53_PROVIDER
+from libdnsapi.api.rfc2136.identity import RFC2136_GROUP
 from libdnsapi.api.route53.alias_zones import AliasZone, alias_zone
 from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
 from libdnsapi.sources.objects.endpoints import SourceKey
@@ -121,7 +122,7 @@ def test_an_apex_needs_an_alias() -> None:
 
 
 @pytest.mark.parametrize(
-    ("provider", "annotation"), [(ROUTE53_PROVIDER, "alias-hosted-zone-id"), (RFC2136_PROVIDER, "target")]
+    ("provider", "annotation"), [(ROUTE53_PROVIDER, "alias-hosted-zone-id"), (RFC2136_GROUP, "target")]
 )
 def test_an_apex_without_an_address_is_told_what_helps_at_its_provider(provider: str, annotation: str) -> None:
     found = replace(zone("example.com"), provider=ProviderRef(name=provider, version="v1alpha1"))

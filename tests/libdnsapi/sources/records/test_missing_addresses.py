@@ -5,7 +5,7 @@ from collections.abc import Callable
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns._kept_addresses import KEPT_WITHOUT_ADDRESS_ANNOTATION
+from libdnsapi.api.externaldns.names import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.meta import ResourceType
 from sources_controller.settings import KNOWN_SOURCES, SourcesSettings
 from tests.apiserver.manifests import changed

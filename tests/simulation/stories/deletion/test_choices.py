@@ -9,11 +9,11 @@ import pytest
 
 from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.shared.deletions import parts
-from libdnsapi.api._chosen_deletions import CHOSEN_DELETIONS_ANNOTATION
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION
 from tests.kubectl_dns.calls import Ended, called
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.choices import note_choice

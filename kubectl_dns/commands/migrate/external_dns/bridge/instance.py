@@ -12,8 +12,8 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, missing_variables, unresolved
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, objects, text
-from libdnsapi.api.bridge.names import INSTANCE_PATTERN
-from libdnsapi.api.externaldns._labels import hashed
+from libdnsapi.api._providers import INSTANCE_PATTERN
+from libdnsapi.api.externaldns.dnsprovider import short_hash
 
 _IMAGE = re.compile(r"(?P<repository>[^@\s]+?)(?::(?P<tag>[^/:@\s]+))?(?:@(?P<digest>sha256:[0-9a-f]{64}))?")
 _SHORT_NAME = re.compile(r"://(?!localhost\b)([a-z][-a-z0-9]{0,62})(?=[:/,]|$)")
@@ -25,7 +25,7 @@ def name_of(pipeline: str) -> str:
     if re.fullmatch(INSTANCE_PATTERN, pipeline):
         return pipeline
     short = re.sub(r"[^a-z0-9]+", "-", pipeline.replace("external-dns", "")).lstrip("-0123456789")[:13].rstrip("-")
-    return f"{short or 'dns'}-{hashed(pipeline)[:6]}"
+    return f"{short or 'dns'}-{short_hash(pipeline)[:6]}"
 
 
 def values(draft: Draft, container: Document, original: Document, port: int) -> Document:

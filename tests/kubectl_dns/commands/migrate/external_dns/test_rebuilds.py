@@ -15,7 +15,7 @@ from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.kinds import Pod
 from libdnsapi.api.dns._active_passive import ActivePassive
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
+from libdnsapi.api.externaldns.dnsprovider import pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
 from tests.kubectl_dns.calls import called
@@ -123,7 +123,7 @@ def test_an_existing_zone_gets_the_field_from_its_owner() -> None:
 
 @pytest.mark.parametrize(("field", "is_refused"), [(None, True), (FIELD, False)])
 def test_the_zones_of_an_earlier_preview_must_have_the_field(field: Document | None, *, is_refused: bool) -> None:
-    labels = {PIPELINE_LABEL: hashed(pipeline_name(ObjectKey("", "external-dns")))}
+    labels = {PIPELINE_LABEL: short_hash(pipeline_name(ObjectKey("", "external-dns")))}
     installed = Target(is_installed=True, zones=[build_zone(field, labels)])
 
     assert ("Abandon that preview first" in report_in(installed, Request(rebuildable=True))) is is_refused

@@ -5,8 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from libdnsapi.api.externaldns._labels import hashed, pipeline_name
-from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec
+from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec, pipeline_name, short_hash
 from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.rules.access.open_rules import warn_of_open_pipeline
@@ -111,7 +110,7 @@ def test_an_unknown_zone_is_assumed_as_high_as_it_can_be(flags: tuple[str, ...],
 
 
 def test_the_cluster_tells_the_names_and_the_previews_zones(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    labels = {PIPELINE_LABEL: hashed(pipeline_name(ObjectKey("", "external-dns")))}
+    labels = {PIPELINE_LABEL: short_hash(pipeline_name(ObjectKey("", "external-dns")))}
     found = changed(zone("found", "example.co.uk"), metadata__labels=labels)
     MemoryCluster(monkeypatch, found, endpoint("_dmarc.example.co.uk"))
     done = translate_in_cluster(tmp_path, *AWS, "--source=crd")
