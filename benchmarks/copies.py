@@ -13,9 +13,9 @@ from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.emulators.route53.remote import Remote
 from e2e.stack.layout import DUMMY_CREDENTIALS
 from e2e.stack.stack import Stack
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType

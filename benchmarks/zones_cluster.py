@@ -13,9 +13,9 @@ from core_controller.settings import CoreSettings
 from e2e.bulk_objects import NAMESPACE, record, zone_of
 from e2e.claims import verdict
 from e2e.kube import Document
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.engine._zone.plan.zone.acceptance import account_digest

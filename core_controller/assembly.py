@@ -31,11 +31,11 @@ from core_controller.zoneunit.reconciler import CoreReconciler
 from core_controller.zoneunit.snapshot import LedgerLimits
 from core_controller.zoneunit.writers.status_backfill import Renewal
 from core_controller.zoneunit.writers.statuses import ClaimStatuses
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey

@@ -5,11 +5,11 @@ from itertools import islice
 from prometheus_client import CollectorRegistry, Gauge
 
 from core_controller.zoneunit.indexes.follower_findings import Comparison, DifferenceKind
-from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Change
 

@@ -7,9 +7,9 @@ from typing import Any
 
 import orjson
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import ResourceType
 from libdnsapi.api.names import GROUP, VERSION
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.runtime.errors import NotFoundError
 from libdnsapi.runtime.rest import RawObject
 from libdnsapi.runtime.transport import HttpRequest, Transport

@@ -13,7 +13,6 @@ from core_controller.provider_finalizers import (
     KnownProviders,
     known_providers,
 )
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -26,6 +25,7 @@ from libdnsapi.api.names import (
     ZONE_FINALIZER,
     ZONEUNIT_FINALIZER,
 )
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX
 from libdnsapi.runtime.errors import ForbiddenError, NotFoundError, UnavailableError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.rest import RawObject

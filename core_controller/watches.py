@@ -27,10 +27,10 @@ from core_controller.zoneunit.pacing.dirty_names import DirtyNames
 from core_controller.zoneunit.pacing.edits import EditCollector
 from core_controller.zoneunit.pacing.limits import DUE_SOON, FLOOD, LONG_SERIES, ONE_OBJECT
 from core_controller.zoneunit.plan.ownership.decisions import is_generated
-from libdnsapi.api._deletion_delay import IMMEDIATE
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.deletions.delay import IMMEDIATE
 from libdnsapi.api.dns.annotations import ours
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

@@ -47,11 +47,11 @@ def _run_command(*, for_shell: bool) -> int:
     """Import click and a command, and run it."""
     import gc  # noqa: PLC0415 — kubectl starts before these imports
 
-    from libdnsapi.api import _model_options  # noqa: PLC0415
+    from libdnsapi.api import model_options  # noqa: PLC0415
     from libdnsapi.runtime.imports import imports  # noqa: PLC0415
 
     # A command uses few of the models that it imports. A service builds all at its start, so that no change waits.
-    _model_options.is_deferred = True
+    model_options.is_deferred = True
     with imports(extra="cli", descriptions=False):
         if for_shell:
             from kubectl_dns.start.shell_completion import run as run_command  # noqa: PLC0415 — the extra may be missing

@@ -9,7 +9,7 @@ from dnsapi import manifests
 from kubectl_dns.start.examples import format_examples
 from kubectl_dns.start.program import COMMANDS, PRINTING_STATUSES
 from libdnsapi import __version__
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 _INTRODUCTION = """\
 Print the objects that a cluster needs before the dnsapi services run:

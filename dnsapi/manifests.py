@@ -7,7 +7,7 @@ the package of its controller.
 from collections.abc import Mapping
 from pathlib import Path
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 _PACKAGE = Path(__file__).parent
 _CHARTS = _PACKAGE.parent / "charts"

@@ -26,7 +26,7 @@ from e2e.toolchain.cache import cache_root, make_once
 from e2e.toolchain.helm import find_helm
 from e2e.toolchain.ports import free_ports
 from e2e.toolchain.progress import run
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 FIRST = "65311bd1cc4a0df499a124597df850675374bcce"
 """0.1.0, the earliest version whose clusters every later one takes over."""

@@ -4,7 +4,7 @@
 
 PIP_AUDIT := pip-audit==2.10.1
 AGAIN = $(MAKE) --no-print-directory
-PROVIDER_NAMES = $(PY) -c 'from libdnsapi.api._providers import BUILT_IN; print(*(row.name for row in BUILT_IN))'
+PROVIDER_NAMES = $(PY) -c 'from libdnsapi.api.provider_table import BUILT_IN; print(*(row.name for row in BUILT_IN))'
 
 demos: $(VENV) ## `demo` for every provider; then one that stays, `status` and `down`
 	@test ! -e .local/env || { echo "error: the demos need the directory of your local stack: run make down first" >&2; exit 1; }

@@ -9,7 +9,7 @@ from functools import partial
 
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.engine.budget.account import AccountLimits, Budgets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError

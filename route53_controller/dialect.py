@@ -6,8 +6,8 @@ from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53._rules import NEVER_FAILS_OVER
-from libdnsapi.api.route53.payloads import ClassVpc, RecordSetAdoption, ZoneAdoption, ZoneClassParameters
+from libdnsapi.api.providers.route53.payloads import ClassVpc, RecordSetAdoption, ZoneAdoption, ZoneClassParameters
+from libdnsapi.api.providers.route53.rules import NEVER_FAILS_OVER
 from libdnsapi.engine.adapter import (
     Adoption,
     Guard,

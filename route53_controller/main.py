@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Sequence
 
-from libdnsapi.api.route53.identity import ROUTE53_GROUP, ROUTE53_IDENTITY_KIND
+from libdnsapi.api.providers.route53.identity import ROUTE53_GROUP, ROUTE53_IDENTITY_KIND
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController

@@ -7,7 +7,7 @@ from typing import Annotated
 from pydantic import AfterValidator, Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP
 from libdnsapi.engine.budget.account import AccountLimits
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.names import RESERVED_TAG_KEYS
+from libdnsapi.api.providers.route53.rules import tag_limit_problem
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.route53._rules import tag_limit_problem
 from libdnsapi.api.verdicts import refused
 from libdnsapi.engine.adapter import ZonePolicy
 

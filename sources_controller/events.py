@@ -7,7 +7,7 @@ from functools import partial
 from itertools import chain, groupby, islice
 from typing import Literal
 
-from libdnsapi.api.externaldns._open_endpoints import entry_path
+from libdnsapi.api.externaldns.open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey, ObjectReference
 from libdnsapi.api.reasons import Reason
 from libdnsapi.runtime.events import Event, EventRecorder

@@ -7,7 +7,7 @@ mistake.
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.sources.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
 from libdnsapi.sources.objects.endpoints import TARGET_TYPES, HostKey, MissingValue, SourceEvaluation, SourceKey
 from libdnsapi.sources.objects.evaluations import Evaluations

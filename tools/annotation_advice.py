@@ -3,8 +3,6 @@
 from typing import NamedTuple
 
 from libdnsapi.api import names
-from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
 from libdnsapi.api.names import (
     ALLOW_MARKER_ADOPTION_ANNOTATION,
     CHOSEN_DELETIONS_ANNOTATION,
@@ -12,6 +10,8 @@ from libdnsapi.api.names import (
     LIST_UNMANAGED_ANNOTATION,
     REMOVE_TOKENS_ANNOTATION,
 )
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
+from libdnsapi.api.status.followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 
 
 class Marking(NamedTuple):

@@ -5,7 +5,7 @@ Each kind and each provider has a heading, so that the search finds it.
 
 from collections.abc import Iterator
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.annotation_advice import ANNOTATIONS, LABELS, Marking
 from tools.field_pages import GENERATED, INTERNAL, kind_address, provider_address
 from tools.field_tables import plain

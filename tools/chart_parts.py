@@ -11,8 +11,8 @@ from typing import cast
 
 import yaml
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.generated import ROOT, run
 from tools.values_durations import MOST, least
 from tools.values_names import OTHER_NAMES

@@ -16,7 +16,7 @@ from urllib.parse import urlencode
 import typer
 from pydantic import TypeAdapter
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.dashboard import FIRST_OWNER_ID, WIDTH, dashboard
 from tools.generated import ROOT
 from tools.svg_panels import NAMED_COLOURS, Box, Series, figure, panel, text

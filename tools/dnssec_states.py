@@ -2,7 +2,7 @@
 
 import sys
 
-from libdnsapi.api._dnssec import CAUSES, STATES
+from libdnsapi.api.status.dnssec import CAUSES, STATES
 from tools.generated import ROOT, run, with_table
 
 PAGE = ROOT / "docs" / "reference" / "dnssec.md"

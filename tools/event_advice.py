@@ -3,7 +3,7 @@
 An Event about a changed condition has the condition's reason, which is not repeated here.
 """
 
-from libdnsapi.api.advice import NOTHING, Advice
+from libdnsapi.api.advice.reasons import NOTHING, Advice
 from libdnsapi.api.reasons import WarningReason
 
 _REPAIR_WEBHOOK = "The cluster's administrator repairs the webhook, and sees the error with `kubectl dns check`."

@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING, cast
 
 import yaml
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from libdnsapi.contract.targets import STATUS_DATA, Section, Target, section
 from tools.field_tables import Field, plain, row, rule_lines, table
 from tools.kinds import Kind

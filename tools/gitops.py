@@ -11,10 +11,10 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.condition_types import ConditionType
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, WAITING_REASONS
+from libdnsapi.api.status.states import CONDITIONS, WAITING_REASONS
 from tools.generated import ROOT, run
 
 FOLDER = ROOT / "examples" / "gitops"

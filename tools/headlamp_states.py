@@ -4,11 +4,11 @@ import json
 import sys
 from pathlib import Path
 
-from libdnsapi.api._released_waits import _BEGINNINGS
-from libdnsapi.api._waits import WAITS
 from libdnsapi.api.condition_types import ConditionStatus
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, state_of_condition
+from libdnsapi.api.status.released_waits import _BEGINNINGS
+from libdnsapi.api.status.states import CONDITIONS, state_of_condition
+from libdnsapi.api.status.waits import WAITS
 from tools.generated import ROOT, run
 
 TABLE = ROOT / "headlamp" / "src" / "states.json"

@@ -7,18 +7,18 @@ with priority 1 are shown by `kubectl get -o wide` only.
 
 from dataclasses import dataclass, field
 
-from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS, ItemState
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES, ZoneHistory
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES, ZoneInventory
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS, ZoneGrant
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES, ZoneHistory
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES, ZoneInventory
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
 from libdnsapi.api.meta import KubernetesObject, ResourceType
+from libdnsapi.ledger.lifecycle import UNCLAIMED_FIELDS, ItemState
 from tools.providers.package import PACKAGES, ProviderPackage
 
 

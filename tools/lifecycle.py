@@ -2,7 +2,7 @@
 
 import sys
 
-from libdnsapi.api._lifecycle import LIFE_CYCLE, ItemState, StateRow
+from libdnsapi.ledger.lifecycle import LIFE_CYCLE, ItemState, StateRow
 from tools.generated import ROOT, run, with_table
 
 PAGE = ROOT / "ARCHITECTURE.md"

@@ -11,16 +11,16 @@ from core_controller.zoneunit.pacing.limits import AT_ONCE, COLLECTING_WINDOW, L
 from core_controller.zoneunit.plan.placement import FOR_BUILT_IN, FOR_OTHERS
 from kubectl_dns.inputs import limits as files
 from libdnsapi.acme.placement import MAX_TOKENS
-from libdnsapi.api._deletion_delay import MAX_WAITING
-from libdnsapi.api.dns import _zoneinventory as inventory
+from libdnsapi.api.deletions.delay import MAX_WAITING
 from libdnsapi.api.dns import bodies
-from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
+from libdnsapi.api.dns import zoneinventory as inventory
 from libdnsapi.api.dns.provider import EXPRESSION_MAX_LENGTH
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import MAX_EXCEPTIONS, MAX_QUOTAS
+from libdnsapi.api.dns.zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_GRANTS
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
-from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
+from libdnsapi.api.externaldns.open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.contract import nesting
 from libdnsapi.contract.admission import MAX_WORDS
 from libdnsapi.contract.cel import budget

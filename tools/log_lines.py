@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.generated import ROOT
 
 PACKAGES = {

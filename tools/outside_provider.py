@@ -14,7 +14,7 @@ from typing import Any
 import yaml
 
 from libdnsapi import __version__
-from libdnsapi.api._providers import ProviderRow
+from libdnsapi.api.provider_table import ProviderRow
 from libdnsapi.engine.controller import ProviderController
 from tools.chart_parts import shared
 from tools.crds import as_yaml, definition

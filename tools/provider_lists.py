@@ -9,7 +9,7 @@ import textwrap
 from pathlib import Path
 
 from libdnsapi import __version__
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.crds import as_yaml
 from tools.generated import ROOT, run
 from tools.providers.alerts import alert_group

@@ -1,6 +1,6 @@
-"""Who can solve a problem, as the reference explains it; `libdnsapi.api.advice` says what they do."""
+"""Who can solve a problem, as the reference explains it; `libdnsapi.api.advice.reasons` says what they do."""
 
-from libdnsapi.api.advice import AUTHOR, CLASS_OWNER, NOBODY, OPERATOR, ZONE_OWNER
+from libdnsapi.api.advice.reasons import AUTHOR, CLASS_OWNER, NOBODY, OPERATOR, ZONE_OWNER
 
 WHO = {
     NOBODY: "No action is needed, or the problem ends by itself.",

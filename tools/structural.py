@@ -8,8 +8,8 @@ from typing import cast
 
 from pydantic import BaseModel, JsonValue
 
+from libdnsapi.api.kubernetes.schema import CLAIM_RULES
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.schema import CLAIM_RULES
 
 INT32_MAX = 2**31 - 1
 PRESERVE = "x-kubernetes-preserve-unknown-fields"

@@ -7,7 +7,7 @@ row says why. The end-to-end suite tries each row with a team's rights.
 from enum import StrEnum
 from typing import NamedTuple
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 DNS = "dns.appthrust.io/"
 SOURCES = "sources.dns.appthrust.io/"

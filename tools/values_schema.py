@@ -7,8 +7,8 @@ import json
 import sys
 from pathlib import Path
 
-from libdnsapi.api._active_passive import CLUSTER_NAME
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.status.active_passive import CLUSTER_NAME
 from sources_controller.settings import KNOWN_SOURCES as SOURCES
 from tools.generated import ROOT, run
 from tools.providers.package import PACKAGES

@@ -9,8 +9,8 @@ import sys
 from pathlib import Path
 from typing import cast
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.generated import ROOT, run
 from webhook.configuration import TIMEOUT_SECONDS, configuration, service_client, to_yaml
 

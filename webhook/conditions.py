@@ -8,9 +8,9 @@ from collections.abc import Sequence
 
 import orjson
 
-from libdnsapi.api.externaldns.names import MANAGED_BY
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.source_metadata.names import MANAGED_BY
 
 _ON_STATUS = "(has(request.subResource) && request.subResource == 'status')"
 _DRY_RUN = "(has(request.dryRun) && request.dryRun)"

@@ -13,9 +13,9 @@ from pathlib import Path
 import orjson
 
 from libdnsapi.acme.challenge import SOLVER
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import JsonObject
 from webhook.acme.orders import ORDERS

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from core_controller.followers import writes
 from core_controller.followers.snapshot import Entry, NameFacts, set_key
-from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.status.followers import ALIAS_TYPE_ANNOTATION
 from libdnsapi.contract.follower_copies import HOST_TYPES, ZonePair, alias_target, as_cname
 from libdnsapi.dns.record_set_key import RecordSetKey
 

@@ -9,10 +9,10 @@ import orjson
 from core_controller.followers.writes import Create, Delete, Patch, Write
 from core_controller.zoneunit.indexes.caches import CoreCaches, observe_claim
 from core_controller.zoneunit.pacing.limits import CONCURRENT_WRITES
-from libdnsapi.api.dns._history_pages import Document, history_selector
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.history_pages import Document, history_selector
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import ObjectKey, PartialObject
 from libdnsapi.ledger.objects import StoredObjects
 from libdnsapi.runtime.errors import KubernetesError, NotFoundError

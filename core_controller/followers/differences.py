@@ -5,13 +5,13 @@ from collections.abc import Iterator
 from core_controller.followers.names import NamePair
 from core_controller.followers.snapshot import Entry, owner_of, set_key
 from core_controller.zoneunit.indexes.follower_findings import Difference, DifferenceKind
-from libdnsapi.api._followers import REPLACES_ANNOTATION, TOGETHER
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.followers import REPLACES_ANNOTATION, TOGETHER
 from libdnsapi.contract.content import read_content
 from libdnsapi.contract.follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied, Original
 from libdnsapi.contract.follower_overrides import can_replace, find_mismatch

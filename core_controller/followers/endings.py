@@ -6,9 +6,9 @@ from datetime import datetime
 from core_controller.followers.snapshot import Ending, as_original, owner_of, set_key
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
-from libdnsapi.api.dns._history_pages import Document, entries_of, gaps_of
-from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.dns.history_pages import Document, entries_of, gaps_of
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.dns.zonehistory import WriteCause
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.record_set_key import RecordSetKey
 

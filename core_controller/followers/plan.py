@@ -22,14 +22,14 @@ from core_controller.followers.names import NamePair
 from core_controller.followers.snapshot import Entry, NameFacts, PairFacts, as_original, set_key
 from core_controller.zoneunit.indexes.follower_findings import Difference, DifferenceKind
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN, Outcome
-from libdnsapi.api._deletion_delay import IMMEDIATE
+from libdnsapi.api.deletions.delay import IMMEDIATE
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from libdnsapi.contract.follower_copies import BEHIND_CNAME, HOST_TYPES, NotCopied
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.record_set_key import RecordSetKey

@@ -6,12 +6,12 @@ from typing import NamedTuple
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
-from libdnsapi.api._deletion_delay import object_name
-from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, FollowerState
+from libdnsapi.api.deletions.delay import object_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.followers import ALIAS_TYPE_ANNOTATION, FollowerState
 from libdnsapi.contract.follower_copies import Original, ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.contract.versions import VersionContract

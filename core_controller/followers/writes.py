@@ -5,14 +5,14 @@ from typing import NamedTuple
 
 from core_controller.followers.snapshot import owner_of
 from core_controller.zoneunit.plan.acceptance.deletion_policy import RETAIN
-from libdnsapi.api._followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
-from libdnsapi.api.dns._history_pages import history_label
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
+from libdnsapi.api.dns.history_pages import history_label
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, DELETION_POLICY_ANNOTATION, WILDCARD_COPY_LABEL
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.status.followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
 
 Values = Mapping[str, str | None]
 """Labels or annotations. None removes one."""

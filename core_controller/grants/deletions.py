@@ -5,17 +5,17 @@ from collections.abc import Container, Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from libdnsapi.api._chosen_deletions import is_chosen
-from libdnsapi.api._deletion_delay import WITHDRAWAL, object_name
-from libdnsapi.api._lifecycle import Delay, delay_in
-from libdnsapi.api._waits import WaitCause, delayed_for
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._waits_for import WaitsFor
-from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, DeletedRecord, GrantDeletions
+from libdnsapi.api.deletions.chosen import is_chosen
+from libdnsapi.api.deletions.delay import WITHDRAWAL, object_name
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
 from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.dns.zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, DeletedRecord, GrantDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.status.waits import WaitCause, delayed_for
+from libdnsapi.ledger.lifecycle import Delay, delay_in
 
 _SHOWN_FIELDS = frozenset({"name", "type", "set_identifier", *CONTENT_FIELDS} - {"adoption"})
 

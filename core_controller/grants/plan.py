@@ -7,15 +7,15 @@ from functools import cached_property
 from typing import Literal
 
 from core_controller.grants.rule_index import RuleIndex
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._chosen_deletions import read_choices
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._active_passive import ActivePassive, Displacement
-from libdnsapi.api.dns._zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
+from libdnsapi.api.deletions.chosen import read_choices
+from libdnsapi.api.dns.fields.active_passive import ActivePassive, Displacement
 from libdnsapi.api.dns.references import FullRef, ProviderRef
 from libdnsapi.api.dns.zone import AllowedRecords, AllowedRecordSetsRule, Quota, Zone, ZoneStatus
+from libdnsapi.api.dns.zonegrant import GrantDeletions, GrantFollows, ZoneGrantSpec
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.meta import OBJECT_NAME_MAX_LENGTH, ObjectKey, ObjectMeta
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.rules.access.policy import allowed_records
 from libdnsapi.rules.access.quotas import Limit, find_namespace_limit, select_quotas
 

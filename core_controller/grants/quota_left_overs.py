@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from datetime import datetime
 
 from core_controller.grants.deletions import Deletion
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 

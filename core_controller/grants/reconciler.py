@@ -6,7 +6,7 @@ from datetime import timedelta
 import structlog
 
 from core_controller.grants.watches import WantedGrants
-from libdnsapi.api.dns._zonegrant import MAX_GRANTS, ZONE_GRANTS, ZoneGrant
+from libdnsapi.api.dns.zonegrant import MAX_GRANTS, ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, OwnerReference, PartialObject, ResourceType
 from libdnsapi.runtime.absence import confirm_gone, unless_gone
 from libdnsapi.runtime.errors import AlreadyExistsError, NotFoundError

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 
 Label = tuple[str, str]
 

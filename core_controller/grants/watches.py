@@ -9,8 +9,8 @@ from core_controller.grants.deletions import Deletion, deletions_in, shown
 from core_controller.grants.kept_records import count_kept, list_kept_names
 from core_controller.grants.plan import LedgerFacts, Offer, ZoneFacts, facts_of, grant_name, grant_of, offer_of
 from core_controller.grants.quota_left_overs import count_earlier_deletions, count_unclaimed
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.zone import AllowedRecords, Zone
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import Namespace, ObjectKey, ObjectMeta

@@ -38,7 +38,7 @@ from core_controller.zoneunit.snapshot import (
     PublishedClaim,
     UnitSnapshot,
 )
-from libdnsapi.api.dns.notices import Delegation
+from libdnsapi.api.dns.fields.notices import Delegation
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit

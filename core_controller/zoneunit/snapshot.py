@@ -12,18 +12,18 @@ from core_controller.zoneunit.facts.follower_partners import ServingPartner, Ser
 from core_controller.zoneunit.facts.object_usage import ObjectUsage
 from core_controller.zoneunit.facts.placed_items import PlacedItem, is_item_of
 from core_controller.zoneunit.facts.quota_room import QuotaFacts
-from libdnsapi.api._chosen_deletions import is_chosen, read_choices
-from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
-from libdnsapi.api._followers import copy_name
-from libdnsapi.api.dns._protection import Protection
+from libdnsapi.api.deletions.chosen import is_chosen, read_choices
+from libdnsapi.api.deletions.delay import IMMEDIATE, ended_until
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.notices import HeldDeletions
+from libdnsapi.api.dns.fields.protection import Protection
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION
+from libdnsapi.api.status.followers import copy_name
 from libdnsapi.contract.conversion import ConversionOutcome
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility

@@ -18,7 +18,7 @@ from e2e.emulators.route53.faults import Fault, FaultKind
 from e2e.polling import eventually
 from e2e.stack import ROUTE53
 from e2e.suite import manifests
-from libdnsapi.api._active_passive import REPLACED_ANNOTATION
+from libdnsapi.api.status.active_passive import REPLACED_ANNOTATION
 
 OLD, NEW, THIRD = "192.0.2.10", "198.51.100.20", "198.51.100.30"
 FIXED, BY_HAND, RIVAL, EDITED = "203.0.113.1", "203.0.113.2", "203.0.113.3", "203.0.113.4"

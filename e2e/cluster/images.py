@@ -16,7 +16,7 @@ from e2e.cluster.layout import PAUSE, SIDECAR, Layout
 from e2e.cluster.node import Say, ctr
 from e2e.cluster.programs import ClusterError, pause_program
 from e2e.stack.layout import ROOT
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.release.images import recipe
 
 BASE = "docker.io/library/python:3.14-slim-bookworm"

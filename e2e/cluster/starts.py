@@ -18,7 +18,7 @@ from e2e.cluster.layout import SYSTEM, Layout
 from e2e.cluster.node import ctr
 from e2e.cluster.programs import ClusterError
 from e2e.stack.layout import DUMMY_CREDENTIALS
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 PORT = 18080
 TIMES = 5

@@ -18,7 +18,7 @@ from e2e.route53_records import Route53Reader
 from e2e.stack import demo
 from e2e.stack.layout import ACCOUNT_ID, ROOT
 from e2e.suite import manifests
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 PAGE = ROOT / "docs" / "how-to" / "uninstall.md"
 SMALL = (

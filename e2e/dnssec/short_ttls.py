@@ -7,12 +7,12 @@ import runpy
 import sys
 from importlib import import_module
 
-from libdnsapi.api import _dnssec
+from libdnsapi.api.status import dnssec
 from libdnsapi.engine._zone.plan.dnssec import states
 
 if __name__ == "__main__":
     module, ttl = sys.argv.pop(1), int(sys.argv.pop(1))
-    states.ASSUMED_KEY_TTL = _dnssec.UNSEEN_TTL = ttl
+    states.ASSUMED_KEY_TTL = dnssec.UNSEEN_TTL = ttl
     if module == "cloudflare_controller":
         vars(import_module(f"{module}.dnssec"))["LARGEST_TTL"] = ttl
     runpy.run_module(module, run_name="__main__")

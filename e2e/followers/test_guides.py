@@ -20,7 +20,7 @@ from e2e.polling import eventually
 from e2e.stack.sources import sources
 from e2e.suite import manifests
 from e2e.switch.reader import Reader
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 
 HOW_TO = first_zone.PAGE.parent
 LOAD_BALANCER = "shop-1234567890.us-east-1.elb.amazonaws.com"

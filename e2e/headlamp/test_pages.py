@@ -15,7 +15,7 @@ from e2e.headlamp.hosts import serving
 from e2e.headlamp.scene import DOMAIN, MANY, MARKUP, TEAM, ZONE, account, address, arrange
 from e2e.stack.layout import ROOT
 from e2e.suite.cluster import Cluster
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
 
 Visit = Callable[[tuple[str, str], str], Page]
 TENANT, OWNER, ONLY_RECORDS = ("dnsapi-tenant-view", TEAM), ("dnsapi-platform", ""), ("only-records", TEAM)

@@ -8,10 +8,10 @@ from itertools import product
 from pathlib import Path
 
 from e2e.kube import Document
-from libdnsapi.api._released_waits import _BEGINNINGS
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.released_waits import _BEGINNINGS
+from libdnsapi.api.status.states import State, summarise
 from libdnsapi.dns.rdata import TYPES, body_field
 
 CALL = """

@@ -10,8 +10,8 @@ from bridge_controller.settings import BridgeSettings
 from bridge_controller.transport import Transport
 from e2e.emulators.bridge.world import WITNESS
 from e2e.jumping_clock import JumpingClock
-from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.bridge.identity import BridgeIdentity
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock

@@ -26,7 +26,7 @@ from e2e.stack.services import CORE, ROUTE53, WEBHOOK
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import REQUEST
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 pytestmark = pytest.mark.repetition
 

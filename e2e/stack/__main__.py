@@ -21,7 +21,7 @@ from e2e.stack.services import log_tail
 from e2e.stack.tables import console, print_hints, print_status
 from e2e.toolchain import endings
 from e2e.toolchain.helm import HelmMissingError
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
 

@@ -12,7 +12,7 @@ from e2e.polling import eventually
 from e2e.protection import unprotect
 from e2e.stack.layout import ROOT
 from e2e.watching import follow, waiting
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 QUICKSTART = ROOT / "examples" / "quickstart"
 WITHIN_SECONDS = 180.0

@@ -13,7 +13,7 @@ from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.sources import Implementer
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 FOLDER = ROOT / "examples" / "sources"
 HOME = "dns-platform"

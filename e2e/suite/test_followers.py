@@ -19,7 +19,7 @@ from e2e.suite.cluster import Cluster
 from e2e.suite.provider import namespace
 from e2e.suite.sources import EXTERNAL_DNS, document
 from e2e.suite.sources_examples import Applied
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 
 pytest_plugins = ("e2e.suite.sources_process",)
 

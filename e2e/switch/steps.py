@@ -15,7 +15,7 @@ from e2e.switch.installation import NAME
 from e2e.switch.reader import Reader
 from e2e.switch.zones import TAGS, Key, ProviderZone, Records
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, PIPELINE_LABEL
+from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION, PIPELINE_LABEL
 
 PROGRAMMED, NOT_MARKED = "True/Programmed", "False/ExternalResourceNotMarked"
 

@@ -5,7 +5,7 @@ from e2e.suite.sources import Implementer
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import LOAD_BALANCER, Installation
 from e2e.switch.zones import Record, Records
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 
 
 def publish(applied: Applied, namespace: str, host: str, *targets: str, **annotations: str) -> Document:

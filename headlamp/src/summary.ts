@@ -1,4 +1,4 @@
-// Reads the generated table as `summarise` in libdnsapi/api/states.py does. A test compares the two.
+// Reads the generated table as `summarise` in libdnsapi/api/status/states.py does. A test compares the two.
 
 import type { Claim, Condition, Wait } from "./api";
 import table from "./states.json";

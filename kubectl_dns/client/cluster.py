@@ -19,7 +19,7 @@ import orjson
 from kubectl_dns.client.connections import UnixConnection
 from kubectl_dns.client.head_start import take_proxy
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ConnectionLostError, RequestError
-from libdnsapi.api._retries import MOST_RETRIES, read_retry_pause
+from libdnsapi.api.kubernetes.retries import MOST_RETRIES, read_retry_pause
 
 Document = dict[str, Any]
 DNS = "dns.appthrust.io/v1alpha1"

@@ -19,7 +19,7 @@ from kubectl_dns.start.program import KUBECTL
 from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML, say
-from libdnsapi.api._durations import TIMEOUT, read_seconds
+from libdnsapi.api.durations import TIMEOUT, read_seconds
 from libdnsapi.api.meta import is_namespace_name
 
 COLOURS = {"auto": None, "always": True, "never": False}

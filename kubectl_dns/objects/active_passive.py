@@ -7,11 +7,11 @@ from kubectl_dns.objects import grants, reading, zone_facts
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
+from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import CONDITIONS, summarise
 
 
 def read_zones(cluster: Cluster, namespace: str) -> dict[ObjectKey, Zone]:

@@ -8,9 +8,9 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims, grants, reading, zone_facts
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi.api._domains import is_subdomain, relative_name
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.api.meta import ObjectKey
 
 SHOWN = 5

@@ -6,7 +6,7 @@ from typing import Any
 
 from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import Summary
+from libdnsapi.api.status.states import Summary
 from libdnsapi.contract.content import Content, read_shown_content
 from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE
 

@@ -10,9 +10,9 @@ from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
+from libdnsapi.api.status.waits import WaitCause
 
 REASON = "ExternalResourceDrifted"
 

@@ -10,9 +10,9 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._followers import FollowerState
-from libdnsapi.api.dns._followers import Following
+from libdnsapi.api.dns.fields.followers import Following
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.followers import FollowerState
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,12 +10,12 @@ from kubectl_dns.objects.models import Zone, ZoneGrant
 from kubectl_dns.objects.zone_rules import describe_records
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedNamespaces, AllowedRecordSetsRule
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.status.active_passive import Role
 
 
 class GrantReader:

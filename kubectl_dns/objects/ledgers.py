@@ -11,12 +11,12 @@ from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.objects.models import RecordSet, ZoneUnit, ZoneUnitSlice
 from kubectl_dns.objects.times import spell_seconds, spell_time
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi.api._deletion_delay import object_name
-from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS, ItemState, delay_in, state_of
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, find_condition
+from libdnsapi.api.deletions.delay import object_name
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger.lifecycle import UNCLAIMED_FIELDS, ItemState, delay_in, state_of
 from libdnsapi.ledger.restores import is_in_review
 
 type LedgerObject = ZoneUnit | ZoneUnitSlice

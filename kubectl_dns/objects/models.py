@@ -10,7 +10,7 @@ from pydantic import Field, SkipValidation, ValidationError
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.fitting import fit_model
-from libdnsapi.api.dns import _zonegrant, recordset, zone, zoneclass, zoneunit, zoneunitslice
+from libdnsapi.api.dns import recordset, zone, zoneclass, zonegrant, zoneunit, zoneunitslice
 from libdnsapi.api.meta import NAMESPACES, KubernetesObject, ResourceType
 
 _ADDED_FIELDS = {"document", "unfit", "item", "unclaimed", "due_at", "dueAt", "is_unguarded", "isUnguarded"}
@@ -65,10 +65,10 @@ class ZoneClass(zoneclass.ZoneClass, Stored):
     resource = zoneclass.ZONE_CLASSES
 
 
-class ZoneGrant(_zonegrant.ZoneGrant, Stored):
+class ZoneGrant(zonegrant.ZoneGrant, Stored):
     """A ZoneGrant."""
 
-    resource = _zonegrant.ZONE_GRANTS
+    resource = zonegrant.ZONE_GRANTS
 
 
 class ZoneUnit(zoneunit.ZoneUnit, Stored):

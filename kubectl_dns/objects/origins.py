@@ -3,9 +3,9 @@
 import re
 
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api.dns._adoption import asks_for_marker
-from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_from_elsewhere
-from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.dns.fields.adoption import asks_for_marker
+from libdnsapi.api.source_metadata.generated import has_mark_of_sources, is_from_elsewhere
+from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 
 
 def is_of_source(claim: RecordSet) -> bool:

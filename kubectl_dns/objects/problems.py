@@ -6,21 +6,21 @@ from dataclasses import replace
 from kubectl_dns.objects import origins, zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
-from libdnsapi.api import _problem_warnings
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.advice import ACTORS, NOBODY
+from libdnsapi.api.advice import problem_warnings
+from libdnsapi.api.advice.leaving_out import is_unmanaged_conflict
+from libdnsapi.api.advice.reasons import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.conditions import find_condition
-from libdnsapi.api.externaldns._leaving_out import is_unmanaged_conflict
-from libdnsapi.api.externaldns._private_names import is_adopt_only
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.source_metadata.private_names import is_adopt_only
+from libdnsapi.api.status.states import State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.mail.mail_texts import read_version
 from libdnsapi.dns.mail.policy_texts import SINGLE, has_repeated_policy
 
-MISLEADING = _problem_warnings.MISLEADING
+MISLEADING = problem_warnings.MISLEADING
 LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}
 """The problems that are none if a Zone further down has the same record."""
 STRAY_COPY = "CopiedFromOtherNamespace"
@@ -98,7 +98,7 @@ def explain_needless(claim: RecordSet, summary: Summary) -> str:
 
 def hides(reason: str, zone: Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set."""
-    return _problem_warnings.hides_record(reason, in_private_zone=zone_facts.is_private(zone))
+    return problem_warnings.hides_record(reason, in_private_zone=zone_facts.is_private(zone))
 
 
 def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, zones: Iterable[Zone] = ()) -> str:
@@ -144,7 +144,7 @@ def _find_zone_problem(zone: Zone, zones: Iterable[Zone]) -> str:
 
 def _find_misleading_warning(claim: RecordSet, zone: Zone | None) -> str:
     for warning in claim.status.warnings or ():
-        if _problem_warnings.is_problem(warning.reason, in_private_zone=zone_facts.is_private(zone)):
+        if problem_warnings.is_problem(warning.reason, in_private_zone=zone_facts.is_private(zone)):
             return warning.reason
     if claim.spec.txt is None:
         return ""

@@ -7,8 +7,8 @@ from urllib.parse import urlencode
 from kubectl_dns.client.cluster import PAGE, Cluster, Document, collection
 from kubectl_dns.client.kind_reader import read_key
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, OWNER_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL, OWNER_LABEL
 
 _RESOURCE = "recordsets"
 FIRST_PAGE = 100

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.names import canonical
-from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.domains import is_subdomain
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP
 
 if TYPE_CHECKING:
     from libdnsapi.sources.forecast.outcomes import Outcome

@@ -10,13 +10,13 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
-from libdnsapi.api._domains import fqdn
-from libdnsapi.api._lifecycle import delay_in
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
+from libdnsapi.api.domains import fqdn
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger.lifecycle import delay_in
 
 UNSEEN = "You may not read all ledgers (ZoneUnits), so records that outlived their RecordSet can be missing here."
 RETAIN_ZONE = "To keep the records, set zoneDeletionPolicy: Retain in the ZoneClass. They become unmanaged."

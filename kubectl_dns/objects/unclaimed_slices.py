@@ -8,8 +8,8 @@ from urllib.parse import urlencode
 
 from kubectl_dns.client.cluster import AS_TABLE, Cluster, Document, collection
 from kubectl_dns.client.kind_reader import read_key
-from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
+from libdnsapi.ledger.lifecycle import UNCLAIMED_FIELDS
 
 _RESOURCE = ZONE_UNIT_SLICES.plural
 MOST_SELECTED = 20

@@ -10,15 +10,15 @@ from kubectl_dns.objects.fitting import UNKNOWN_TIME
 from kubectl_dns.objects.ledgers import Ledger, Row
 from kubectl_dns.objects.models import RecordSet, ZoneGrant
 from kubectl_dns.objects.times import spell_seconds, spell_time
-from libdnsapi.api._chosen_deletions import is_chosen, read_choices
-from libdnsapi.api._domains import fqdn
-from libdnsapi.api._lifecycle import delay_in
-from libdnsapi.api._waits import WaitCause, delayed_for
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.deletions.chosen import is_chosen, read_choices
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
+from libdnsapi.api.domains import fqdn
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause, delayed_for
 from libdnsapi.dns.rdata import body_field
+from libdnsapi.ledger.lifecycle import delay_in
 
 _MESSAGES: dict[str, str] = {
     WaitCause.RESTORE: "The deletion is from a backup. The record stays.",

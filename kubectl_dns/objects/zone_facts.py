@@ -5,16 +5,16 @@ from dataclasses import dataclass
 from typing import Any
 
 from kubectl_dns.objects.models import RecordSet, Zone
-from libdnsapi.api._held_deletions import NAMESPACE_CAUSE
-from libdnsapi.api._waits import UNREAD_CAUSES, WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.deletions.held import NAMESPACE_CAUSE
 from libdnsapi.api.dns.annotations import is_true
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, PAUSED_ANNOTATION, RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.waits import UNREAD_CAUSES, WaitCause
 
 PUBLIC = "Public"
 PRIVATE = "Private"

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 
 from kubectl_dns.objects.models import Zone
-from libdnsapi.api._providers import wildcards_cover_empty_names
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.shown_values import ALIAS
 from libdnsapi.dns.targets import Target, list_all_targets

@@ -21,7 +21,7 @@ from kubectl_dns.readers.structured import single, written
 from kubectl_dns.readers.unknown_fields import KnownFields
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.azure._resources import AZURE_GROUP, DnsResource, dns_resource
+from libdnsapi.api.providers.azure.resources import AZURE_GROUP, DnsResource, dns_resource
 from libdnsapi.dns.quoting import zone_string
 
 _TEMPLATES = {

@@ -8,7 +8,7 @@ from typing import Any
 
 from kubectl_dns.readers.found import ImportedRecordSet, Read, ReadOptions
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 Entry = Mapping[str, Any]
 

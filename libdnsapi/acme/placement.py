@@ -7,10 +7,10 @@ from dataclasses import dataclass, field, replace
 from pydantic import ConfigDict, Field, ValidationError
 
 from libdnsapi.acme.challenge import Challenge, ChallengeSolver
-from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import LocalRef
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.meta import ObjectKey, WireModel, unfit_fields
 from libdnsapi.dns.names import target_name_problem

@@ -12,7 +12,7 @@ from typing import NamedTuple, Self
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 from pydantic.alias_generators import to_camel
 
-from libdnsapi.api import _model_options
+from libdnsapi.api import model_options
 
 JsonObject = dict[str, JsonValue]
 
@@ -31,8 +31,8 @@ class WireModel(BaseModel):
         populate_by_name=True,
         frozen=True,
         extra="ignore",
-        use_attribute_docstrings=_model_options.has_descriptions,
-        defer_build=_model_options.is_deferred,
+        use_attribute_docstrings=model_options.has_descriptions,
+        defer_build=model_options.is_deferred,
     )
 
     def to_json(self) -> JsonObject:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from libdnsapi.api.azure._resources import ALIAS_TO
+from libdnsapi.api.providers.azure.resources import ALIAS_TO
 from libdnsapi.dns import rdata, shown_values
 from libdnsapi.dns.shown_values import ALIAS
 from libdnsapi.dns.targets import normalized

@@ -5,14 +5,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from libdnsapi.api._active_passive import is_active_record
-from libdnsapi.api._followers import copy_name
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, CNAMEBody, RecordType
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetSpec
 from libdnsapi.api.dns.references import LocalRef, ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectMeta
+from libdnsapi.api.status.active_passive import is_active_record
+from libdnsapi.api.status.followers import copy_name
 from libdnsapi.contract.cel.engine import unlimited
 from libdnsapi.contract.content import read_content
 from libdnsapi.contract.record_sets import own_problems

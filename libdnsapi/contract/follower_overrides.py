@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 from hashlib import sha256
 from typing import NamedTuple
 
-from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import is_standby
 from libdnsapi.contract.content import read_content
 from libdnsapi.contract.follower_copies import HOST_TYPES, Original, ZonePair
 from libdnsapi.dns.records import canonical_values

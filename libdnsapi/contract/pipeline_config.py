@@ -3,19 +3,19 @@
 import re
 from collections.abc import Iterator, Mapping
 
-from libdnsapi.api.cloudflare.identity import ACCOUNT_ID_WORDS
-from libdnsapi.api.cloudflare.payloads import ID_PATTERN
-from libdnsapi.api.externaldns import rfc2136
-from libdnsapi.api.externaldns._described import DESCRIBED, SETTINGS
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS, UNSUPPORTED_CONFIG, PipelineSpec
-from libdnsapi.api.rfc2136.identity import (
+from libdnsapi.api.externaldns.pipeline_types import rfc2136
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED, SETTINGS
+from libdnsapi.api.providers.cloudflare.identity import ACCOUNT_ID_WORDS
+from libdnsapi.api.providers.cloudflare.payloads import ID_PATTERN
+from libdnsapi.api.providers.rfc2136.identity import (
     KEY_NAME_PATTERN,
     PORT_PATTERN,
     SERVER_PATTERN,
     labels_problem,
     server_problem,
 )
-from libdnsapi.api.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
+from libdnsapi.api.providers.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem
 

@@ -9,9 +9,9 @@ from typing import Any
 from pydantic import ValidationError
 
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53 import _rules
-from libdnsapi.api.route53.alias_zones import alias_zone
-from libdnsapi.api.route53.payloads import RecordSetOptions, ZoneClassParameters
+from libdnsapi.api.providers.route53 import rules
+from libdnsapi.api.providers.route53.alias_zones import alias_zone
+from libdnsapi.api.providers.route53.payloads import RecordSetOptions, ZoneClassParameters
 from libdnsapi.dns.problems import Problem
 
 Spec = Mapping[str, Any]
@@ -23,18 +23,18 @@ def new_payload_problems(spec: Spec, stored: Spec) -> Iterator[Problem]:
     if _lacks_health_check(spec) and not _lacks_health_check(stored):
         yield Problem("spec.options.healthCheckID", "is required: Route 53 refuses a Primary without it or an alias")
     for tag in sorted(_tags(spec).items() - _tags(stored).items()):
-        if wrong := _rules.tag_limit_problem(*tag) or _rules.tag_character_problem(*tag):
+        if wrong := rules.tag_limit_problem(*tag) or rules.tag_character_problem(*tag):
             yield Problem("spec.parameters.tags", wrong)
 
 
 def payload_advice(spec: Spec) -> Iterator[str]:
     """Yield warnings about options and parameters that are probably wrong."""
     if options := _payload(RecordSetOptions, spec, "options"):
-        yield from _rules.routing_advice(options)
+        yield from rules.routing_advice(options)
         yield from _cloudfront_advice(options)
     if parameters := _payload(ZoneClassParameters, spec, "parameters"):
         for position, vpc in enumerate(parameters.vpcs or ()):
-            yield from _rules.region_advice(f"spec.parameters.vpcs[{position}].region", vpc.region)
+            yield from rules.region_advice(f"spec.parameters.vpcs[{position}].region", vpc.region)
 
 
 def _cloudfront_advice(options: RecordSetOptions) -> Iterator[str]:
@@ -50,7 +50,7 @@ def _cloudfront_advice(options: RecordSetOptions) -> Iterator[str]:
 
 def _lacks_health_check(spec: Spec) -> bool:
     options = _payload(RecordSetOptions, spec, "options")
-    return options is not None and options.alias is None and _rules.is_unchecked_primary(options)
+    return options is not None and options.alias is None and rules.is_unchecked_primary(options)
 
 
 def _tags(spec: Spec) -> Mapping[str, str]:

@@ -1,7 +1,7 @@
 """Which two different record types cannot exist at one name, for code that has no Provider object to ask."""
 
-from libdnsapi.api.cloudflare._advice import cloudflare_excludes
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from libdnsapi.api.providers.cloudflare.rules import cloudflare_excludes
 
 UNHIDE = "Replace the CNAME with addresses, turn its proxy on, or use another name."
 """The advice if a provider publishes other records beside a CNAME that resolvers see."""

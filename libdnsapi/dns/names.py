@@ -9,11 +9,11 @@ import re
 import dns.exception
 import dns.name
 
-from libdnsapi.api._domains import APEX as APEX  # noqa: PLC0414 — its public name is here
-from libdnsapi.api._domains import fqdn as fqdn  # noqa: PLC0414 — its public name is here
-from libdnsapi.api._domains import is_subdomain as is_subdomain  # noqa: PLC0414 — its public name is here
-from libdnsapi.api._domains import relative_name as relative_name  # noqa: PLC0414 — providers import no private module
 from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH, RecordType
+from libdnsapi.api.domains import APEX as APEX  # noqa: PLC0414 — its public name is here
+from libdnsapi.api.domains import fqdn as fqdn  # noqa: PLC0414 — its public name is here
+from libdnsapi.api.domains import is_subdomain as is_subdomain  # noqa: PLC0414 — its public name is here
+from libdnsapi.api.domains import relative_name as relative_name  # noqa: PLC0414 — providers import no private module
 
 WILDCARD = "*"
 LABEL_MAX_LENGTH = 63

@@ -6,8 +6,8 @@ A spec is plain JSON here, because it may come from an unchecked manifest or fro
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from libdnsapi.api.azure._resources import shown_alias
 from libdnsapi.api.printable import printable
+from libdnsapi.api.providers.azure.resources import shown_alias
 from libdnsapi.dns import quoting, rdata
 
 ALIAS = "ALIAS "

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-from libdnsapi.api._deletion_delay import is_acme_challenge
+from libdnsapi.api.deletions.delay import is_acme_challenge
 from libdnsapi.dns.wildcards import TypesAt, ancestors, find_wildcard
 
 HasNamesBelow = Callable[[str], bool]

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Container, Iterator
 
-from libdnsapi.api._domains import APEX
+from libdnsapi.api.domains import APEX
 
 ADDRESS_TYPES = frozenset({"A", "AAAA", "CNAME"})
 """The types that lead to a host."""

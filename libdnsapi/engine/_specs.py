@@ -2,8 +2,8 @@
 
 from contextlib import suppress
 
-from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import quoting, rdata
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from datetime import datetime, timedelta
 
-from libdnsapi.api._dnssec import REGISTRY_TTL
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
+from libdnsapi.api.status.dnssec import REGISTRY_TTL
 from libdnsapi.runtime.store import Store
 
 

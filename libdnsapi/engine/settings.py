@@ -5,8 +5,8 @@ from typing import Annotated, ClassVar
 
 from pydantic import AfterValidator, Field
 
-from libdnsapi.api._active_passive import CLUSTER_NAME
 from libdnsapi.api.names import VERSION
+from libdnsapi.api.status.active_passive import CLUSTER_NAME
 from libdnsapi.engine._history.limits import MAX_AGE, MAX_BYTES, HistorySettings
 from libdnsapi.engine.identity.snapshot import CheckIntervals
 from libdnsapi.engine.zone_settings import ZoneUnitSettings

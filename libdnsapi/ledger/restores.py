@@ -6,12 +6,12 @@ these signs. So provider controllers leave the ledger alone, and core's first wr
 
 from datetime import datetime
 
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RestoredItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectMeta
 from libdnsapi.api.names import RESTORE_ANNOTATION, RESTORED_ANNOTATION, ZONE_UNIT_LABEL, ZONEUNIT_FINALIZER
+from libdnsapi.ledger import transitions
 
 REVIEW = "review"
 """The value of the annotation `restore` until the operator finishes a restore."""

@@ -12,7 +12,7 @@ from typing import Self
 
 from pydantic import ValidationError
 
-from libdnsapi.api._deletion_delay import is_acme_challenge
+from libdnsapi.api.deletions.delay import is_acme_challenge
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.dns.names import fqdn

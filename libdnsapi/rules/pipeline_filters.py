@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._selector_text import selector_problem
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import REGEX_BESIDE_LISTS, DomainFilter, PipelineDefaults, PipelineSpec
-from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
+from libdnsapi.api.kubernetes.selector_text import selector_problem
+from libdnsapi.api.kubernetes.selectors import label_key_problem, label_value_problem
 from libdnsapi.api.meta import is_namespace_name
-from libdnsapi.api.selectors import label_key_problem, label_value_problem
+from libdnsapi.api.source_metadata.names import MANAGED_BY_LABEL
 from libdnsapi.dns.names import is_address, target_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.patterns import pattern_problem

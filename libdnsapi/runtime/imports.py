@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from importlib.util import find_spec
 
 from libdnsapi import __version__
-from libdnsapi.api import _model_options
+from libdnsapi.api import model_options
 
 
 @contextmanager
@@ -31,7 +31,7 @@ def imports(extra: str, without: Collection[str] = (), *, descriptions: bool = T
         sys.stdout.write(f"dnsapi {__version__}\n")
         sys.exit()
     if not descriptions:
-        _model_options.has_descriptions = False
+        model_options.has_descriptions = False
     gc.disable()
     try:
         with _hidden(without):

@@ -17,7 +17,7 @@ from datetime import datetime, timedelta
 
 import structlog
 
-from libdnsapi.api._leader_version import annotations_of
+from libdnsapi.api.kubernetes.leader_version import annotations_of
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import rest
 from libdnsapi.runtime.backoff import Random

@@ -8,7 +8,7 @@ from contextlib import suppress
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 from urllib.parse import urlsplit
 
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 
 _Address = IPv4Address | IPv6Address
 _PORTS = {"http": 80, "https": 443}

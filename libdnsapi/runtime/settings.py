@@ -13,7 +13,7 @@ from pydantic import BeforeValidator, Field, TypeAdapter, ValidationError, model
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings, EnvSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
 
-from libdnsapi.api._durations import SETTING, read_seconds
+from libdnsapi.api.durations import SETTING, read_seconds
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.leader import LeaseTimes
 from libdnsapi.runtime.logging import Format, Level

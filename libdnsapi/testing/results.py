@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from libdnsapi.api.conditions import Condition
-from libdnsapi.api.dns._marker_report import MarkerReport
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
+from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import (

@@ -10,7 +10,7 @@ import msgspec
 
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
-from libdnsapi.api.azure._resources import ZoneScope
+from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.dns.names import relative_name
 from libdnsapi.engine.adapter import Priority, RecordKey
 from libdnsapi.engine.answers import decoded

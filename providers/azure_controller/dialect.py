@@ -7,9 +7,9 @@ from dataclasses import replace
 
 from azure_controller.payloads import ClassParameters, RecordSetOptions, ZoneAdoption
 from azure_controller.records import FIELDS, MOST_VALUES, alias_of
-from libdnsapi.api.azure._resources import dns_resource, shown_alias
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.resources import dns_resource, shown_alias
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import txt_octets
 from libdnsapi.engine.adapter import (

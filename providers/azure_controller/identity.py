@@ -10,10 +10,10 @@ from azure_controller.refusals import OF_ONE_SCOPE
 from azure_controller.service import AzureService
 from azure_controller.settings import AzureSettings
 from azure_controller.zones import ApiZone, provider_zone
-from libdnsapi.api.azure._identity import AzureIdentity, AzureIdentityStatus, DiscoveredAzureZone
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.azure.identity import AzureIdentity, AzureIdentityStatus, DiscoveredAzureZone
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, refused, unready
 from libdnsapi.engine.adapter import Priority

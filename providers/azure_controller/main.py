@@ -6,8 +6,8 @@ from functools import partial
 from azure_controller.dialect import DIALECT
 from azure_controller.identity import AzureIdentities
 from azure_controller.settings import AzureSettings
-from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND
-from libdnsapi.api.azure._resources import AZURE_GROUP
+from libdnsapi.api.providers.azure.identity import AZURE_IDENTITY_KIND
+from libdnsapi.api.providers.azure.resources import AZURE_GROUP
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames

@@ -12,7 +12,7 @@ from azure_controller.reading import KnownZone, ZoneReader
 from azure_controller.refusals import NO_ZONE_CODES, call_error
 from azure_controller.writing import ZoneWriter
 from azure_controller.zones import ApiZone, new_zone, provider_zone
-from libdnsapi.api.azure._resources import ZoneScope
+from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.engine.adapter import (
     Allowance,
     CreatedZone,

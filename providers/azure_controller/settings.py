@@ -7,8 +7,8 @@ from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
 from azure_controller.budgets import Rates
-from libdnsapi.api.azure._identity import CloudName
-from libdnsapi.api.azure._resources import AZURE_GROUP
+from libdnsapi.api.providers.azure.identity import CloudName
+from libdnsapi.api.providers.azure.resources import AZURE_GROUP
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl

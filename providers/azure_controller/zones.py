@@ -2,8 +2,8 @@
 
 import msgspec
 
-from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.engine.adapter import ProviderZone
 
 TOKEN_TAG = "dnsapi_token"  # noqa: S105 — the name of a tag

@@ -9,7 +9,7 @@ from bridge_controller.entries import Entries, Entry, record_set_of
 from bridge_controller.filters import DomainFilter
 from bridge_controller.values import target_of
 from bridge_controller.zones import CHOOSE_TXT, ZoneView
-from libdnsapi.api.bridge.identity import DEFAULT_TYPES
+from libdnsapi.api.providers.bridge.identity import DEFAULT_TYPES
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 import msgspec
 
 from bridge_controller.values import canonical_name, value_of
-from libdnsapi.api.bridge.identity import TxtForm
+from libdnsapi.api.providers.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.answers import UnexpectedAnswerError

@@ -6,8 +6,8 @@ from functools import partial
 from bridge_controller.dialect import DIALECT
 from bridge_controller.identity import BridgeIdentities
 from bridge_controller.settings import BridgeSettings
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND
-from libdnsapi.api.bridge.names import BRIDGE_GROUP
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITY_KIND
+from libdnsapi.api.providers.bridge.names import BRIDGE_GROUP
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames

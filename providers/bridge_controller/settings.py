@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 from pydantic import Field, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.bridge import names
+from libdnsapi.api.providers.bridge import names
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration

@@ -2,7 +2,7 @@
 
 import re
 
-from libdnsapi.api.bridge.identity import TxtForm
+from libdnsapi.api.providers.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import txt_octets, txt_text
 
 _ENDS_WITH_NAME = frozenset({"CNAME", "MX", "NS", "SRV"})

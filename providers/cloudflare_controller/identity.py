@@ -11,13 +11,13 @@ from cloudflare_controller.discovery import discover
 from cloudflare_controller.service import CloudflareService, KnownZone
 from cloudflare_controller.settings import CloudflareSettings
 from cloudflare_controller.zones import Account, ApiZone
-from libdnsapi.api.cloudflare.identity import (
+from libdnsapi.api.conditions import Verdict
+from libdnsapi.api.providers.cloudflare.identity import (
     AccessTokenStatus,
     CloudflareAccount,
     CloudflareIdentity,
     CloudflareIdentityStatus,
 )
-from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, unready
 from libdnsapi.engine.adapter import Priority

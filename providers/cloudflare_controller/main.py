@@ -6,7 +6,7 @@ from functools import partial
 from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.identity import CloudflareIdentities
 from cloudflare_controller.settings import CloudflareSettings
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_GROUP, CLOUDFLARE_IDENTITY_KIND
+from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_GROUP, CLOUDFLARE_IDENTITY_KIND
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames

@@ -5,7 +5,7 @@ from typing import ClassVar
 from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_CONTROLLER, CLOUDFLARE_GROUP
+from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_CONTROLLER, CLOUDFLARE_GROUP
 from libdnsapi.engine.rest.settings import ApiUrl, RestSettings
 from libdnsapi.engine.settings import ControllerName, ProviderName
 

@@ -11,7 +11,7 @@ from google_controller.settings import GoogleSettings
 from google_controller.tokens import Login, read_key
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
-from libdnsapi.api.google.identity import DiscoveredManagedZone, GoogleIdentity, GoogleIdentityStatus
+from libdnsapi.api.providers.google.identity import DiscoveredManagedZone, GoogleIdentity, GoogleIdentityStatus
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, refused
 from libdnsapi.engine.adapter import Priority

@@ -5,7 +5,7 @@ from typing import ClassVar
 from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.google.identity import GOOGLE_GROUP
+from libdnsapi.api.providers.google.identity import GOOGLE_GROUP
 from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl
 from libdnsapi.engine.settings import ControllerName, ProviderName

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
 
-from libdnsapi.api.rfc2136.identity import DNS_PORT, PORT_PATTERN
+from libdnsapi.api.providers.rfc2136.identity import DNS_PORT, PORT_PATTERN
 
 FORM = (
     "must be names (ns1.example.net, *.example.net), addresses or networks (10.0.0.0/8), each with :PORT or :* if the "

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.rfc2136.payloads import Rfc2136RecordSetAdoption, Rfc2136ZoneClassParameters
+from libdnsapi.api.providers.rfc2136.payloads import Rfc2136RecordSetAdoption, Rfc2136ZoneClassParameters
 from libdnsapi.engine.adapter import (
     Adoption,
     Guard,

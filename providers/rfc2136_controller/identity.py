@@ -15,8 +15,8 @@ from dns.rdatatype import RdataType
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import IdentityStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity, address
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity, address
 from libdnsapi.api.verdicts import ready, refused
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
-from libdnsapi.api.rfc2136.identity import RFC2136_GROUP, RFC2136_IDENTITY_KIND
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_GROUP, RFC2136_IDENTITY_KIND
 from libdnsapi.engine.assembly import run
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.names import ControllerNames

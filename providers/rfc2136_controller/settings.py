@@ -7,7 +7,7 @@ from typing import ClassVar
 from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.rfc2136.identity import RFC2136_CONTROLLER, RFC2136_GROUP
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_CONTROLLER, RFC2136_GROUP
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
 from libdnsapi.engine.zone_settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration

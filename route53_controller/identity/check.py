@@ -4,13 +4,13 @@ from collections.abc import Callable
 from typing import Protocol
 
 from libdnsapi.api.dns.identity import MAX_DISCOVERED
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.route53.identity import (
+from libdnsapi.api.providers.route53.identity import (
     DiscoveredHostedZone,
     HostedZoneDiscovery,
     Route53Identity,
     Route53IdentityStatus,
 )
+from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, unready
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.errors import ServiceError

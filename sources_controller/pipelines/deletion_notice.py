@@ -1,9 +1,9 @@
 """The Event about a deleted pipeline: its records stay, and how to delete them."""
 
-from libdnsapi.api._retain_advice import ZONE_RECIPE
+from libdnsapi.api.deletions.retain_advice import ZONE_RECIPE
 from libdnsapi.api.externaldns.dnsprovider import pipeline_name, pipeline_resource, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import reference_to
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.runtime.events import Event
 from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
 

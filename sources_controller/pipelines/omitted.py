@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import DOMAIN_NAME_MAX_LENGTH
-from libdnsapi.api.externaldns._compatibility import MAX_OMITTED, OmittedName
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.externaldns.compatibility import MAX_OMITTED, OmittedName
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import ALREADY_REPORTED, SourceEvaluation
 from libdnsapi.sources.pipelines.model import Pipeline

@@ -5,9 +5,9 @@ server-side apply, which still conflicts with our values. See "Clearing managedF
 https://kubernetes.io/docs/reference/using-api/server-side-apply/.
 """
 
-from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION
 from libdnsapi.api.meta import ObjectMeta
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.source_metadata.generated import GENERATED_ANNOTATION
 from libdnsapi.sources.records.recordsets import DesiredRecordSet
 
 

@@ -3,14 +3,14 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi.api import _problem_warnings
-from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
+from libdnsapi.api.advice import problem_warnings
+from libdnsapi.api.advice.leaving_out import advise_leaving_out
+from libdnsapi.api.advice.reasons import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
-from libdnsapi.api.dns._adoption import needs_permission
+from libdnsapi.api.dns.fields.adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.reasons import COMPARED_REASONS, PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import LIVE
 from libdnsapi.sources.pipelines.status import PASSING
@@ -34,7 +34,7 @@ IsProblem = Callable[[RecordSet, str], bool]
 
 
 def _is_problem_anywhere(_: RecordSet, reason: str) -> bool:
-    return _problem_warnings.is_problem(reason, in_private_zone=False)
+    return problem_warnings.is_problem(reason, in_private_zone=False)
 
 
 def outcome_findings(

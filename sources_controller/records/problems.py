@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi.api._problem_warnings import is_problem
-from libdnsapi.api.dns.notices import Delegation
+from libdnsapi.api.advice.problem_warnings import is_problem
+from libdnsapi.api.dns.fields.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason, WarningReason

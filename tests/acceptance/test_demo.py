@@ -20,7 +20,7 @@ from e2e.stack import Stack, story
 from e2e.stack.layout import ROOT
 from e2e.stack.providers import route53
 from e2e.toolchain import daemons
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 INHERITED = {"MAKEFLAGS", "KEEP", "PROVIDER", "VALUES", "CERT_MANAGER"}
 """Variables of the make that runs the tests. They would change a demo."""

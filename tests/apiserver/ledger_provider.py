@@ -3,7 +3,7 @@
 from typing import Any
 
 from e2e.kube import Kube, KubeError
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.apiserver.manifests import API, Document
 
 FINALIZER = "example.dns.appthrust.io/zoneunit-finalizer"

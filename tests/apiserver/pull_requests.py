@@ -2,7 +2,7 @@
 
 import random
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.dns import rdata
 from tests.apiserver.manifests import ABSENT, API, Document, changed
 

@@ -13,7 +13,7 @@ from e2e.polling import eventually
 from kubectl_dns.client.cluster import Cluster, Document, collection, connect
 from kubectl_dns.objects import unclaimed_slices
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS
+from libdnsapi.ledger.lifecycle import UNCLAIMED_FIELDS
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import ABSENT, ITEM, RECORD_SET, ZONE_UNIT_SLICE, changed
 from tests.apiserver.program import TENANT, condition, needs_kubectl, tenant

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from e2e.kube import Kube
-from libdnsapi.api.dns._history_pages import entries_of, gaps_of
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.history_pages import entries_of, gaps_of
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.engine._history.limits import MAX_AGE

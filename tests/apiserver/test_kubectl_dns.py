@@ -11,7 +11,7 @@ import yaml
 
 from e2e.kube import Kube
 from e2e.polling import eventually
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.apiserver.charts import render
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, ZONE, changed

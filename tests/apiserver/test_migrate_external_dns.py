@@ -17,7 +17,7 @@ from e2e.controlplane import ControlPlane
 from e2e.kube import Kube
 from e2e.polling import eventually
 from libdnsapi import __version__
-from libdnsapi.api._leader_version import annotations_of
+from libdnsapi.api.kubernetes.leader_version import annotations_of
 from libdnsapi.runtime.clock import micro_time
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import ZONE, Document, changed

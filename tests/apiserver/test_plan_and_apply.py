@@ -15,8 +15,8 @@ from dnsapi import manifests
 from e2e.controlplane import ControlPlane
 from e2e.kube import Document, Kube, KubeError
 from e2e.polling import eventually
-from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import ItemState, delay_in, state_of, successor_of
 from tests.apiserver import ledger_provider
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API

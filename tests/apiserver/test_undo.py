@@ -11,7 +11,7 @@ import pytest
 from e2e.kube import Document, Kube
 from e2e.stack.layout import ROOT
 from e2e.toolchain.helm import find_helm
-from libdnsapi.api.dns._history_pages import HISTORY_LABEL
+from libdnsapi.api.dns.history_pages import HISTORY_LABEL
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import API, changed
 from tests.apiserver.program import needs_kubectl

@@ -13,9 +13,9 @@ from azure_controller.service import AzureService
 from e2e.emulators.azure.api import Request, answer
 from e2e.emulators.azure.world import GROUP, SUBSCRIPTION, World, Zone
 from e2e.jumping_clock import JumpingClock
-from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget

@@ -20,8 +20,8 @@ from azure_controller.identity import AzureIdentities
 from azure_controller.settings import CLOUDS, AzureSettings
 from e2e.emulators.azure.app import serving
 from e2e.emulators.azure.world import ASSERTION, CLIENT, GROUP, SECRET, SUBSCRIPTION, TENANT, World
-from libdnsapi.api.azure._identity import AzureIdentity
 from libdnsapi.api.meta import SECRETS, ObjectKey
+from libdnsapi.api.providers.azure.identity import AzureIdentity
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed

@@ -8,9 +8,9 @@ import yaml
 from azure_controller.dialect import DIALECT
 from kubectl_dns.objects import models
 from kubectl_dns.shared.exports.manifests import of_zone
-from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.resources import AZURE_GROUP
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from libdnsapi.engine.adapter import ProviderZone

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.charts.values import NEEDED, workload
 
 Series = dict[str, str]

@@ -1,7 +1,7 @@
 """The rights that each component must have, and those that a rendered chart grants."""
 
 from e2e.kube import Document
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from tests.charts.values import of_kind, workload
 
 Right = tuple[str, str, str]

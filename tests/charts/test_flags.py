@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.charts.conftest import Render
 from tests.charts.values import OPTIONAL, VALUES, arguments, deployed
 from tools.values_durations import SERVICES, snake

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from e2e.kube import Document
-from libdnsapi.api.bridge.names import controller_name, lease_name
+from libdnsapi.api.providers.bridge.names import controller_name, lease_name
 from tests.charts.alerts import CASES, of_component
 from tests.charts.conftest import ALERTS_ON, Render, RenderError, rendered, rules_file
 from tests.charts.promtool import answered, question

@@ -9,7 +9,7 @@ import pytest
 import yaml
 from yarl import URL
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from tests.charts.conftest import ALERTS_ON, CHART, Render
 from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, switched
 from tools.metrics import names

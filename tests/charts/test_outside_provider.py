@@ -6,7 +6,7 @@ from unittest import mock
 
 import pytest
 
-from libdnsapi.api._providers import ProviderRow
+from libdnsapi.api.provider_table import ProviderRow
 from tests.charts.conftest import Render, RenderError
 from tests.charts.rights import EXPECTED, ROUTE53, leases, rights
 from tests.charts.values import arguments, named

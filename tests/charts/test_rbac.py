@@ -6,7 +6,7 @@ import pytest
 
 from core_controller.settings import CoreSettings
 from e2e.kube import Document
-from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
+from libdnsapi.api.provider_table import BUILT_IN, PIPELINE_PROVIDERS, ProviderRow
 from libdnsapi.sources.objects.endpoints import SourceHold
 from libdnsapi.sources.objects.public_fields import KINDS_OF_OWN_WORK
 from libdnsapi.sources.objects.target_from import parse_reference

@@ -1,6 +1,6 @@
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.charts.conftest import Render, RenderError
 from tests.charts.values import VALUES, arguments, named, of_kind
 

@@ -3,7 +3,7 @@
 from typing import Any
 
 from e2e.kube import Document
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.providers.package import PACKAGES
 
 PROVIDERS = tuple(row.name for row in BUILT_IN)

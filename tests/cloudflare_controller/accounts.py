@@ -12,8 +12,8 @@ from cloudflare_controller.settings import CloudflareSettings
 from e2e.emulators.cloudflare.app import serving
 from e2e.emulators.cloudflare.records import Record
 from e2e.emulators.cloudflare.world import World
-from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.api.meta import SECRETS, JsonObject
+from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import CheckedCredentials
 from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim

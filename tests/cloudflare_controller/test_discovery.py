@@ -3,8 +3,8 @@
 import pytest
 
 from e2e.emulators.cloudflare.errors import CloudflareError, may_not_list_zones, wrong_location
-from libdnsapi.api.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.api.dns.identity import ZoneDiscovery
+from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
 from libdnsapi.engine.errors import ServiceError
 from tests.cloudflare_controller.accounts import OTHER, identity, setting
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN

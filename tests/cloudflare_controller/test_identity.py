@@ -6,8 +6,8 @@ import pytest
 from pydantic import ValidationError
 
 from cloudflare_controller.settings import API_URL, CloudflareSettings
-from libdnsapi.api.cloudflare.identity import CloudflareIdentityStatus
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentityStatus
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.cloudflare_controller.accounts import OTHER, identity, setting
 from tests.cloudflare_controller.builders import ACCOUNT, TOKEN

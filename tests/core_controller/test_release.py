@@ -19,7 +19,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.runtime.errors import ConflictError, ForbiddenError, UnavailableError
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.faults import Fault

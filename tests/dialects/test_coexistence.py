@@ -2,8 +2,8 @@
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from libdnsapi.dns.exclusions import allows_beside_cname
 from tests.dialects.admission import admission
 

@@ -11,7 +11,7 @@ import pytest
 
 from e2e.nameservers.knot import Knot
 from e2e.nameservers.server import HOST, running
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.reconciler import Result

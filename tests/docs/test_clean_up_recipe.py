@@ -10,8 +10,8 @@ import yaml
 from e2e.pages import words
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.docs.pages import GUIDE, ROOT, YAML, make_records, translate
 from tests.kubectl_dns.many_teams import publish, share_zone

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from e2e.cluster.images import KUBECTL
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.release import images, staging
 
 ROOT = Path(__file__).parents[2]

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from e2e.pages import commands, words
-from libdnsapi.api._source_advice import SOURCES
+from libdnsapi.api.advice.sources import SOURCES
 from tests.docs.pages import ROOT
 
 NEW_NAMESPACE = "kubectl create namespace team-a"

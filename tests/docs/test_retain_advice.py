@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS, REPLACE_ZONE
+from libdnsapi.api.deletions.retain_advice import KEEP_ZONE_RECORDS, REPLACE_ZONE
 from tests.docs.pages import ROOT
 
 

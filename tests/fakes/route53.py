@@ -14,7 +14,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import count
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws import wire

@@ -16,9 +16,9 @@ from core_controller.grants.watches import WantedGrants
 from core_controller.metrics import CoreMetrics
 from core_controller.payloads import Payloads
 from core_controller.zoneunit.snapshot import LedgerLimits
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.engine._history.writer import ALL

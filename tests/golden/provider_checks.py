@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from e2e.emulators.bridge.world import WITNESS
-from libdnsapi.api.dns._history_pages import entries_of, gaps_of
+from libdnsapi.api.dns.history_pages import entries_of, gaps_of
 from tests.golden.scenes import (
     ANSWERED,
     HELD,

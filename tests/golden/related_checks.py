@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from tests.golden.installation import Installation, installation

@@ -11,24 +11,24 @@ from typing import Any
 
 from e2e.claims import title
 from e2e.repetitions import repeated
-from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ResourceType
-from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.azure.identity import AZURE_IDENTITY_KIND
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITY_KIND
+from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITY_KIND
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_IDENTITY_KIND
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 
 HERE = Path(__file__).parent
 FOLDER = HERE / "65311bd"

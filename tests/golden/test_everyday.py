@@ -9,8 +9,8 @@ import pytest
 
 from e2e.repetitions import repeated
 from e2e.suite.sources import balanced
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from tests.golden import everyday

@@ -21,8 +21,8 @@ from e2e.emulators.google.world import PROJECT, World
 from google_controller.identity import GoogleIdentities
 from google_controller.service import GoogleService
 from google_controller.settings import GoogleSettings
-from libdnsapi.api.google.identity import GoogleIdentity
 from libdnsapi.api.meta import SECRETS, ObjectKey
+from libdnsapi.api.providers.google.identity import GoogleIdentity
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.context import AdapterContext

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from libdnsapi.api.dns.provider import Provider
-from libdnsapi.api.google.identity import GOOGLE_GROUP
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.google.identity import GOOGLE_GROUP
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import compile_contract
 from tests.webhook import objects

@@ -13,8 +13,8 @@ from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import ACCOUNT, PROJECT, TOKEN_PREFIX
 from google_controller.dialect import DIALECT
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITY_KIND
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.testing.items import DOMAIN, UNIT, a, txt, unit_document

@@ -11,7 +11,7 @@ from kubectl_dns.commands.export import backup
 from kubectl_dns.commands.export.command import show
 from kubectl_dns.generated.built_in import PROVIDERS as PROVIDER_OBJECTS
 from kubectl_dns.objects.models import RecordSet, Zone
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.dns import generic, rdata
 from tests.apiserver.manifests import API
 from tests.apiserver.program import condition

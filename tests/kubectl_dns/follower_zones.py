@@ -1,7 +1,7 @@
 """A leader at Route 53, its follower at Cloudflare, and records in both."""
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._followers import COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
+from libdnsapi.api.status.followers import COPY_LABEL, ORIGINAL_ANNOTATION, copy_name
 from tests.apiserver.manifests import ABSENT, changed
 from tests.kubectl_dns.histories import OLD_ZONE, at
 from tests.kubectl_dns.memory_cluster import claim

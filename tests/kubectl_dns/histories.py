@@ -8,8 +8,8 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Step
-from libdnsapi.api.dns._history_pages import history_selector
-from libdnsapi.api.dns._zonehistory import ZoneHistorySpec
+from libdnsapi.api.dns.history_pages import history_selector
+from libdnsapi.api.dns.zonehistory import ZoneHistorySpec
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.admission import warn_of_probe

@@ -3,7 +3,7 @@
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
 from tests.kubectl_dns.connection.admission import refuse_probe
 from tests.kubectl_dns.connection.rights import LEDGERS, Right, make_owner_rights, make_team_rights
 from tests.kubectl_dns.histories import PROVIDER, RecordedCluster, a, at

@@ -6,12 +6,12 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 
 ROOT = Path(__file__).parents[2]
 EXCEPTIONS = {
     # `kubectl dns` shows Azure's aliases with the same text.
-    "azure": {("dialect.py", "libdnsapi.api.azure._resources.shown_alias")},
+    "azure": {("dialect.py", "libdnsapi.api.providers.azure.resources.shown_alias")},
     # Route 53 has its own escapes. Others pass zone-file values to `ZoneFileDialect.spec_fields`.
     "route53": {("specs.py", "libdnsapi.dns.rdata"), ("specs.py", "libdnsapi.engine._specs.plain_fields")},
 }

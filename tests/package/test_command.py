@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from dnsapi.command import main
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 
 @pytest.mark.parametrize("name", ["zones", "zones.dns.appthrust.io"])

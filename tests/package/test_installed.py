@@ -8,7 +8,7 @@ import pytest
 
 from e2e.browser import console
 from libdnsapi import __version__
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.package.empty_cluster import empty_cluster
 from tests.package.installed import ROOT, Done, Environment, build, install, repository, run
 

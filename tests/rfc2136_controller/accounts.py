@@ -8,7 +8,7 @@ from contextlib import asynccontextmanager, suppress
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import SECRETS
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.runtime.informer import Informer

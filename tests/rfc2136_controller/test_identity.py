@@ -5,7 +5,7 @@ import re
 import pytest
 from pydantic import ValidationError
 
-from libdnsapi.api.rfc2136.identity import SERVER_PATTERN, Rfc2136Identity, address
+from libdnsapi.api.providers.rfc2136.identity import SERVER_PATTERN, Rfc2136Identity, address
 from tests.rfc2136_controller import accounts
 
 ADDRESSES = [

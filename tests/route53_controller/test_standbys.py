@@ -2,8 +2,8 @@
 
 import pytest
 
-from libdnsapi.api._providers import is_standby
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.provider_table import is_standby
 from route53_controller.dialect import Route53Dialect
 from tests.core_controller.zoneunit.pieces import item
 

@@ -6,10 +6,10 @@ from unittest.mock import patch
 
 import pytest
 
-from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.ledger.lifecycle import successor_of
 from tests.simulation.actors import tenants
 from tests.simulation.actors.contents import key
 from tests.simulation.simulation import Simulation

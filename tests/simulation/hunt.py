@@ -14,7 +14,7 @@ from itertools import count, cycle, islice, repeat
 from math import inf
 from random import Random
 
-from libdnsapi.api._lifecycle import LIFE_CYCLE, TRANSITIONS
+from libdnsapi.ledger.lifecycle import LIFE_CYCLE, TRANSITIONS
 from tests.simulation.authors.kinds import KINDS, SHORT
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.search import ALL_KINDS, SMALL_WORLDS, Failure, Search, search

@@ -6,7 +6,8 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
     ORPHANED_LABEL,
@@ -14,7 +15,6 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_ANNOTATION,
     PIPELINE_LABEL,
 )
-from libdnsapi.api.meta import ObjectKey
 from tests.libdnsapi.sources.records.child_zones import SERVERS, report
 from tests.sources_controller.world import (
     GATEWAYS,

@@ -15,8 +15,8 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
 )
 from libdnsapi.api.meta import NAMESPACES, SECRETS, ObjectKey, ResourceType
-from libdnsapi.api.rfc2136.identity import RFC2136_GROUP
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_GROUP
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.sources_controller.world import (
     CRDS,
     GATEWAYS,

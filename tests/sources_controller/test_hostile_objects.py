@@ -9,7 +9,9 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, short_hash
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.kubernetes.selectors import LabelSelector
+from libdnsapi.api.meta import ObjectKey, PartialObject
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
     MANAGED_BY,
@@ -17,8 +19,6 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_ANNOTATION,
     PIPELINE_LABEL,
 )
-from libdnsapi.api.meta import ObjectKey, PartialObject
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.runtime.events import EventRecorder, Reporter
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.sources.objects.annotations import Annotations

@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, DNSProvider
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.sources.pipelines.building import pipeline_of
 from libdnsapi.sources.pipelines.managed import managed_objects, spec_problem
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.dns.hostnames import canonical
 from libdnsapi.sources.kinds.dnsendpoint.entries import digests
 from libdnsapi.sources.kinds.ingress import source as ingress_source

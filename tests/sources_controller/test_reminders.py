@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import pytest
 
-from libdnsapi.api._problem_warnings import MISLEADING
+from libdnsapi.api.advice.problem_warnings import MISLEADING
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS

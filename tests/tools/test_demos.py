@@ -4,7 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.generated import ROOT
 
 

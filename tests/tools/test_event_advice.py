@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api._source_advice import SOURCES
-from libdnsapi.api.advice import Advice
+from libdnsapi.api.advice.reasons import Advice
+from libdnsapi.api.advice.sources import SOURCES
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.sources.forecast.hosts import UNREAD_INPUT
 from libdnsapi.sources.pipelines import status

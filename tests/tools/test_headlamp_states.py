@@ -5,7 +5,7 @@ import json
 import pytest
 
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, state_of_condition, summarise
 from tools.headlamp_states import TABLE
 
 COMMITTED = json.loads(TABLE.read_text())

@@ -1,6 +1,7 @@
-from libdnsapi.api import _followers, names
-from libdnsapi.api.advice import ACTORS, ADVICE, NOBODY, NOTHING
+from libdnsapi.api import names
+from libdnsapi.api.advice.reasons import ACTORS, ADVICE, NOBODY, NOTHING
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status import followers
 from tools import reference
 from tools.annotation_advice import ANNOTATIONS
 from tools.api_overview import annotations_page
@@ -45,7 +46,7 @@ def test_every_reason_stands_in_a_table() -> None:
 
 
 def test_every_annotation_that_people_write_is_described() -> None:
-    defined = vars(names) | vars(_followers)
+    defined = vars(names) | vars(followers)
     annotations = {value for name, value in defined.items() if name.endswith("_ANNOTATION")}
     page = annotations_page()
 

@@ -3,8 +3,8 @@ from typing import Literal
 import pytest
 from pydantic import ConfigDict, Field
 
+from libdnsapi.api.kubernetes.schema import OPEN_OBJECT, claim_validations, rule, validations
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
-from libdnsapi.api.schema import OPEN_OBJECT, claim_validations, rule, validations
 from tools.structural import object_schema
 
 

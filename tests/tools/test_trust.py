@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.annotations import KNOWN
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.engine.names import ControllerNames
 from libdnsapi.sources.objects import annotations as source_annotations
 from tools.generated import ROOT

@@ -7,22 +7,22 @@ from typing import cast
 
 from pydantic import JsonValue
 
-from libdnsapi.api.azure._identity import AzureIdentity
-from libdnsapi.api.bridge.identity import BridgeIdentity
-from libdnsapi.api.cloudflare.identity import CloudflareIdentity
-from libdnsapi.api.dns._zonegrant import ZoneGrant
-from libdnsapi.api.dns._zonehistory import ZoneHistory
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.dns.zonegrant import ZoneGrant
+from libdnsapi.api.dns.zonehistory import ZoneHistory
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
-from libdnsapi.api.google.identity import GoogleIdentity
 from libdnsapi.api.meta import JsonObject, KubernetesObject
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.azure.identity import AzureIdentity
+from libdnsapi.api.providers.bridge.identity import BridgeIdentity
+from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity
+from libdnsapi.api.providers.google.identity import GoogleIdentity
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from webhook.acme.orders import Order
 
 MODELS: Mapping[str, type[KubernetesObject]] = {

@@ -5,8 +5,8 @@ import base64
 import pytest
 import yaml
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import BUILT_IN
 from webhook.configuration import configuration, main, service_client, to_yaml, url_client
 from webhook.routes import BY_PATH
 

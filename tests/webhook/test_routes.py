@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.webhook.objects import (
     NOW,
     changed,

@@ -1,8 +1,8 @@
 """A provider's kind of identity is named in its code, its Provider object and its row. All must agree."""
 
-from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.api.provider_table import ProviderRow
 
 
 def check_provider_object(provider: Provider, identities: ResourceType, finalizer_group: str) -> None:

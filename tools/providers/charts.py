@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from libdnsapi import __version__
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.identity import Identity
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.providers import instances
 from tools.providers.package import ProviderPackage
 from tools.providers.values import comment, group_lines, setting_lines, setting_schemas

@@ -3,8 +3,8 @@
 Their defaults and descriptions are in `instance_chart/files/instance.yaml`.
 """
 
-from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import ProviderRow
 from tools.values_types import (
     DIGEST,
     LABELS,

@@ -11,8 +11,8 @@ from typing import Any, cast
 import yaml
 from prometheus_client import CollectorRegistry
 
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.dns.provider import Provider
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.settings import RestSettings

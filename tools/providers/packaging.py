@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field, IPvAnyNetwork, ValidationErro
 from pydantic.alias_generators import to_camel
 from pydantic_core import ErrorDetails
 
-from libdnsapi.api._providers import Right
+from libdnsapi.api.provider_table import Right
 
 VERBS = ("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection")
 SPECIAL_VERBS = ("*", "approve", "attest", "bind", "escalate", "impersonate", "sign", "use")

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from libdnsapi import __version__
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 from tools.generated import ROOT
 from tools.release.inputs import ReleaseError, checked_registry
 

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from libdnsapi.acme.placement import PlacedRecord, gets_tokens_of
-from libdnsapi.api._followers import TOGETHER, FollowerState, copy_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.followers import TOGETHER, FollowerState, copy_name
 
 
 def copies_of(place: PlacedRecord, zones: Iterable[Zone]) -> dict[ObjectKey, PlacedRecord]:

@@ -8,13 +8,13 @@ from dataclasses import dataclass
 
 from libdnsapi.acme.delegation import refusal_code
 from libdnsapi.acme.placement import MAX_TOKENS, ChallengeRecord, PlacedRecord, Unsolvable
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.advice import ACTORS, CLASS_OWNER, OPERATOR
+from libdnsapi.api.advice.reasons import ACTORS, CLASS_OWNER, OPERATOR
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition, is_current
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.targets import normalized
 

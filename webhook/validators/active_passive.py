@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._active_passive import Role
+from libdnsapi.api.status.active_passive import Role
 from webhook.documents import text_at, value_at
 from webhook.review import Review
 

@@ -1,7 +1,7 @@
 """Rules for AzureIdentities."""
 
-from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND
-from libdnsapi.api.azure._resources import GROUP_WORDS, GUID_WORDS
+from libdnsapi.api.providers.azure.identity import AZURE_IDENTITY_KIND
+from libdnsapi.api.providers.azure.resources import GROUP_WORDS, GUID_WORDS
 from webhook.validators.identity import IdentityRules
 
 _WORDS = {f"spec.{name}ID": GUID_WORDS for name in ("tenant", "subscription", "client")}

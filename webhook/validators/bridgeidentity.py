@@ -1,12 +1,12 @@
 """Rules for BridgeIdentities."""
 
-from libdnsapi.api.bridge.identity import (
+from libdnsapi.api.providers.bridge.identity import (
     BRIDGE_IDENTITY_KIND,
     MAX_ZONES,
     WITNESS_NAME_WORDS,
     WITNESS_TYPE_WORDS,
 )
-from libdnsapi.api.bridge.names import INSTANCE_WORDS
+from libdnsapi.api.providers.bridge.names import INSTANCE_WORDS
 from webhook.validators.identity import IdentityRules
 
 _WORDS = {

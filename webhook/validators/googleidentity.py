@@ -1,6 +1,6 @@
 """Rules for GoogleIdentities."""
 
-from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND, PROJECT_WORDS, SERVICE_ACCOUNT_WORDS
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITY_KIND, PROJECT_WORDS, SERVICE_ACCOUNT_WORDS
 from webhook.validators.identity import IdentityRules
 
 _WORDS = {"spec.projectID": PROJECT_WORDS, "spec.impersonate.serviceAccount": SERVICE_ACCOUNT_WORDS}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.admission_warnings import ZONE_MISSING
+from libdnsapi.api.advice.admission_warnings import ZONE_MISSING
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone

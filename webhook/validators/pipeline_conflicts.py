@@ -11,8 +11,8 @@ from itertools import pairwise
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsprovider import GatewaySelection, PipelineSpec, TargetNetFilter
+from libdnsapi.api.kubernetes.selectors import LabelSelector, LabelSelectorRequirement
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement
 
 Spans = tuple[tuple[int, int], ...]
 """Ranges of addresses (first, last), sorted. IPv6 addresses come after all IPv4 addresses."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
+from libdnsapi.api.deletions.retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RDATA_TYPES
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import JsonObject

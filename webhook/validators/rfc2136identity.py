@@ -3,14 +3,9 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi.api.externaldns import rfc2136
+from libdnsapi.api.externaldns.pipeline_types import rfc2136
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.rfc2136.identity import (
-    KEY_NAME_WORDS,
-    RFC2136_IDENTITY_KIND,
-    SERVER_WORDS,
-    account_of,
-)
+from libdnsapi.api.providers.rfc2136.identity import KEY_NAME_WORDS, RFC2136_IDENTITY_KIND, SERVER_WORDS, account_of
 from webhook.answer import AdmissionAnswer
 from webhook.documents import object_at, text_at, value_at
 from webhook.review import Review

@@ -1,14 +1,14 @@
 """Rules for Route53Identities. They check only the object. The controller checks whether the credentials work."""
 
-from libdnsapi.api.reasons import ROUTE53_IDENTITY_REASONS
-from libdnsapi.api.route53._rules import region_advice
-from libdnsapi.api.route53.identity import (
+from libdnsapi.api.providers.route53.identity import (
     ACCOUNT_ID_WORDS,
     REGION_WORDS,
     ROLE_ARN_WORDS,
     SESSION_NAME_WORDS,
     Route53Identity,
 )
+from libdnsapi.api.providers.route53.rules import region_advice
+from libdnsapi.api.reasons import ROUTE53_IDENTITY_REASONS
 from libdnsapi.contract.specs.identities import identity_problems
 from libdnsapi.dns.problems import Problem
 from webhook.answer import AdmissionAnswer

@@ -9,8 +9,8 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.visibility import Visibility

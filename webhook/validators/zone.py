@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._followers import TOGETHER, FollowerState
-from libdnsapi.api._references import IMMUTABLE_FIELDS
-from libdnsapi.api._retain_advice import REPLACE_ZONE
+from libdnsapi.api.deletions.retain_advice import REPLACE_ZONE
+from libdnsapi.api.dns.immutable import IMMUTABLE_FIELDS
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.names import ZONE_FINALIZER
 from libdnsapi.api.reasons import ZONE_REASONS
+from libdnsapi.api.status.followers import TOGETHER, FollowerState
 from libdnsapi.contract.specs.zones import zone_problems
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem

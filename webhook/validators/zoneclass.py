@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._references import IMMUTABLE_FIELDS
+from libdnsapi.api.dns.immutable import IMMUTABLE_FIELDS
 from libdnsapi.api.dns.zoneclass import (
     NamespacesFrom,
     ZoneClass,

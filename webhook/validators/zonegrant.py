@@ -1,6 +1,6 @@
 """Rules for ZoneGrants. A forged one would lead `kubectl dns create` to another Zone."""
 
-from libdnsapi.api.dns._zonegrant import ZoneGrant
+from libdnsapi.api.dns.zonegrant import ZoneGrant
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape

@@ -1,6 +1,6 @@
 """Rules for ZoneHistories. A false one would hide a change, or have `kubectl dns undo` print false manifests."""
 
-from libdnsapi.api.dns._zonehistory import ZoneHistory
+from libdnsapi.api.dns.zonehistory import ZoneHistory
 from webhook.answer import ALLOWED, AdmissionAnswer
 from webhook.review import Review
 from webhook.validators import shape

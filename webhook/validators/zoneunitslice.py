@@ -1,6 +1,6 @@
 """Rules for ZoneUnitSlices: who may write them, and their content."""
 
-from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
+from libdnsapi.api.deletions.retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.contract.specs.references import reference_problems
 from webhook.answer import ALLOWED, AdmissionAnswer

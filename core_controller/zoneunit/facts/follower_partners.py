@@ -7,9 +7,9 @@ outlasts lost statuses and a removed `follows`. A server is removed only because
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers, ZoneAnswers
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.fields.followers import MAX_SERVERS, ApexServers, ZoneAnswers
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from libdnsapi.api.dns._protection import WaitingDeletions
+from libdnsapi.api.dns.fields.protection import WaitingDeletions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import LedgerRef
 

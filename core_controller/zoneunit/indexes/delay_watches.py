@@ -4,14 +4,14 @@ from collections.abc import Callable
 
 from core_controller.zoneunit.indexes.caches import BY_CLAIM, CoreCaches
 from core_controller.zoneunit.indexes.neighbours import Mark
-from libdnsapi.api._deletion_delay import MAX_WAITING
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.deletions.delay import MAX_WAITING
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION, PAUSED_ANNOTATION, RESTORE_ANNOTATION
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.runtime.store import Change
 

@@ -8,11 +8,11 @@ from heapq import nsmallest
 from typing import NamedTuple
 
 from core_controller.zoneunit.snapshot import CopyProgress
-from libdnsapi.api._followers import MAX_EXAMPLES
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.followers import MAX_EXAMPLES
 from libdnsapi.rules.warnings.advice import Advice
 
 _TURNED_OFF = CopyProgress(frozen="Followers are turned off. Set the chart value core.followers.enabled.")

@@ -6,7 +6,7 @@ Core may have written the item by then, and the record would be published withou
 
 from collections import OrderedDict
 
-from libdnsapi.api._deletion_delay import DELETE, IMMEDIATE
+from libdnsapi.api.deletions.delay import DELETE, IMMEDIATE
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER

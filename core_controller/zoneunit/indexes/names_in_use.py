@@ -5,11 +5,11 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from core_controller.zoneunit.snapshot import NameInUse, NameUse
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zone import NamePattern, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneTargetStatus
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import Namespace, ObjectKey
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.rules.access.exceptions import is_excepted
 from libdnsapi.rules.access.team_names import NAME_LABEL, TeamPattern, list_team_patterns, read_team_pattern
 from libdnsapi.runtime.store import Store

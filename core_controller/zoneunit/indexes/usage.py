@@ -6,12 +6,12 @@ from collections.abc import Mapping
 import orjson
 
 from core_controller.zoneunit.facts.object_usage import DelayedItems, ObjectUsage
-from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
-from libdnsapi.api.dns._protection import WaitingDeletions
+from libdnsapi.api.dns.fields.protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.edits import LedgerRef
+from libdnsapi.ledger.lifecycle import ItemState, delay_in, state_of
 from libdnsapi.ledger.restores import is_from_backup
 from libdnsapi.runtime.store import Change
 

@@ -1,4 +1,4 @@
-"""Decides about one owner name. Begin with `STEPS`; `libdnsapi/api/_lifecycle.py` has the states of an item."""
+"""Decides about one owner name. Begin with `STEPS`; `libdnsapi/ledger/lifecycle.py` has the states of an item."""
 
 from collections.abc import Callable
 from enum import Enum, auto
@@ -41,9 +41,9 @@ from core_controller.zoneunit.plan.ownership.waiting_teams import (
 )
 from core_controller.zoneunit.plan.placement import ItemPlacement
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import ItemState, state_of
 
 
 class Presence(Enum):

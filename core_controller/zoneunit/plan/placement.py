@@ -11,10 +11,10 @@ from typing import NamedTuple
 from core_controller.zoneunit.facts.object_usage import ObjectUsage
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.snapshot import LedgerLimits
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.ledger.edits import EditLedger, LedgerRef, RemainingCopy, slice_name
 
 STATUS_BYTES = 700

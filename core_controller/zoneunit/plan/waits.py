@@ -1,11 +1,11 @@
 """Carries the cause of a wait with its Programmed verdict, up to the claim's `status.waitsFor`."""
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
 from libdnsapi.api.dns.recordset import RecordSetStatus
 from libdnsapi.api.dns.zone import ZoneStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneTargetStatus
+from libdnsapi.api.status.waits import WAITS, WaitCause
 
 
 class _WaitVerdict(Verdict):

@@ -23,9 +23,9 @@ from libdnsapi.api.externaldns.dnsprovider import (
     DNSProvider,
     pipeline_name,
 )
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
+from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION
 from libdnsapi.runtime.errors import KubernetesError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.sources.pipelines.chosen_zones import PipelineObject, never_deletes_in, reads_namespace

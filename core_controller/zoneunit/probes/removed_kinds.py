@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api._lifecycle import successor_of
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import KubernetesObject, ResourceType
+from libdnsapi.ledger.lifecycle import successor_of
 from libdnsapi.runtime.definitions import read_definition
 from libdnsapi.runtime.kubernetes import Kubernetes
 

@@ -21,7 +21,7 @@ from e2e.emulators.bridge.world import WITNESS, World
 from e2e.live.fence import OutsideError
 from e2e.live.probes import Probe, ProbeZone
 from e2e.live.target import NAMESPACE, NO_SECRET, Document, SetupError, Target
-from libdnsapi.api.bridge.identity import DEFAULT_TYPES, BridgeIdentity, BridgeType, TxtForm
+from libdnsapi.api.providers.bridge.identity import DEFAULT_TYPES, BridgeIdentity, BridgeType, TxtForm
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.engine.adapter import RecordKey
 from libdnsapi.engine.errors import ServiceError

@@ -10,7 +10,7 @@ from e2e.emulators.google.tokens import key_file
 from e2e.emulators.google.world import PROJECT, World
 from e2e.live.probes import KEY_AND_DS, Probe, ProbeZone
 from e2e.live.target import Target, secret
-from libdnsapi.api.google.identity import GOOGLE_IDENTITIES, GoogleIdentity
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITIES, GoogleIdentity
 from libdnsapi.engine.adapter import NameChange
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.testing.items import txt

@@ -10,10 +10,10 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.takeovers.comparing import has_role
 from kubectl_dns.shared.takeovers.takeovers import zone_status
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import State, summarise
 from libdnsapi.ledger.restores import is_in_review
 
 

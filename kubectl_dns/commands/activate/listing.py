@@ -13,10 +13,10 @@ from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.survey import has_own_name
 from kubectl_dns.shared.takeovers.unowned import Unowned, find_replaced_values, find_unowned
 from kubectl_dns.terminal import output
-from libdnsapi.api._lifecycle import ItemState, state_of
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger.lifecycle import ItemState, state_of
 
 
 @dataclass(slots=True)

@@ -18,11 +18,11 @@ from kubectl_dns.shared.takeovers.confirming import Result
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.terminal import commands, output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import State, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 _UNCONFIRMED = Result(State.CONFLICT)
 """The result of a row that is left out, or has changed. The dialogue lists it after the switch."""

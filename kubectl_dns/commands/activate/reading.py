@@ -15,7 +15,7 @@ from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
-from libdnsapi.api._domains import is_below
+from libdnsapi.api.domains import is_below
 from libdnsapi.api.meta import ObjectKey
 
 OWNERS = "Only a Zone's owner can activate it. If you own the Zones of one namespace, name it with --namespace."

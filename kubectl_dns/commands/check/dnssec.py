@@ -12,7 +12,7 @@ from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import join_first
-from libdnsapi.api._dnssec import SigningState
+from libdnsapi.api.status.dnssec import SigningState
 from libdnsapi.dns.dnssec import fits
 
 

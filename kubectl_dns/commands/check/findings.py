@@ -21,12 +21,12 @@ from kubectl_dns.terminal import manual, output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, SERVER_FAULT, RequestError
 from kubectl_dns.terminal.output import join_first
-from libdnsapi.api._dnssec import SigningState
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.advice import OPERATOR
+from libdnsapi.api.advice.reasons import OPERATOR
 from libdnsapi.api.names import API_VERSION, GROUP
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 KINDS = {"providers", "recordsets", "zoneclasses", "zones", "zoneunits", "zoneunitslices"}
 CLOSING = {"unowned", "left-over"}

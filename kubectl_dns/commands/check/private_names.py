@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.installation.finding import Finding
-from libdnsapi.api.externaldns._private_names import PrivateNameRole, read_role
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.private_names import PrivateNameRole, read_role
 
 
 def findings(pairs: Iterable[Pair]) -> Iterator[Finding]:

@@ -14,8 +14,8 @@ from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import WebhookConfiguration
 from kubectl_dns.terminal import manual
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.names import GROUP
-from libdnsapi.api.selectors import LabelSelector
 
 _ID = "selectors"
 _SELECTED = {"namespaceSelector": "namespaces", "objectSelector": "objects"}

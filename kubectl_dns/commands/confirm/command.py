@@ -20,8 +20,8 @@ from kubectl_dns.shared.deletions.reviews import Confirmation, confirmation, rev
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 
 SHOWN = 20
 _ONLY_HELD = {WaitCause.CONFIRMATION, WaitCause.ZONE_NAMESPACE}

@@ -20,9 +20,9 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import excuses
 from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
 from kubectl_dns.shared.diagnosis.view import View
-from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
+from libdnsapi.api.advice.leaving_out import advise_leaving_out
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer

@@ -10,7 +10,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult
 from kubectl_dns.shared.diagnosis.record_index import known_part
 from kubectl_dns.shared.diagnosis.results import HEADLINES, Result
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer

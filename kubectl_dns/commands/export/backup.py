@@ -16,9 +16,9 @@ from kubectl_dns.shared.exports.files import Entry, ExportedZone
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.active_passive import is_active_record
+from libdnsapi.api.status.states import State
 
 LEFT_OUT = "left out"
 DELIMITERS = {"csv": ",", "tsv": "\t"}

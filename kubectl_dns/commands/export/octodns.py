@@ -12,7 +12,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import octodns_values, values
 from kubectl_dns.shared.exports.files import INVALID, Entry, ExportedZone, Written
 from kubectl_dns.terminal import yaml_output
-from libdnsapi.api._domains import is_subdomain, relative_name
+from libdnsapi.api.domains import is_subdomain, relative_name
 
 AUTO_SECONDS = 300
 """The TTL that octodns-cloudflare writes beside `auto-ttl`."""

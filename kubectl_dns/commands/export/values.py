@@ -5,7 +5,7 @@ import ipaddress
 import dns.exception
 import dns.name
 
-from libdnsapi.api.azure._resources import ALIAS_TO
+from libdnsapi.api.providers.azure.resources import ALIAS_TO
 from libdnsapi.dns import generic, quoting
 from libdnsapi.dns import rdata as _rdata
 from libdnsapi.dns.shown_values import ALIAS

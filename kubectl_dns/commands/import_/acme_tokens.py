@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from kubectl_dns.readers.found import ImportedRecordSet, Read
-from libdnsapi.api._deletion_delay import ACME_TOKEN, is_acme_challenge
+from libdnsapi.api.deletions.delay import ACME_TOKEN, is_acme_challenge
 
 _ONLY_TOKENS = "ACME clients write it, and a RecordSet would remove the token of their next renewal"
 _OTHER_TEXTS = "it has a text that is not a token, but ACME clients write here; a RecordSet would remove their tokens"

@@ -6,7 +6,7 @@ from dataclasses import replace
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.target import ImportTarget
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53.alias_zones import alias_zone
+from libdnsapi.api.providers.route53.alias_zones import alias_zone
 from libdnsapi.dns.names import is_subdomain
 
 ADDRESS_TYPES = ("A", "AAAA")

@@ -21,8 +21,8 @@ from kubectl_dns.readers.found import Read
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.api.reasons import Reason
 
 

@@ -8,8 +8,8 @@ from kubectl_dns.commands.import_.recordsets import provider_of
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import ImportedRecordSet, Provider
 from kubectl_dns.readers.target import ImportTarget, short
-from libdnsapi.api.azure._resources import AZURE_GROUP
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
+from libdnsapi.api.providers.azure.resources import AZURE_GROUP
 
 CLOUDFLARE_TTLS = (60, 86_400)
 CLOUDFLARE_COMMENT = 100

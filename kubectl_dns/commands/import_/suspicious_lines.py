@@ -7,7 +7,7 @@ from typing import NamedTuple
 import dns.name
 
 from kubectl_dns.readers.zone_lines import Entry, RecordFields
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 
 TARGET_PLACES = {"CNAME": 0, "ALIAS": 0, "NS": 0, "PTR": 0, "MX": 1, "HTTPS": 1, "SVCB": 1, "SRV": 3, "NAPTR": 5}
 """Which word of a value is a name."""

@@ -14,7 +14,7 @@ from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import values, zone_lines, zone_records
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.meta import is_namespace_name
 from libdnsapi.dns import quoting
 

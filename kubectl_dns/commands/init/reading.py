@@ -16,9 +16,9 @@ from kubectl_dns.shared.accounts.model import ZoneRequest
 from kubectl_dns.shared.accounts.providers.table import NAMES, OPTIONS, SETUPS
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule
 from libdnsapi.api.meta import is_namespace_name, is_object_name
+from libdnsapi.api.provider_table import ProviderRow
 from libdnsapi.contract.pipeline_config import PATH, config_problems
 from libdnsapi.contract.specs.zones import MAX_ENTRIES, check_exceptions_size
 from libdnsapi.dns.names import LABEL_MAX_LENGTH, domain_name_problem

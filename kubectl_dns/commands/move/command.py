@@ -28,10 +28,10 @@ from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
-from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.api.status.states import State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 PAUSE_SECONDS = 1.0
 

@@ -14,7 +14,7 @@ from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
 from libdnsapi.rules.ownership.adoption import AdoptionFacts, Obstacle, find_obstacle, must_find_record
 
 NOTHING_TO_ADOPT = "The provider has no such record to adopt. To create it, remove spec.adoption."

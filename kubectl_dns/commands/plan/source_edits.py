@@ -12,7 +12,7 @@ from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manif
 from kubectl_dns.shared.plans.spelling import closest
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
-from libdnsapi.api.externaldns._open_endpoints import OpenDNSEndpoint, entry_path
+from libdnsapi.api.externaldns.open_endpoints import OpenDNSEndpoint, entry_path
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.forecast.outcomes import UNKNOWN_ADDRESS
 from libdnsapi.sources.forecast.reading import ClusterReader, Edits

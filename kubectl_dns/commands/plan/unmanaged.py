@@ -19,12 +19,12 @@ from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.dns.zoneunit import RecordSetItem, has_mark
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
+from libdnsapi.api.status.waits import UNMANAGED_CAUSES
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.ownership.adoption import is_removable_type

@@ -14,9 +14,9 @@ from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.pairs import provider_field
 from kubectl_dns.shared.plans.texts import Domains
 from kubectl_dns.terminal.output import join_first
-from libdnsapi.api._domains import APEX
-from libdnsapi.api._providers import wildcards_cover_empty_names
+from libdnsapi.api.domains import APEX
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
 

@@ -16,7 +16,7 @@ from kubectl_dns.shared.plans import holds
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, values_of
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.pairs import provider_field
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION

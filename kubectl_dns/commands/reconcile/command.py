@@ -19,7 +19,7 @@ from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 0.25
 SETTLE_SECONDS = 2.0

@@ -11,8 +11,8 @@ from kubectl_dns.objects import claims, grants, inventory, reading, unclaimed, w
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api._followers import COPY_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.followers import COPY_LABEL
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.problems.model import ProblemList

@@ -14,7 +14,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.causes import Case, fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.problems.model import Problem, ProblemList

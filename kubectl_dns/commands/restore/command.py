@@ -24,9 +24,9 @@ from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._retain_advice import LEDGER_TAKES_ZONE
+from libdnsapi.api.deletions.retain_advice import LEDGER_TAKES_ZONE
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0
 

@@ -10,9 +10,9 @@ from kubectl_dns.objects.models import ZoneUnit
 from kubectl_dns.shared.deletions.release import CONFLICT, release
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import NOT_FOUND, CommandError, ExitCode, RequestError
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RESTORE_ANNOTATION
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.restores import ADOPT_MATCHING, REVIEW
 
 ATTEMPTS = 10

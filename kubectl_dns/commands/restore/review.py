@@ -14,8 +14,8 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.takeovers.takeovers import has_state, is_over_quota
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.dns._adoptable import Adoptable
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoptable import Adoptable
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason

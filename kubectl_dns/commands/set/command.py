@@ -15,7 +15,7 @@ from kubectl_dns.shared.edits import placement, progress, results, run, writers
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 RETRIES = 20
 """How often --add and --remove begin again because somebody else has written first."""

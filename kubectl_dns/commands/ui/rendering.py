@@ -11,7 +11,7 @@ from kubectl_dns.objects.claimed_record import UNMANAGED, ClaimedRecord
 from kubectl_dns.shared.history.writes import shown_content, shown_time
 from kubectl_dns.terminal.output import COLOURS, count
 from libdnsapi.api.printable import printable
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 _SHORT_NAME = 36
 """Characters. A name of this length fits into its column."""

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field, replace
 
 from kubectl_dns.commands.ui.visit import ROWS
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.states import State
+from libdnsapi.api.domains import is_subdomain
+from libdnsapi.api.status.states import State
 
 SIBLINGS = 30
 """The most names that are shown directly below one name."""

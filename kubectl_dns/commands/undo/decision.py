@@ -12,10 +12,10 @@ from kubectl_dns.objects.contents import content_of, is_split
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits import writers
 from kubectl_dns.shared.history.writes import NO_RECORD_SET, History, Write, shown_content
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._zonehistory import HistoryRecordSet, WriteCause
 from libdnsapi.api.dns.references import FullRef
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.dns.zonehistory import HistoryRecordSet, WriteCause
+from libdnsapi.api.status.states import State, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 Results = Iterator[Note | Deletion | Document]
 """Notes, deletions, and at most one manifest. A manifest for a new object may have a name that is taken."""

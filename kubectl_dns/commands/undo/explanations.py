@@ -11,7 +11,7 @@ from kubectl_dns.objects import problems, waiting
 from kubectl_dns.objects.contents import content_of
 from kubectl_dns.shared.history.writes import Subject, shown_time
 from kubectl_dns.terminal import output
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
 
 _UNITS = (("day", 86400), ("hour", 3600), ("minute", 60))
 

@@ -11,7 +11,7 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.contents import content_of
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import History, RecordKey, Write
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
 from libdnsapi.dns.record_set_key import RecordSetKey
 
 

@@ -7,7 +7,7 @@ from kubectl_dns.objects.managed_fields import list_managed_fields
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import Write
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 
 _FIRST_STATUS = timedelta(seconds=5)
 

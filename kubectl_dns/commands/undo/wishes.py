@@ -11,7 +11,7 @@ from kubectl_dns.commands.undo.records import Record, Reversal, excludes
 from kubectl_dns.objects.contents import content_of
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import Write
-from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.dns.zonehistory import WriteCause
 
 
 def find_reversals(records: Sequence[Record], moment: datetime) -> Iterator[Reversal]:

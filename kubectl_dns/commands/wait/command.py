@@ -32,7 +32,7 @@ from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 PAUSE_SECONDS = 1.0
 PAUSE_PER_POLL = 2

@@ -12,10 +12,10 @@ from kubectl_dns.shared.diagnosis.outlooks import judge_published
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import marks
-from libdnsapi.api._waits import IS_PASSIVE, WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
+from libdnsapi.api.status.waits import IS_PASSIVE, WaitCause
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.view import View

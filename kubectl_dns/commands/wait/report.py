@@ -12,10 +12,10 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.externaldns._leaving_out import advise_leaving_out
+from libdnsapi.api.advice.leaving_out import advise_leaving_out
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 RESULTS = {ExitCode.DONE: "met", ExitCode.NO: "refused", ExitCode.UNKNOWN: "unknown", ExitCode.TIMEOUT: "timeout"}
 MOST_PROGRESS = 3

@@ -18,7 +18,7 @@ from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
 from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi.sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
 from libdnsapi.sources.objects.targets import INVALID_TARGET

@@ -11,7 +11,7 @@ from kubectl_dns.shared.diagnosis import dns_queries
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 _NOT_QUERIED = "DNS was not queried, because the Zone is private; give a resolver in its networks with --name-server"
 

@@ -8,7 +8,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 FINAL = {State.REFUSED, State.CONFLICT, State.FAILED, State.PASSIVE}
 """States that do not change without a person's help."""

@@ -15,7 +15,7 @@ from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.causes import fold_causes, strip_name
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.sources.objects.endpoints import SourceKey
 
 Needs = Mapping[SourceName, Need]

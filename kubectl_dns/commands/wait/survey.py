@@ -11,7 +11,7 @@ from kubectl_dns.commands.wait.rows import Row
 from kubectl_dns.objects import active_passive, reading
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 
 class Survey:

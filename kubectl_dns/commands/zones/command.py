@@ -23,7 +23,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "PROTECTION", "NOTICE")
 GRANT_HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "NAMES", "TYPES")

@@ -22,14 +22,14 @@ from kubectl_dns.objects.zone_rules import spell_selector
 from kubectl_dns.shared.problems.model import ProblemList
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._deletion_delay import DEFAULT_DELAY
-from libdnsapi.api._dnssec import SigningState
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.deletions.delay import DEFAULT_DELAY
 from libdnsapi.api.dns.zone import AllowedRecords, NamePattern
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 _SHOWN_ELSEWHERE = {WarningReason.DELETIONS_HELD, WarningReason.PAUSED}
 """Warnings that are not listed, because other status fields report them in more detail."""

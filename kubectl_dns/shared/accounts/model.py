@@ -6,11 +6,11 @@ from typing import Any
 
 from kubectl_dns.readers.target import ImportOwner
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import NameRef
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import ProviderRow
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,7 +2,7 @@
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._providers import ProviderRow
+from libdnsapi.api.provider_table import ProviderRow
 
 HELP = (
     "Let a rebuilt cluster take its names back without a command. Any new cluster with the same Zone, credentials "

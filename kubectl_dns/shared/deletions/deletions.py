@@ -14,11 +14,11 @@ from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.deletions import keeping
 from kubectl_dns.terminal.commands import complete_advice, spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._deletion_delay import ALL_NAMES, end_wait, ended_until
-from libdnsapi.api._domains import is_subdomain, relative_name
-from libdnsapi.api._lifecycle import ItemState, delay_in, state_of
+from libdnsapi.api.deletions.delay import ALL_NAMES, end_wait, ended_until
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.ledger.lifecycle import ItemState, delay_in, state_of
 
 UNSEEN = "You may not read the Zone's ledger (ZoneUnits), so the waiting records cannot be listed or checked."
 RESTORED = "This Zone was restored. Records may have been retained since; `kubectl dns restore` keeps them."

@@ -13,12 +13,12 @@ from kubectl_dns.shared.deletions.kept_delays import Waiting, find_waiting
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._waits import HELD_CAUSES, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
+from libdnsapi.api.status.waits import HELD_CAUSES, WaitCause
 
 PAUSE_SECONDS = 2.0
 _HELD_OR_PAUSED = {*HELD_CAUSES, WaitCause.RESUME}

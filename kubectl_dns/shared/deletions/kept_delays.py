@@ -14,13 +14,13 @@ from kubectl_dns.objects.models import RecordSet, Zone, ZoneUnit, ZoneUnitSlice
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.deletions.release import PAUSE_SECONDS, add_to_request
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._chosen_deletions import identify_deletion
-from libdnsapi.api._deletion_delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
-from libdnsapi.api._lifecycle import ItemState, delay_in, state_of, successor_of
+from libdnsapi.api.deletions.chosen import identify_deletion
+from libdnsapi.api.deletions.delay import IMMEDIATE, MOVED_SEPARATOR, WITHDRAWAL
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import rdata
+from libdnsapi.ledger.lifecycle import ItemState, delay_in, state_of, successor_of
 
 
 @dataclass(frozen=True, slots=True)

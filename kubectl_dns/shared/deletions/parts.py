@@ -18,11 +18,11 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.deletions import keeping, release
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api import _chosen_deletions as chosen
-from libdnsapi.api._deletion_delay import ended_waits
-from libdnsapi.api._lifecycle import ItemState, can_be_chosen, delay_in, state_of
+from libdnsapi.api.deletions import chosen
+from libdnsapi.api.deletions.delay import ended_waits
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import END_DELAY_ANNOTATION
+from libdnsapi.ledger.lifecycle import ItemState, can_be_chosen, delay_in, state_of
 
 AT_ONCE = 5000
 """The most ids of each of the two lists in one request. Together they take 90 kB of the annotations' 256 KiB."""

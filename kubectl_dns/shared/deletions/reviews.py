@@ -13,9 +13,9 @@ from kubectl_dns.shared.deletions.deletions import Deletions
 from kubectl_dns.shared.deletions.parts import Part
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.waits import WaitCause
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,11 +11,11 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.waits import CONFIRM_PART, DISPLACED_ADVICE, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import complete_advice, omit_identity, spell_dns, spell_kubectl
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.advice import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
-from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
+from libdnsapi.api.advice.reasons import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.source_metadata.names import MANAGED_BY_LABEL
+from libdnsapi.api.status.states import State
+from libdnsapi.api.status.waits import WaitCause
 
 
 class ExplanationResult(StrEnum):

@@ -9,7 +9,7 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 
 class _GroupKey(NamedTuple):

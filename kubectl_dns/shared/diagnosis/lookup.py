@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.inventory import StoredInventory
-from libdnsapi.api._domains import APEX, fqdn, is_subdomain
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.domains import APEX, fqdn, is_subdomain
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import visibility
 from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_wildcard

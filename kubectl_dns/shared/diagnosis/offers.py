@@ -10,7 +10,7 @@ from kubectl_dns.objects import grants
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi.api.admission_warnings import refusal
+from libdnsapi.api.advice.admission_warnings import refusal
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns import rdata
 

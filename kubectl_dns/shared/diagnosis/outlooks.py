@@ -15,7 +15,7 @@ from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 from libdnsapi.dns.targets import Target
 
 if TYPE_CHECKING:

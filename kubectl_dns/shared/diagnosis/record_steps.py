@@ -9,10 +9,10 @@ from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.reasons import Reason, WarningReason
-from libdnsapi.api.states import CONDITIONS, State, state_of_condition, summarise
+from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.states import CONDITIONS, State, state_of_condition, summarise
 from libdnsapi.rules.ownership.adoption import must_find_record
 
 _SIGNING_WARNINGS = {

@@ -9,10 +9,10 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import RecordIndex
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import CONDITIONS, summarise
+from libdnsapi.api.status.states import CONDITIONS, summarise
 from libdnsapi.dns.exclusions import dns_excludes
 
 

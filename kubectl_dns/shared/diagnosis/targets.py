@@ -9,7 +9,7 @@ from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.dns.targets import is_service_name
 
 

@@ -14,11 +14,11 @@ from kubectl_dns.objects.problems import UNANSWERED
 from kubectl_dns.objects.times import spell_seconds
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair, RecordSetList
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.api.status.states import State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 
 PATIENCE = timedelta(minutes=5)
 """In a bulk, core delays a status for up to two minutes, and a result for one more."""

@@ -13,10 +13,10 @@ from kubectl_dns.shared.edits.results import WriteOptions
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api._waits import UNMANAGED_CAUSES
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
+from libdnsapi.api.status.waits import UNMANAGED_CAUSES
 from libdnsapi.dns import shown_values
 from libdnsapi.dns.exclusions import allows_beside_cname, dns_excludes
 

@@ -16,7 +16,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.names import GROUP
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
 
 VERDICT_SECONDS = 5.0
 """Without --wait, how long the Zone may take to accept or refuse the RecordSet."""

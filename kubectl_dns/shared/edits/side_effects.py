@@ -7,9 +7,9 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits import spf, values
-from libdnsapi.api._domains import APEX, is_subdomain
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.domains import APEX, is_subdomain
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.dns.mail import spf as _spf
 from libdnsapi.dns.mail.mail_texts import DMARC, read_kind
 from libdnsapi.dns.mail.policy_texts import SINGLE

@@ -18,8 +18,8 @@ from kubectl_dns.shared.edits.placement import permitted
 from kubectl_dns.shared.edits.results import OvertakenError, WriteOptions
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode, RequestError
-from libdnsapi.api._domains import APEX
-from libdnsapi.api.admission_warnings import ZONE_MISSING, refusal
+from libdnsapi.api.advice.admission_warnings import ZONE_MISSING, refusal
+from libdnsapi.api.domains import APEX
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.dns.names import fqdn_problem
 from libdnsapi.dns.rdata import body_field

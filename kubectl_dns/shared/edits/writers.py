@@ -11,7 +11,7 @@ from kubectl_dns.objects.managed_fields import list_managed_fields
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.origins import is_made_by_source
 from kubectl_dns.shared.diagnosis.sources import marks
-from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
+from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 SHOWN = 3

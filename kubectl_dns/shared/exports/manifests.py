@@ -5,8 +5,6 @@ from typing import NamedTuple
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.shared.exports.selection import unpublished
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
 from libdnsapi.api.names import (
     CHOSEN_DELETIONS_ANNOTATION,
     CLOUDFLARE_PROVIDER,
@@ -23,6 +21,8 @@ from libdnsapi.api.names import (
     REMOVE_MARKERS_ANNOTATION,
     ROUTE53_PROVIDER,
 )
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
 
 KEPT = ("labels", "annotations")
 """The metadata fields that a manifest keeps, besides name and namespace."""

@@ -5,7 +5,7 @@ from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
 
 _NOT_OURS = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
 """Reasons that mean that the provider has somebody else's record at this name."""

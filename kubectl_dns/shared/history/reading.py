@@ -21,8 +21,8 @@ from kubectl_dns.objects.reading import (
 from kubectl_dns.shared.history.writes import History, Subject, ZoneHistory
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.dns._history_pages import history_selector
+from libdnsapi.api.dns.history_pages import history_selector
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.meta import ObjectKey
 
 _ZONES_AT_ONCE = 8

@@ -13,14 +13,14 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import members
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._deletion_delay import object_name
-from libdnsapi.api._domains import relative_name
-from libdnsapi.api._durations import AGE, read_seconds
-from libdnsapi.api._followers import copy_name
-from libdnsapi.api.dns import _zonehistory
-from libdnsapi.api.dns._history_pages import gaps_of, rank_page
-from libdnsapi.api.dns._zonehistory import GapReason, HistoryEntry, HistoryRecordSet, WriteCause
+from libdnsapi.api.deletions.delay import object_name
+from libdnsapi.api.dns import zonehistory
+from libdnsapi.api.dns.history_pages import gaps_of, rank_page
+from libdnsapi.api.dns.zonehistory import GapReason, HistoryEntry, HistoryRecordSet, WriteCause
+from libdnsapi.api.domains import relative_name
+from libdnsapi.api.durations import AGE, read_seconds
 from libdnsapi.api.meta import ObjectKey, WireModel
+from libdnsapi.api.status.followers import copy_name
 from libdnsapi.dns import shown_values
 
 NOT_RECORDED = "NotRecorded"
@@ -36,10 +36,10 @@ NO_RECORD_SET = HistoryRecordSet.model_construct(namespace="", name="")
 _CLOCK_SKEW = timedelta(minutes=1)
 
 
-class ZoneHistory(_zonehistory.ZoneHistory, Stored):
+class ZoneHistory(zonehistory.ZoneHistory, Stored):
     """One page of a Zone's history."""
 
-    resource = _zonehistory.ZONE_HISTORIES
+    resource = zonehistory.ZONE_HISTORIES
 
 
 class RecordKey(NamedTuple):

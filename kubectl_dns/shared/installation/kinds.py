@@ -7,8 +7,8 @@ from kubectl_dns.objects import discovery
 from kubectl_dns.objects.models import Stored
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns import provider
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import ResourceType, WireModel
-from libdnsapi.api.selectors import LabelSelector
 
 
 class Provider(provider.Provider, Stored):

@@ -15,7 +15,7 @@ from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.pipelines import list_readable_pipelines
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.provider_table import BUILT_IN
 
 SOURCES = "dnsapi-sources"
 _TURN_ON = "set the chart value sources.enabled=true"

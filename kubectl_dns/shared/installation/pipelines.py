@@ -11,13 +11,13 @@ from kubectl_dns.objects import origins, reading, zone_facts
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider, Pipeline
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import (
     EXTERNALDNS_GROUP,
     EXTERNALDNS_VERSION,
     MANAGED_BY_LABEL,
     PIPELINE_ANNOTATION,
 )
-from libdnsapi.api.meta import ObjectKey
 
 GROUP = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
 CLUSTER_PREFIX = "clusterdnsprovider/"

@@ -15,9 +15,9 @@ from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, RequestError
 from kubectl_dns.terminal.output import join_first
-from libdnsapi.api._providers import BUILT_IN, ProviderRow
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.states import State, Summary, summarise
+from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
+from libdnsapi.api.status.states import State, Summary, summarise
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, is_made
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests
-from libdnsapi.api.admission_warnings import RECORD_STAYS
+from libdnsapi.api.advice.admission_warnings import RECORD_STAYS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 

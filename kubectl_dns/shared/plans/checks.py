@@ -6,13 +6,13 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import forms, schema_rules
 from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.shared.plans.spelling import closest
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._references import IMMUTABLE_FIELDS, OTHER_ZONE, ZONE_FIELDS
-from libdnsapi.api._retain_advice import REPLACE_ZONE
+from libdnsapi.api.deletions.retain_advice import REPLACE_ZONE
+from libdnsapi.api.dns.immutable import IMMUTABLE_FIELDS, OTHER_ZONE, ZONE_FIELDS
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.contract.specs.deletion_policy import misplaced_policy_problems
 from libdnsapi.contract.specs.record_sets import record_set_problems
 from libdnsapi.contract.specs.versions import Declared, served_version

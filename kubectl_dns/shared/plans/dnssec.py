@@ -13,13 +13,13 @@ from kubectl_dns.shared.plans.context import Absent
 from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_field_edited
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.references import read_new_class
-from libdnsapi.api._deletion_delay import IMMEDIATE
-from libdnsapi.api._dnssec import SIGNED, UNSIGNED
-from libdnsapi.api._domains import is_below, relative_name
-from libdnsapi.api._providers import lacks_signing_reports
-from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.deletions.delay import IMMEDIATE
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.domains import is_below, relative_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
+from libdnsapi.api.provider_table import lacks_signing_reports
+from libdnsapi.api.status.dnssec import SIGNED, UNSIGNED
 from libdnsapi.dns.dnssec import fits
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.zones.children import explain_impossible_ds

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Mapping
 from kubectl_dns.shared.plans.changes import Place, PlannedChange
 from kubectl_dns.shared.plans.follower_copies import Copier
 from kubectl_dns.shared.plans.manifests import ManifestKey
-from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.domains import is_subdomain
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.wildcards import ancestors, find_covering_wildcard

@@ -12,9 +12,9 @@ from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
-from libdnsapi.api._followers import REPLACES_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.status.followers import REPLACES_ANNOTATION, copy_name
 from libdnsapi.contract.follower_copies import BEHIND_CNAME, NotCopied, ZonePair, alias_target, as_cname
 from libdnsapi.contract.follower_overrides import can_replace, describe_removal, find_mismatch
 from libdnsapi.contract.specs.versions import served_version

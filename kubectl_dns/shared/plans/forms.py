@@ -7,15 +7,15 @@ from typing import NamedTuple, get_args
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.validation import misread, modelled
+from kubectl_dns.shared.plans.omitted import OMITTED
 from kubectl_dns.shared.plans.spelling import closest
-from libdnsapi.api.dns._omitted import OMITTED
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.dns.zoneclass import ZoneClassSpec
+from libdnsapi.api.kubernetes.selectors import label_key_problem, label_value_problem
 from libdnsapi.api.meta import WireModel, is_namespace_name, is_object_name
 from libdnsapi.api.names import API_VERSION
-from libdnsapi.api.selectors import label_key_problem, label_value_problem
 
 SPECS: Mapping[str, type[WireModel]] = {"RecordSet": RecordSetSpec, "Zone": ZoneSpec, "ZoneClass": ZoneClassSpec}
 EXAMPLES = {

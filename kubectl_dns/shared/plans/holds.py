@@ -11,11 +11,11 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._deletion_delay import asks_for_deletion, is_acme_challenge
-from libdnsapi.api._transitions import guard
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.deletions.delay import asks_for_deletion, is_acme_challenge
 from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger.transitions import guard
 from libdnsapi.ledger.zone_size import is_too_small, would_hold
 
 

@@ -16,11 +16,11 @@ from kubectl_dns.shared.plans.forms import NEEDS_QUOTES
 from kubectl_dns.shared.plans.spelling import closest, meant_kind
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._references import OTHER_ZONE
+from libdnsapi.api.dns.immutable import OTHER_ZONE
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION, GROUP
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.sources.objects.annotations import Annotations
 
 MODELS: Mapping[str, type[Stored]] = {"RecordSet": RecordSet, "Zone": Zone, "ZoneClass": ZoneClass}

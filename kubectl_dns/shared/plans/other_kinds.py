@@ -2,16 +2,15 @@
 
 from collections.abc import Iterable, Iterator
 from importlib import import_module
-from importlib.util import find_spec
 from typing import Any
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.plans import forms, schema_rules
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.manifests import OTHER_KINDS, Manifests, spec_of
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.contract.admission import provider_problems
 from libdnsapi.contract.specs.identities import identity_problems
 from libdnsapi.contract.specs.pipelines import pipeline_problems
@@ -58,6 +57,5 @@ def _admission(model: Any, document: Document, before: Document | None) -> Itera
 def _model(kind: str) -> Any:  # noqa: ANN401 — the model of any kind
     if kind in _MODELS:
         return _MODELS[kind]
-    package = next(f"libdnsapi.api.{row.name}" for row in BUILT_IN if row.identity_kind == kind)
-    module = next(name for name in (f"{package}.identity", f"{package}._identity") if find_spec(name))
-    return getattr(import_module(module), kind)
+    name = next(row.name for row in BUILT_IN if row.identity_kind == kind)
+    return getattr(import_module(f"libdnsapi.api.providers.{name}.identity"), kind)

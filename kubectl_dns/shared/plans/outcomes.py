@@ -4,10 +4,10 @@ from dataclasses import replace
 
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.contests import Claim, Contest
-from libdnsapi.api._waits import waits_for_member
-from libdnsapi.api.admission_warnings import BELONGS_TO, RECORD_STAYS
+from libdnsapi.api.advice.admission_warnings import BELONGS_TO, RECORD_STAYS
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import waits_for_member
 from libdnsapi.rules.ownership.addresses import ONE_NAMESPACE
 from libdnsapi.rules.ownership.owners import MAX_MEMBERS, group_advice
 

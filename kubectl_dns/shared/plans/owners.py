@@ -16,11 +16,11 @@ from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_field_edited
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.outcomes import outcome
-from libdnsapi.api._deletion_delay import IMMEDIATE, ended_until
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.deletions.delay import IMMEDIATE, ended_until
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
 
 UNSEEN = "You may not list all RecordSets. A RecordSet with this name in another namespace can still block it."
 RETAINED = f"Its record stays in DNS, because {DELETION_POLICY_ANNOTATION} is Retain."

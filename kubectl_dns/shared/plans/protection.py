@@ -15,10 +15,10 @@ from kubectl_dns.shared.plans.contests import make_keyed_spec
 from kubectl_dns.shared.plans.context import Absent, PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, is_field_edited
 from kubectl_dns.shared.plans.manifests import ManifestKey
-from libdnsapi.api._deletion_delay import DEFAULT_DELAY, delay_for
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.admission_warnings import RECORD_STAYS
+from libdnsapi.api.advice.admission_warnings import RECORD_STAYS
+from libdnsapi.api.deletions.delay import DEFAULT_DELAY, delay_for
 from libdnsapi.api.meta import ObjectKey, is_object_name
+from libdnsapi.api.status.waits import WaitCause
 
 NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns restore`."
 UNSEEN = "You may not read Zone {zone}. A waiting or kept record there can block a new name."

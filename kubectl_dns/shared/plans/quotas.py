@@ -14,11 +14,11 @@ from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, is_field_edited
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.terminal.output import count
-from libdnsapi.api._lifecycle import ItemState, state_of
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zone import Quota
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger.lifecycle import ItemState, state_of
 from libdnsapi.rules.access.quotas import (
     Limit,
     add_stored_totals,

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview
-from libdnsapi.api.admission_warnings import BELONGS_TO, refusal
+from libdnsapi.api.advice.admission_warnings import BELONGS_TO, refusal
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.reasons import Reason
 

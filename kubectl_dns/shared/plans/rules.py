@@ -11,12 +11,12 @@ from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from kubectl_dns.shared.plans.references import References
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._adoption import needs_permission
+from libdnsapi.api.dns.fields.adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Quota, ZoneSpec
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_MARKER_ADOPTION_ANNOTATION
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract.provider_rules import payload_advice
 from libdnsapi.dns.names import record_name_problem
 from libdnsapi.dns.problems import Problem

@@ -5,8 +5,8 @@ from functools import cache
 from typing import Any
 
 from kubectl_dns.client.cluster import Document
+from libdnsapi.api.kubernetes.schema import CLAIM_RULES
 from libdnsapi.api.meta import WireModel
-from libdnsapi.api.schema import CLAIM_RULES
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.contract.cel.engine import CelProblem, CelValue, Environment, Program
 

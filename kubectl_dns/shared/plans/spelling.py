@@ -4,7 +4,7 @@ import difflib
 from collections.abc import Collection
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.names import GROUP
 
 _LONGEST = 100

@@ -8,7 +8,7 @@ from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, Source
 from libdnsapi.api.dns import recordset
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.sources.forecast.hosts import Forecast, forecast
 from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi.sources.forecast.pipelines import Pipelines

@@ -16,11 +16,11 @@ from kubectl_dns.objects.reading import read_stored
 from kubectl_dns.objects.source_kinds import DNS_ENDPOINT, INGRESS, KINDS, SERVICE, Kind, Source, SourceName
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import GROUP, VERSION
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 
 MAX_LOOKUPS = 20
 """The maximum number of requests for the Events of objects."""

@@ -4,9 +4,9 @@ from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.objects import origins
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
-from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.externaldns.open_endpoints import CHART_VALUE
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 
 KIND = DNS_ENDPOINTS.kind
 API_VERSION = DNS_ENDPOINTS.api_version

@@ -8,10 +8,10 @@ from kubectl_dns.objects import reading, zone_actions, zone_facts
 from kubectl_dns.objects.active_passive import needs_activation
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import State, summarise
 
 PAUSE_SECONDS = 0.25
 RECOVERY_SECONDS = 10.0

@@ -21,7 +21,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 
 AT_ONCE = 3000
 """The maximum number of rows in one request. With three tokens each they take 189 kB; annotations may have 256 KiB."""

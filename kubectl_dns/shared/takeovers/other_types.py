@@ -11,8 +11,8 @@ from kubectl_dns.objects.models import Namespace, Zone
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.takeovers import find_offers
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api.dns._adoptable import OtherType
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoptable import OtherType
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.rules.access.policy import policy_refusal

@@ -22,10 +22,10 @@ from kubectl_dns.shared.takeovers.takeovers import (
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, ExitCode, RequestError
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 from libdnsapi.rules.ownership.unmanaged_filter import may_meet_record
 
 PENDING = "the RecordSets that its quotas refuse are not compared with the provider yet. Run the command again later."

@@ -20,11 +20,11 @@ from kubectl_dns.shared.takeovers.other_types import sort_other_types
 from kubectl_dns.shared.takeovers.over_quota import QuotaSurvey, survey_quotas
 from kubectl_dns.shared.takeovers.takeovers import Takeover, summarise_row
 from kubectl_dns.terminal import output
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.states import CONDITIONS, State, Summary, summarise
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.rules.zones.active_passive import is_own_name
 
 PAUSE_SECONDS = 2.0

@@ -9,7 +9,7 @@ from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.takeovers.folding import ADDRESS_TYPES, Note
 from kubectl_dns.shared.takeovers.survey import has_own_name
 from kubectl_dns.shared.takeovers.takeovers import Takeover
-from libdnsapi.api._domains import relative_name
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.contract.content import read_shown_content
 

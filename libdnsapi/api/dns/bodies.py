@@ -8,8 +8,8 @@ from pydantic import AfterValidator, ConfigDict, Field, WithJsonSchema
 from pydantic.config import JsonDict
 
 from libdnsapi.api.dns.references import LocalRef
+from libdnsapi.api.kubernetes.schema import OPEN_OBJECT, claim_validations, rule, spoken
 from libdnsapi.api.meta import JsonObject, WireModel
-from libdnsapi.api.schema import OPEN_OBJECT, claim_validations, rule, spoken
 
 MAX_VALUES = 400
 """The maximum number of values in one record set. It is Route 53's limit and applies to every provider."""

@@ -6,10 +6,10 @@ from datetime import datetime
 
 from pydantic import Field
 
-from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
+from libdnsapi.api.domains import is_subdomain
+from libdnsapi.api.kubernetes.schema import CONDITIONS_LIST
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
-from libdnsapi.api.schema import CONDITIONS_LIST
 
 MAX_DISCOVERED = 500
 """How many zones the status of an identity lists at most."""

@@ -7,9 +7,9 @@ from pydantic.config import JsonDict
 from pydantic_core import PydanticCustomError
 
 from libdnsapi.api.dns.bodies import TYPES_WITH_OWN_BODY, RecordType
+from libdnsapi.api.kubernetes.schema import OPEN_OBJECT, list_map, rule, validations
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import OPEN_OBJECT, list_map, rule, validations
 
 PROVIDERS = ResourceType(GROUP, VERSION, "Provider", "providers", namespaced=False)
 EXPRESSION_MAX_LENGTH = 10240

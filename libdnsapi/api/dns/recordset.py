@@ -4,18 +4,18 @@ from datetime import datetime
 
 from pydantic import ConfigDict, Field
 
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
-from libdnsapi.api._references import OTHER_ZONE, immutable_reference
-from libdnsapi.api._retain_advice import REPLACE_RECORD_SET
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES, Text
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.deletions.retain_advice import REPLACE_RECORD_SET
 from libdnsapi.api.dns.bodies import MAX_VALUES, RDATA_WORDS, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
-from libdnsapi.api.dns.notices import MAX_WARNINGS, Delegation, StatusWarning
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, Text
+from libdnsapi.api.dns.fields.notices import MAX_WARNINGS, Delegation, StatusWarning
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
+from libdnsapi.api.dns.immutable import OTHER_ZONE, immutable_reference
 from libdnsapi.api.dns.references import FullRef, LocalRef, ProviderPublic, ProviderRef
+from libdnsapi.api.kubernetes.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable_field, rule, validations
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable_field, rule, validations
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 
 RECORD_SETS = ResourceType(GROUP, VERSION, "RecordSet", "recordsets")
 

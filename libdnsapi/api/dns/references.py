@@ -4,6 +4,7 @@ from typing import Annotated
 
 from pydantic import Field, SerializeAsAny
 
+from libdnsapi.api.kubernetes.schema import DOMAIN_NAME, OPEN_OBJECT
 from libdnsapi.api.meta import (
     NAMESPACE_MAX_LENGTH,
     OBJECT_NAME_MAX_LENGTH,
@@ -13,7 +14,6 @@ from libdnsapi.api.meta import (
     is_namespace_name,
     is_object_name,
 )
-from libdnsapi.api.schema import DOMAIN_NAME, OPEN_OBJECT
 
 ZoneDomain = Annotated[str, Field(min_length=1, max_length=253, json_schema_extra=DOMAIN_NAME)]
 """The canonical name of a zone."""

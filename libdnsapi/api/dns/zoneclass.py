@@ -7,10 +7,10 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition
 from libdnsapi.api.dns.references import NameRef, ProviderRef, ZoneDomain
+from libdnsapi.api.kubernetes.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, rule, validations
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import CONDITIONS_LIST, OPEN_OBJECT, immutable, rule, validations
-from libdnsapi.api.selectors import LabelSelector
 
 ZONE_CLASSES = ResourceType(GROUP, VERSION, "ZoneClass", "zoneclasses")
 _SUBDOMAIN = r"[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*"

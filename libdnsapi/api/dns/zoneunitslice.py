@@ -4,9 +4,9 @@ from pydantic import ConfigDict, Field
 
 from libdnsapi.api.dns.references import NameRef
 from libdnsapi.api.dns.zoneunit import ITEMS_LIST, MAX_ITEMS, ZONE_UNITS, RecordSetItem, RecordSetItemStatus
+from libdnsapi.api.kubernetes.schema import immutable, validations
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType, WireModel
 from libdnsapi.api.names import GROUP, VERSION
-from libdnsapi.api.schema import immutable, validations
 
 ZONE_UNIT_SLICES = ResourceType(GROUP, VERSION, "ZoneUnitSlice", "zoneunitslices")
 

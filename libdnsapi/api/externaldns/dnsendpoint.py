@@ -5,8 +5,8 @@ The kind belongs to ExternalDNS. This model has only the fields that we use, and
 
 from pydantic import Field
 
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 from libdnsapi.api.meta import KubernetesObject, ResourceType, WireModel
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP, EXTERNALDNS_VERSION
 
 DNS_ENDPOINTS = ResourceType(EXTERNALDNS_GROUP, EXTERNALDNS_VERSION, "DNSEndpoint", "dnsendpoints")
 

@@ -2,11 +2,11 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.bridge.identity import BridgeIdentity
 from libdnsapi.api.dns.identity import Identity, ZoneDiscovery
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.bridge.identity import BridgeIdentity
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.contract.specs.references import name_problem
 from libdnsapi.dns.names import domain_name_problem
 from libdnsapi.dns.problems import Problem

@@ -2,10 +2,8 @@
 
 from collections.abc import Iterable, Iterator
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.dns.zone import NamePattern
-from libdnsapi.api.externaldns._described import ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns.dnsprovider import (
     ClusterDNSProviderSpec,
     DNSProviderSpec,
@@ -15,7 +13,9 @@ from libdnsapi.api.externaldns.dnsprovider import (
     Registry,
     ZoneSelection,
 )
+from libdnsapi.api.externaldns.pipeline_types.table import ONLY_RUNTIME_TYPES, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from libdnsapi.contract.pipeline_config import config_problems
 from libdnsapi.contract.specs.pattern_budget import PatternBudget
 from libdnsapi.contract.specs.references import reference_problems

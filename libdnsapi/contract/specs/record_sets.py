@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from pydantic import ValidationError
 
-from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordContent
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.contract.cel.engine import Deadline, unlimited

@@ -2,7 +2,12 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.selectors import LabelSelector, LabelSelectorRequirement, label_key_problem, label_value_problem
+from libdnsapi.api.kubernetes.selectors import (
+    LabelSelector,
+    LabelSelectorRequirement,
+    label_key_problem,
+    label_value_problem,
+)
 from libdnsapi.dns.problems import Problem
 
 

@@ -9,8 +9,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import NamedTuple
 
-from libdnsapi.api.dns._zonehistory import GapReason, HistoryGap
 from libdnsapi.api.dns.references import ProviderRef
+from libdnsapi.api.dns.zonehistory import GapReason, HistoryGap
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.state import HistoryStamp
 from libdnsapi.engine.adapter import RecordSet

@@ -6,7 +6,7 @@ from datetime import datetime
 
 import orjson
 
-from libdnsapi.api.dns._zonehistory import MAX_ENTRIES, GapReason, HistoryGap
+from libdnsapi.api.dns.zonehistory import MAX_ENTRIES, GapReason, HistoryGap
 from libdnsapi.api.meta import JsonObject, WireModel
 from libdnsapi.engine._history.journal import Found, Ledger, Note, Write
 from libdnsapi.engine._history.limits import APPEND_BYTES, HistorySettings

@@ -7,8 +7,8 @@ from datetime import timedelta
 
 import structlog
 
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.zonehistory import WriteCause
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.dnssec import fits

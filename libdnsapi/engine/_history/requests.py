@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from pydantic import ValidationError
 
-from libdnsapi.api.dns._history_pages import HISTORY_LABEL, history_label, history_selector
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.history_pages import HISTORY_LABEL, history_label, history_selector
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, PartialObject
 from libdnsapi.api.names import GROUP
 from libdnsapi.engine._history.pages import Addition, Page

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import islice
 from typing import NamedTuple
 
-from libdnsapi.api.dns._zonehistory import MAX_ENTRIES
+from libdnsapi.api.dns.zonehistory import MAX_ENTRIES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine._history.journal import Journal
 from libdnsapi.engine._history.limits import HistorySettings

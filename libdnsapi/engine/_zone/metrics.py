@@ -6,11 +6,11 @@ from functools import partial
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._dnssec import SigningState
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.dnssec import SigningState
 from libdnsapi.engine._zone.model.actions import Plan, SubmitChanges
 from libdnsapi.engine._zone.model.failing_calls import find_failures
 from libdnsapi.engine._zone.model.items import ConditionValue, Item

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 
 from libdnsapi.api.dns.zone import AllowedNamespaces, NamePattern, ZoneSpec
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ClusterDNSProviderSpec
-from libdnsapi.api.externaldns.names import ORDINARY_NAMES
+from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from libdnsapi.rules.access.exceptions import is_excepted
 from libdnsapi.rules.access.patterns import matches_fully
 from libdnsapi.rules.access.policy import covers

@@ -5,8 +5,8 @@ Core decides with these rules, and `kubectl dns plan` predicts with them.
 
 from collections.abc import Mapping
 
-from libdnsapi.api.dns._adoption import needs_permission
 from libdnsapi.api.dns.annotations import permits_adoption
+from libdnsapi.api.dns.fields.adoption import needs_permission
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import JsonObject

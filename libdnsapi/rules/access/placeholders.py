@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from libdnsapi.api.dns.zone import AllowedRecords
-from libdnsapi.api.selectors import label_key_problem
+from libdnsapi.api.kubernetes.selectors import label_key_problem
 from libdnsapi.rules.access.patterns import CACHED_PATTERNS
 
 _MAX_LENGTH = 1024

@@ -15,7 +15,7 @@ from enum import Enum, auto
 from itertools import chain, islice
 from typing import Protocol
 
-from libdnsapi.api._domains import relative_name
+from libdnsapi.api.domains import relative_name
 from libdnsapi.dns.targets import Target
 from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_wildcard
 from libdnsapi.rules.access.spelled_names import Admission, find_admission

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 
 TYPE_TEMPLATE = "%{record_type}"
 _HERITAGE, _OWNER = "heritage=external-dns", "external-dns/owner="

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from libdnsapi.api._domains import is_subdomain
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.targets import Target
 

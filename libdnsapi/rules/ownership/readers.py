@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import OtherZone, Published

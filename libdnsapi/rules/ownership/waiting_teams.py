@@ -1,7 +1,7 @@
 """A team that waits for the Zone's owner does not hold the name against that owner. Pure."""
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus, has_mark
+from libdnsapi.api.status.waits import WaitCause
 
 SUSPENDED_WAITS = frozenset({WaitCause.POLICY, WaitCause.DUPLICATE})
 """What the entry of a suspended item says. It is a duplicate if a deleted record of its name and type still waits."""

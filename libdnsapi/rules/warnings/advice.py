@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns import generic

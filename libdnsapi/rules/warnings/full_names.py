@@ -6,8 +6,8 @@ They confirm the Zone's domain, so they are only for namespaces that the Zone ad
 import re
 from collections.abc import Iterable, Iterator
 
-from libdnsapi.api._domains import is_subdomain, relative_name
 from libdnsapi.api.dns.recordset import RecordSetSpec
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.dns.names import _canonical, record_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.policy import NAMESPACE_NOT_ALLOWED

@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from functools import lru_cache
 from itertools import islice
 
-from libdnsapi.api._domains import is_below
 from libdnsapi.api.dns.zone import NamePattern
+from libdnsapi.api.domains import is_below
 from libdnsapi.rules.access.exceptions import exception_problem
 from libdnsapi.rules.access.patterns import CACHED_PATTERNS
 from libdnsapi.rules.access.placeholders import parse_pattern

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from libdnsapi.api.dns.zone import AllowedNamespaces, Quota, ZoneSpec
-from libdnsapi.api.selectors import LabelSelectorRequirement
+from libdnsapi.api.kubernetes.selectors import LabelSelectorRequirement
 
 _NAME_LABEL = "kubernetes.io/metadata.name"
 

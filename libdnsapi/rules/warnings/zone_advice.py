@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.dns.zone import ZoneSpec
+from libdnsapi.api.provider_table import lacks_signing_reports
 from libdnsapi.rules.warnings.pattern_advice import warn_of_names
 
 

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, is_active_record
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.dns._active_passive import ActivePassive
+from libdnsapi.api.dns.fields.active_passive import ActivePassive
 from libdnsapi.api.dns.zone import ZoneSpec
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, is_active_record
 from libdnsapi.dns.names import fqdn, fqdn_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.patterns import matches_fully, pattern_problem

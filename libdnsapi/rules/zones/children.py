@@ -2,12 +2,12 @@
 
 from collections.abc import Collection
 
-from libdnsapi.api._providers import lacks_signing_reports
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns._child_report import ChildReport, server_names
-from libdnsapi.api.dns._dnssec import DNSSEC, DNSSECStatus
+from libdnsapi.api.dns.fields.child_report import ChildReport, server_names
+from libdnsapi.api.dns.fields.dnssec import DNSSEC, DNSSECStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import lacks_signing_reports
 from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.dnssec import fits
 from libdnsapi.rules.zones.other_zones import has_condition

@@ -6,13 +6,13 @@ Admission, core, the engine and `kubectl dns plan` share these rules.
 from collections.abc import Iterator, Mapping, Sequence
 from types import MappingProxyType
 
-from libdnsapi.api._dnssec import SigningState
-from libdnsapi.api._domains import is_subdomain, relative_name
-from libdnsapi.api._followers import TOGETHER, FollowerState
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.domains import is_subdomain, relative_name
 from libdnsapi.api.meta import ObjectKey, is_object_name
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.followers import TOGETHER, FollowerState
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.problems import Problem
 from libdnsapi.dns.wildcards import TypesAt, ancestors

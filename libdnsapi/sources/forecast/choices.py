@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.dns.hostnames import WILDCARD
 from libdnsapi.sources.forecast.outcomes import DELIBERATE, Outcome
 from libdnsapi.sources.objects.endpoints import SourceEndpoint

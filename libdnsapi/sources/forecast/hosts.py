@@ -6,9 +6,9 @@ from typing import Any
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._private_names import is_adopt_only
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.source_metadata.private_names import is_adopt_only
 from libdnsapi.dns.wildcards import ADDRESS_TYPES
 from libdnsapi.sources.forecast.choices import with_choices
 from libdnsapi.sources.forecast.excess import Excess, find_excess, list_only_counted, report_only_counted

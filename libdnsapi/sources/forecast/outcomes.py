@@ -7,9 +7,9 @@ from itertools import chain, product
 from typing import NamedTuple
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._open_endpoints import entry_path
-from libdnsapi.api.externaldns.names import ENTRIES_ANNOTATION, ORPHANED_LABEL
+from libdnsapi.api.externaldns.open_endpoints import entry_path
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.source_metadata.names import ENTRIES_ANNOTATION, ORPHANED_LABEL
 from libdnsapi.sources.forecast.finding_index import FindingIndex
 from libdnsapi.sources.kinds.dnsendpoint.entries import family
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject

@@ -7,9 +7,9 @@ from typing import Any, Protocol
 
 from pydantic import ValidationError
 
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import JsonObject, KubernetesObject, Namespace, ObjectKey
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.sources.kinds.table import KINDS, adapters_of
 from libdnsapi.sources.objects.adapters import Adapter, Claimants
 from libdnsapi.sources.objects.annotations import Annotations

@@ -8,9 +8,9 @@ from typing import Any, Protocol
 
 import orjson
 
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.advice.differences import Difference
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, PartialObject
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.sources.objects.annotations import Annotations, spelled_out
 from libdnsapi.sources.objects.claimant import Claimant, Rules, template_data
 from libdnsapi.sources.objects.endpoints import SourceEvaluation, SourceHold, SourceKey, legal_hostnames

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from libdnsapi.api._durations import TTL_ANNOTATION, read_seconds
-from libdnsapi.api._source_advice import REMARKS
-from libdnsapi.api.externaldns._differences import Difference
-from libdnsapi.api.externaldns._open_endpoints import CONTROLLER
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.advice.differences import Difference
+from libdnsapi.api.advice.sources import REMARKS
+from libdnsapi.api.durations import TTL_ANNOTATION, read_seconds
+from libdnsapi.api.externaldns.open_endpoints import CONTROLLER
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.sources.objects.routing_options import ANNOTATION, SETTINGS
 
 UNSUPPORTED = "AnnotationNotSupported"

@@ -5,10 +5,10 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.sources.objects.annotations import Annotations, SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import (
     ALIAS_TYPES,

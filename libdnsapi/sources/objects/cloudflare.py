@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Self
 
-from libdnsapi.api.cloudflare.payloads import MAX_COMMENT, MAX_TAGS, TAG_PATTERN
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.cloudflare.payloads import MAX_COMMENT, MAX_TAGS, TAG_PATTERN
 from libdnsapi.sources.objects.annotations import yes_or_no
 
 PROXIED, COMMENT, TAGS = "cloudflare-proxied", "cloudflare-record-comment", "cloudflare-tags"

@@ -8,8 +8,8 @@ from enum import Enum, auto
 from operator import attrgetter
 from typing import Self
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.hostnames import WILDCARD, canonical, hostname_problem, is_record_name
 from libdnsapi.sources.objects.annotations import (

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Self
 
-from libdnsapi.api.selectors import LABEL_MAX_LENGTH
+from libdnsapi.api.kubernetes.selectors import LABEL_MAX_LENGTH
 
 _LONG = "\0"
 """A placeholder for values that are too long for a selector. No selector can match it."""

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
 
-from libdnsapi.api._source_advice import MORE_HOSTS
+from libdnsapi.api.advice.sources import MORE_HOSTS
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import SourceEndpoint, SourceEvaluation
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Self
 
-from libdnsapi.api.externaldns._compatibility import Compatibility
+from libdnsapi.api.externaldns.compatibility import Compatibility
 
 
 @dataclass(frozen=True, slots=True, order=True)

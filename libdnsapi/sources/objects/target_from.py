@@ -11,8 +11,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from enum import Enum
 
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
 from libdnsapi.api.meta import OBJECT_NAME_MAX_LENGTH, JsonObject, ObjectKey, ResourceType
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP
 from libdnsapi.dns.hostnames import is_fully_qualified
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.annotations import Annotations

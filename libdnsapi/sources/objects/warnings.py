@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 from itertools import islice
 
-from libdnsapi.api._source_advice import MORE_HOSTS, find_event_step
+from libdnsapi.api.advice.sources import MORE_HOSTS, find_event_step
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import INVALID_HOSTNAME
 from libdnsapi.sources.objects.namespace_limits import TOO_MANY_NAMES

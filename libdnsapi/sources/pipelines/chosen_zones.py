@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider, pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
+from libdnsapi.api.source_metadata.names import FORMER_PIPELINES_ANNOTATION, PIPELINE_LABEL
 
 PipelineObject = DNSProvider | ClusterDNSProvider
 PROVIDERS = {type_: row.group for type_, row in PIPELINE_PROVIDERS.items()}

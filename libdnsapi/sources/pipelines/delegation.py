@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from libdnsapi.api._domains import is_below
+from libdnsapi.api.domains import is_below
 from libdnsapi.sources.pipelines.model import TargetZone
 from libdnsapi.sources.pipelines.visibility import Visibility
 

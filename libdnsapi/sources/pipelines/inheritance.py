@@ -8,10 +8,15 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns.names import FORMER_PIPELINES_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import KubernetesObject, ObjectKey
 from libdnsapi.api.names import PREVIEW_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import (
+    FORMER_PIPELINES_ANNOTATION,
+    MANAGED_BY,
+    MANAGED_BY_LABEL,
+    PIPELINE_LABEL,
+)
 from libdnsapi.rules.ownership.owners import seniority
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.chosen_zones import PROVIDERS, PipelineObject, former_pipelines

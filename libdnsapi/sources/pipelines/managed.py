@@ -8,19 +8,12 @@ from dataclasses import dataclass, field, replace
 
 from pydantic import JsonValue
 
-from libdnsapi.api.dns._permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.dns.identity import Identity
+from libdnsapi.api.dns.permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.dns.zone import ZONES, NamePattern, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.externaldns._described import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TYPES, ClusterDNSProvider, PipelineSpec, short_hash
-from libdnsapi.api.externaldns.names import (
-    FORMER_PIPELINES_ANNOTATION,
-    MANAGED_BY,
-    MANAGED_BY_LABEL,
-    ORDINARY_NAMES,
-    PIPELINE_LABEL,
-)
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED, RUNTIME_TYPES, SECRETLESS_TYPES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
@@ -28,6 +21,13 @@ from libdnsapi.api.names import (
     LIST_UNMANAGED_ANNOTATION,
     PREVIEW_ANNOTATION,
     VERSION,
+)
+from libdnsapi.api.source_metadata.names import (
+    FORMER_PIPELINES_ANNOTATION,
+    MANAGED_BY,
+    MANAGED_BY_LABEL,
+    ORDINARY_NAMES,
+    PIPELINE_LABEL,
 )
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.pipelines.accounts.account import FoundZone

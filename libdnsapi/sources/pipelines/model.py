@@ -5,14 +5,14 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Literal
 
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.api.dns._child_report import ChildReport
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
+from libdnsapi.api.dns.fields.child_report import ChildReport
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL, pipeline_name, pipeline_resource, short_hash
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.dns.hostnames import WILDCARD, domains_around
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.sources.objects.cloudflare import NOTHING, CloudflareOptions

@@ -7,9 +7,9 @@ The identity lists the old id until its next discovery, so only the provider's c
 from collections.abc import Iterable, Iterator, Sequence
 
 from libdnsapi.api.dns.zone import ZONES, Zone
-from libdnsapi.api.externaldns.names import DISCOVERED_ID_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import DISCOVERED_ID_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.rules.zones.children import is_gone
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.inheritance import WantedZones, label_of

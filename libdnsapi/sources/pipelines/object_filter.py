@@ -6,9 +6,9 @@ As in ExternalDNS, the selectors apply to the source object of every kind, not t
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from libdnsapi.api._selector_text import parse_selector
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.kubernetes.selector_text import parse_selector
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.sources.objects.endpoints import SourceKey
 from libdnsapi.sources.objects.metadata import SourceMetadata
 

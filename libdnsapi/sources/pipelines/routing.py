@@ -10,8 +10,8 @@ of a private one below it. Last, a pin to a hosted zone excludes all other Zones
 from dataclasses import dataclass, replace
 
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import SourceEndpoint, endpoints_of
 from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable, TargetZone

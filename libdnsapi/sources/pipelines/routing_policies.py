@@ -3,7 +3,7 @@
 Only a set identifier makes an endpoint a member of a group. Without one it is a simple record, whatever else it sets.
 """
 
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.sources.objects.annotations import UNSUPPORTED, SourceFinding
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.objects.routing_options import ANNOTATION, RoutingWishError

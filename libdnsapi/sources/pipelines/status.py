@@ -4,12 +4,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
-from libdnsapi.api._source_advice import UNLISTED_KINDS_STEP, describe_unlisted_kinds
+from libdnsapi.api.advice.sources import UNLISTED_KINDS_STEP, describe_unlisted_kinds
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._compatibility import OmittedName
+from libdnsapi.api.externaldns.compatibility import OmittedName
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.externaldns.open_endpoints import CHART_VALUE
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.model import Pipeline
 from libdnsapi.sources.pipelines.visibility import ZONE_TYPE

@@ -8,8 +8,8 @@ from operator import attrgetter
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider, pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.api.meta import Namespace, ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_LABEL
 from libdnsapi.sources.objects.watches import Objects
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.building import pipeline_of

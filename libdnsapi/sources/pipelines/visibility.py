@@ -2,11 +2,11 @@
 
 from enum import StrEnum
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns._described import DESCRIBED
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED
 from libdnsapi.api.names import ROUTE53_PROVIDER
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 
 ZONE_TYPE = "aws-zone-type"
 PRIVATE_CLASS_SUFFIX = "-private"

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from pydantic import JsonValue
 
-from libdnsapi.api.externaldns._described import DESCRIBED
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED
 from libdnsapi.api.meta import JsonObject
 
 _PLACES = {

@@ -14,13 +14,13 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.dnsprovider import short_hash
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     ENTRIES_ANNOTATION,
     SETTINGS_ANNOTATION,
     SOURCE_LABEL,
 )
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.validations import RecordSetValidation
 from libdnsapi.sources.objects.endpoints import SourceKey

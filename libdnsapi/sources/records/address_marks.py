@@ -1,6 +1,6 @@
 """Marks the RecordSets that keep an address beyond the grace time, so that their status can warn of it. Pure."""
 
-from libdnsapi.api.externaldns.names import KEPT_WITHOUT_ADDRESS_ANNOTATION
+from libdnsapi.api.source_metadata.names import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.sources.records.object_names import is_as_made
 from libdnsapi.sources.records.plan import Create, HostPlan, HostSnapshot, Mark
 

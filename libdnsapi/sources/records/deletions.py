@@ -7,10 +7,8 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import (
-    ORPHANED_LABEL,
-)
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import ORPHANED_LABEL
 from libdnsapi.sources.pipelines.model import Pipeline
 from libdnsapi.sources.records.keepers import Keepers, is_pinned
 from libdnsapi.sources.records.object_names import is_as_made

@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.objects.endpoints import HostKey, MissingValue, SourceEndpoint, SourceKey, interchangeable
 from libdnsapi.sources.objects.waits import Wait

@@ -7,9 +7,9 @@ a family begins only if every member has it, or if an object asks for it by name
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint, SourceKey
 from libdnsapi.sources.records.members import group_by_identifier

@@ -8,14 +8,14 @@ grace time: an object may be missing only while it is installed again.
 from collections.abc import Sequence
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import (
     GRACE_SPENT_ANNOTATION,
     POLICY_ANNOTATION,
     TAKES_KEPT_ANNOTATION,
     YIELDS_TO_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.rules.ownership.addresses import ADDRESS_TYPES
 from libdnsapi.sources.objects.waits import Wait

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.pipelines.model import TargetZone
 from libdnsapi.sources.records.merged import Content

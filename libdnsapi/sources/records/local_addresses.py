@@ -8,8 +8,8 @@ A target that a person wrote is published, and so is an address that the name's 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, SourceEndpoint
 from libdnsapi.sources.objects.targets import LOCAL_ADDRESS, is_loopback

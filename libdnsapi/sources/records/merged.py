@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import SourceKey, interchangeable

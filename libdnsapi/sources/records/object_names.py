@@ -16,14 +16,10 @@ from dataclasses import dataclass, replace
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
-from libdnsapi.api.externaldns._generated import is_from_elsewhere
 from libdnsapi.api.externaldns.dnsprovider import short_hash
-from libdnsapi.api.externaldns.names import (
-    FIRST_OWNER_ANNOTATION,
-    HOSTNAME_ANNOTATION,
-    OWNER_ANNOTATION,
-)
 from libdnsapi.api.meta import OBJECT_NAME_MAX_LENGTH, ObjectKey
+from libdnsapi.api.source_metadata.generated import is_from_elsewhere
+from libdnsapi.api.source_metadata.names import FIRST_OWNER_ANNOTATION, HOSTNAME_ANNOTATION, OWNER_ANNOTATION
 from libdnsapi.sources.records.published import SetKey, competes, has_record, is_ready
 
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9.-]+")

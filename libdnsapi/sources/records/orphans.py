@@ -8,7 +8,8 @@ from collections.abc import Iterator
 
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.dnsprovider import short_hash
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.source_metadata.names import (
     FIRST_OWNER_ANNOTATION,
     ORPHANED_LABEL,
     OWNER_ANNOTATION,
@@ -17,7 +18,6 @@ from libdnsapi.api.externaldns.names import (
     PIPELINE_LABEL,
     POLICY_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.sources.objects.endpoints import interchangeable
 from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.sources.pipelines.routing import route

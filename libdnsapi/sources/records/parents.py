@@ -10,9 +10,9 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import NEEDS_DELEGATION_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.source_metadata.names import NEEDS_DELEGATION_ANNOTATION
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.waits import Wait
 from libdnsapi.sources.pipelines.delegation import delegates, is_above

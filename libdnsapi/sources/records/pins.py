@@ -5,7 +5,7 @@ Earlier releases ignored the pin, and a new one may be mistyped. So a pin delete
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import SourceEndpoint, interchangeable

@@ -19,8 +19,8 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     DIFFERENCES_ANNOTATION,
     ENTRIES_ANNOTATION,
@@ -30,7 +30,7 @@ from libdnsapi.api.externaldns.names import (
     ORPHANED_LABEL,
     SETTINGS_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceKey
 from libdnsapi.sources.patches import replacing

@@ -3,9 +3,9 @@
 from collections.abc import Container
 from dataclasses import replace
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._differences import Difference
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from libdnsapi.sources.pipelines.routing import ZonePlacement

@@ -10,7 +10,7 @@ ended with them, it would take the name from the owner that the preview has show
 from dataclasses import replace
 
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.objects.annotations import SourceFinding

@@ -12,11 +12,11 @@ It cannot replace that record with one of another type: that would be a new publ
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole, read_role
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole, read_role
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey, interchangeable
 from libdnsapi.sources.pipelines.model import PipelineTable

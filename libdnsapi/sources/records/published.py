@@ -6,16 +6,16 @@ from typing import NamedTuple
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns._generated import has_mark_of_sources, is_object_of
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.source_metadata.generated import has_mark_of_sources, is_object_of
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     HOSTNAME_ANNOTATION,
     PIPELINE_ANNOTATION,
     SETTINGS_ANNOTATION,
 )
-from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.names import RECORDSET_FINALIZER
-from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.sources.objects.endpoints import HostKey, SourceKey
 

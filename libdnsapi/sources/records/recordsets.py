@@ -7,11 +7,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from libdnsapi.api._domains import relative_name
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.externaldns.dnsprovider import short_hash
-from libdnsapi.api.externaldns.names import (
+from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
     HOSTNAME_ANNOTATION,
@@ -25,7 +26,6 @@ from libdnsapi.api.externaldns.names import (
     POLICY_ANNOTATION,
     SOURCE_LABEL,
 )
-from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey

@@ -9,9 +9,9 @@ from collections.abc import Iterable
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.externaldns.dnsprovider import short_hash
-from libdnsapi.api.externaldns.names import SOURCES_GROUP
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import SOURCES_GROUP
 from libdnsapi.sources.objects.annotations import SourceFinding
 
 REFUSED_TAGS_ANNOTATION = f"{SOURCES_GROUP}/refused-tags"

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.route53.alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.route53.alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.dns.names import APEX
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import EndpointOptions, SourceEndpoint

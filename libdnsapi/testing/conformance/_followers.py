@@ -1,6 +1,6 @@
 """What a follower needs from its own provider and from its leader's."""
 
-from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneTargetStatus
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone

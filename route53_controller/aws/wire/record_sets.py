@@ -9,7 +9,7 @@ from pydantic import ValidationError
 
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import unfit_fields
-from libdnsapi.api.route53.payloads import RecordSetOptions
+from libdnsapi.api.providers.route53.payloads import RecordSetOptions
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine.adapter import RecordKey, RecordSet, UnwritableError
 from route53_controller.aws.api import AliasRecord, alias_of

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
-from libdnsapi.api.route53.payloads import RecordSetOptions
+from libdnsapi.api.providers.route53.payloads import RecordSetOptions
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.engine.adapter import RecordSet, UnwritableError
 

@@ -14,12 +14,12 @@ from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import World
 from e2e.interop.bridge_adapter import NO_SERVER, zone
 from kubectl_dns.commands.check import findings
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITIES
-from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITIES
+from libdnsapi.api.providers.bridge.names import BRIDGE_GROUP, controller_name
 from libdnsapi.engine.assembly import assemble
 from tests.charts.incidents.prometheus import SimulatedPrometheus, alert
 from tests.core_controller.zoneunit.objects import namespace

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import is_object_name
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 from tests.core_controller.followers.pairs import CNAME, PROXIED, alias, entry, pair
 
 MEMBER = {"setIdentifier": "blue", "options": {"weight": 1}}

@@ -7,11 +7,11 @@ import pytest
 from core_controller.followers.plan import plan_name
 from core_controller.followers.snapshot import Ending, Entry, NameFacts, PairFacts
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.rules.zones.followers import override_refusal
 from tests.core_controller.followers.pairs import CNAME, EDITED, PROXIED, alias, entry, pair

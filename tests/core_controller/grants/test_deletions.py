@@ -6,7 +6,7 @@ import orjson
 import pytest
 
 from e2e.repetitions import repeated
-from libdnsapi.api.dns._zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, ZONE_GRANTS
+from libdnsapi.api.dns.zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, ZONE_GRANTS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from tests.apiserver.manifests import ZONE_UNIT, Document
 from tests.apiserver.program import condition

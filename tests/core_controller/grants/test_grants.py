@@ -5,8 +5,8 @@ from structlog.testing import capture_logs
 
 from core_controller.grants.plan import grant_name, grant_of, offer_of
 from core_controller.grants.reconciler import CLUSTER_ROLES
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS
 from libdnsapi.api.meta import ObjectKey, is_object_name
 from tests.apiserver.manifests import Document, changed
 from tests.apiserver.program import condition

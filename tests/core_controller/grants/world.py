@@ -6,8 +6,8 @@ import orjson
 
 from core_controller.grants.reconciler import CLUSTER_ROLES, GrantReconciler
 from core_controller.grants.watches import WantedGrants
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import NAMESPACES, Namespace, ObjectKey
 from libdnsapi.runtime.store import Change, Store
 from libdnsapi.testing.kubernetes import FakeKubernetes

@@ -1,10 +1,10 @@
 """Short ways to read what a world has come to."""
 
-from libdnsapi.api._lifecycle import ItemState, state_of
 from libdnsapi.api.condition_types import KSTATUS_TYPES
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.ledger.lifecycle import ItemState, state_of
 from libdnsapi.runtime.events import Event
 from tests.core_controller.zoneunit.objects import ZONE
 from tests.core_controller.zoneunit.world import World

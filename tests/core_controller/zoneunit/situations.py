@@ -15,9 +15,9 @@ from kubectl_dns.objects.models import ZoneUnit
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
-from libdnsapi.api.externaldns.names import POLICY_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
+from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION
 from libdnsapi.api.verdicts import accepted
 from libdnsapi.contract.conversion import Converted
 from libdnsapi.ledger.edits import LedgerRef

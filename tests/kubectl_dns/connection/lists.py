@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._lifecycle import UNCLAIMED_FIELDS
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.ledger.lifecycle import UNCLAIMED_FIELDS
 from tests.kubectl_dns.connection.kinds import BUILT_IN
 from tests.kubectl_dns.connection.requests import refuse
 

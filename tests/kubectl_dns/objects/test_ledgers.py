@@ -3,9 +3,9 @@
 import pytest
 
 from kubectl_dns.objects.ledgers import may_lack_record_set
-from libdnsapi.api._lifecycle import ItemState, state_of
-from libdnsapi.api._transitions import StateFields
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import ItemState, state_of
+from libdnsapi.ledger.transitions import StateFields
 
 TIME = "2026-01-01T00:00:00Z"
 VALUES = {

@@ -13,13 +13,13 @@ from kubectl_dns.commands.reconcile import command as reconcile
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.providers import InstalledProvider
 from kubectl_dns.terminal import manual
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api._waits import WAITS, WaitCause
-from libdnsapi.api.externaldns.names import MARKER_QUERY_ANNOTATION
 from libdnsapi.api.names import (
     CONFIRM_DELETIONS_ANNOTATION,
     RECONCILE_REQUEST_ANNOTATION,
 )
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.source_metadata.names import MARKER_QUERY_ANNOTATION
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.calls import called

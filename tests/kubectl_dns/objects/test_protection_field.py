@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from kubectl_dns.commands.check import findings
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import END_DELAY_ANNOTATION
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import AWS, SAMPLES, deployment, translated

@@ -14,11 +14,11 @@ from core_controller.settings import CoreSettings
 from e2e.bulk_objects import NAMESPACE, PROVIDER, zone_of
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.ledgers import read_ledgers
-from libdnsapi.api.dns._zonegrant import ZONE_GRANTS
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.dns.zonegrant import ZONE_GRANTS
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import NAMESPACES, ObjectKey

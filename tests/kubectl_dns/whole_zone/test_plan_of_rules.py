@@ -19,8 +19,8 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import LEDGERS, Fault, Right
 from tests.kubectl_dns.whole_zone.planned_records import follow_plan, read_records

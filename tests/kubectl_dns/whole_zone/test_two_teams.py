@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.running import SERVED, TEAMS, ZONE, Running, record_set, stranger
 

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.engine._inventory import pages
 from libdnsapi.testing.kubernetes import Fault, refused

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api import names
 from libdnsapi.api.dns.annotations import KNOWN, annotation_problems, canonical, is_true
-from libdnsapi.api.externaldns import names as source_names
+from libdnsapi.api.source_metadata import names as source_names
 from tools.annotation_advice import ANNOTATIONS
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api._domains import is_below, is_subdomain, relative_name
+from libdnsapi.api.domains import is_below, is_subdomain, relative_name
 
 
 @pytest.mark.parametrize(

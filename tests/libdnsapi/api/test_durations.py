@@ -9,8 +9,8 @@ import pytest
 from kubectl_dns.inputs import options
 from kubectl_dns.shared.history.writes import start_of
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._deletion_delay import duration_of
-from libdnsapi.api._durations import TTL_FLAG, read_seconds
+from libdnsapi.api.deletions.delay import duration_of
+from libdnsapi.api.durations import TTL_FLAG, read_seconds
 from libdnsapi.contract.cel.functions.times import parse_duration
 from libdnsapi.contract.cel.values import CelError
 from libdnsapi.runtime.settings import read_duration

@@ -2,8 +2,8 @@
 
 import pytest
 
-from libdnsapi.api.externaldns._generated import GENERATED_ANNOTATION, has_mark_of_sources
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.source_metadata.generated import GENERATED_ANNOTATION, has_mark_of_sources
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 
 
 @pytest.mark.parametrize(

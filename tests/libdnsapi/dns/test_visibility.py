@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.notices import Delegation
+from libdnsapi.api.dns.fields.notices import Delegation
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.visibility import LISTED, OtherZone, Published, Visibility, visibility

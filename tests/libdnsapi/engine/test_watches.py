@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, JsonObject, Namespace, ObjectKey, PartialObject, ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, Route53Identity
 from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
 from libdnsapi.engine._zone.model.active_passive import hash_ledger
 from libdnsapi.engine.unit_watches import UnitCaches, UnitMappers

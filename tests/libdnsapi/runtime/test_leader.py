@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi import __version__
-from libdnsapi.api._leader_version import version_of
+from libdnsapi.api.kubernetes.leader_version import version_of
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.runtime.errors import ConflictError, UnavailableError
 from libdnsapi.runtime.kubernetes import Kubernetes

@@ -1,6 +1,6 @@
 """Discovery of hosted zones at the emulator."""
 
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from route53_controller.identity.check import checked
 from tests.route53_controller.aws.adapter import ACCOUNT, Adapter
 

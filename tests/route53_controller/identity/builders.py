@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from datetime import UTC, datetime
 
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 
 ACCOUNT = "123456789012"
 NOW = datetime(2026, 1, 1, tzinfo=UTC)

@@ -6,7 +6,7 @@ from importlib.resources import files
 
 import pytest
 
-from libdnsapi.api.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
+from libdnsapi.api.providers.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN
 from route53_controller.aws.session import Sdk, Timeouts
 from route53_controller.identity.acceptance import Claimed, IdentityPolicy, refusal
 from tests.route53_controller.identity.builders import identity

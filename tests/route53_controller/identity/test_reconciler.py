@@ -10,7 +10,7 @@ from pydantic import JsonValue
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, Route53Identity
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.identity.gather import IdentityGatherer

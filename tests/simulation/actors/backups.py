@@ -3,9 +3,9 @@
 from kubectl_dns.commands.restore import finishing, loading
 from kubectl_dns.commands.restore.review import Review
 from kubectl_dns.objects import ledgers, models
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import ObjectKey, ResourceType

@@ -11,7 +11,7 @@ from kubectl_dns.objects.choices import Only
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.deletions import parts
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api._deletion_delay import end_wait
+from libdnsapi.api.deletions.delay import end_wait
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.externaldns.names import ORDINARY_NAMES
+from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from tests.simulation.authors.author import PAUSES, Author
 from tests.simulation.judge.objects import Objects
 from tests.simulation.story import Step, step

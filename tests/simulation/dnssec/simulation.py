@@ -3,7 +3,7 @@
 from math import inf
 from unittest.mock import patch
 
-from libdnsapi.api import _dnssec
+from libdnsapi.api.status import dnssec
 from tests.simulation.actors.faults import FaultyCalls, Machine
 from tests.simulation.dnssec.actors import Child, Parent, Registrar, Signer
 from tests.simulation.dnssec.backups import SignedBackups
@@ -36,7 +36,7 @@ class DnssecSimulation(Simulation):
         interval: int = 600,
         unseen_ttl: int = HOUR,
     ) -> None:
-        self._assumption = patch.object(_dnssec, "UNSEEN_TTL", unseen_ttl)
+        self._assumption = patch.object(dnssec, "UNSEEN_TTL", unseen_ttl)
         self._assumption.start()
         self.time = stage = Stage(PROVIDERS["google"])
         signer = SigningProvider(provider, stage.clock, zone_ttl)
@@ -101,7 +101,7 @@ class DnssecSimulation(Simulation):
         for owner in (self.parent, self.blue, self.green):
             owner.resume()
         ttl = max((each.ttl for answers in judge.caches.answers.values() for each in answers), default=0)
-        ttl = max(ttl, _dnssec.UNSEEN_TTL)
+        ttl = max(ttl, dnssec.UNSEEN_TTL)
         began, changed_at = judge.now, -inf
         while changed_at < judge.last_write or any(Results(self.objects, judge.caches).findings()) or self._waits():
             if judge.now > began + 8 * (ttl + self._comparison) + 2 * DAY * self._waits():

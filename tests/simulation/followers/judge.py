@@ -4,7 +4,7 @@ from math import inf
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from tests.simulation.followers.originals import Originals, Timeline, competes, contests, following, is_deleted, removes
 from tests.simulation.followers.results import ENDS, Results
 from tests.simulation.followers.serving import ServingJudge

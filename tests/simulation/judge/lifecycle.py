@@ -3,9 +3,9 @@
 from collections import Counter
 from collections.abc import Callable, Iterator
 
-from libdnsapi.api._lifecycle import TRANSITIONS, ItemState, delay_in, state_of
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import TRANSITIONS, ItemState, delay_in, state_of
 from tests.simulation.judge.objects import Document
 
 PROMISE = "An item follows its life cycle"

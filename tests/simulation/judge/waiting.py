@@ -4,9 +4,9 @@ from collections import defaultdict
 from collections.abc import Iterator
 from math import inf
 
-from libdnsapi.api._chosen_deletions import identify_deletion
-from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api.deletions.chosen import identify_deletion
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import delay_in
 from tests.simulation.judge.history import _seconds
 from tests.simulation.judge.objects import Claim, Document, Objects
 from tests.simulation.world.records import Key, full_name

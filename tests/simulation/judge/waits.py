@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api._waits import WAITS
+from libdnsapi.api.status.waits import WAITS
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.writes import Finding
 

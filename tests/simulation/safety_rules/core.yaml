@@ -305,7 +305,7 @@
   provider: rfc2136
 - rule: The permission for markers covers no other adoption
   story: test_a_team_overwrites_only_what_has_a_permitted_marker
-  function: api.dns._permitted_markers:PermittedMarkers.covers
+  function: api.dns.permitted_markers:PermittedMarkers.covers
   old: _spell_settings(settings) in self.texts
   new: bool(self.texts)
   provider: rfc2136

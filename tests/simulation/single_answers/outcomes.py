@@ -5,9 +5,9 @@ from collections.abc import Iterable, Iterator
 
 from pydantic import JsonValue
 
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._inventory.writer import DIGEST_ANNOTATION
 from tests.simulation.sources.world import SourcesWorld

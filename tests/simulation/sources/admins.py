@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER, ROUTE53_IDENTITY_KIND
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_IDENTITY_KIND
 from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.quotas import build_quotas

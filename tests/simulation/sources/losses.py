@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from math import inf
 
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.names import PROMISE
 from tests.simulation.judge.resolver import Answer, Service, service_of

@@ -4,7 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass
 from math import inf
 
-from libdnsapi.api.externaldns.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from tests.simulation.judge.objects import Document, condition, deletion_delay
 from tests.simulation.sources.manifests import ORPHANED
 from tests.simulation.sources.wishes import Wish

@@ -7,7 +7,7 @@ from functools import cache, partial
 from core_controller.grants.reconciler import CLUSTER_ROLES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.engine.assembly import assemble
 from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 from libdnsapi.runtime.manager import Manager

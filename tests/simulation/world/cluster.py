@@ -9,8 +9,8 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
-from libdnsapi.api.dns._zoneinventory import ZONE_INVENTORIES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime._watch_lag import _PROBE_LIFETIME
 from libdnsapi.runtime.errors import GoneError, UnavailableError

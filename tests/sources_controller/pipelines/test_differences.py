@@ -9,11 +9,11 @@ from kubectl_dns.commands.migrate.progress.results import Result, Row
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.pipelines import ClusterDNSProvider
 from kubectl_dns.shared.installation.pipelines import PipelineRef
-from libdnsapi.api.dns._marker_report import MarkerReport
-from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference
+from libdnsapi.api.advice.differences import DIFFERENCES, Difference
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import ObjectKey, ResourceType
+from libdnsapi.api.source_metadata.names import DIFFERENCES_ANNOTATION, HOSTNAME_ANNOTATION
 from tests.libdnsapi.sources.kinds.service.pods import PODS, members
 from tests.libdnsapi.sources.objects.compatibility import CLOUDFRONT, OLDER, node
 from tests.sources_controller.services import ELB, endpoint, named, service

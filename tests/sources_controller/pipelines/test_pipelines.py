@@ -9,8 +9,8 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER, ROUTE53_PROVIDER
-from libdnsapi.api.rfc2136.identity import RFC2136_GROUP
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_GROUP
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 

@@ -7,7 +7,6 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import GRACE_SPENT_ANNOTATION
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
@@ -15,6 +14,7 @@ from libdnsapi.api.names import (
     LIST_UNMANAGED_ANNOTATION,
     RECORDSET_FINALIZER,
 )
+from libdnsapi.api.source_metadata.names import GRACE_SPENT_ANNOTATION
 from sources_controller.settings import SourcesSettings
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import condition

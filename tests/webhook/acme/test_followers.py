@@ -5,10 +5,10 @@ from pathlib import Path
 import pytest
 
 from libdnsapi.acme.challenge import CHALLENGES
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, WILDCARD_COPY_LABEL
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 from tests.libdnsapi.acme.objects import KEY, NAME, OTHER_KEY, challenge, issuer, order, rule, solver, zone
 from tests.libdnsapi.acme.world import AcmeWorld
 from tests.sources_controller.world import Document

@@ -2,9 +2,9 @@
 
 import pytest
 
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ZONE_FINALIZER
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 from tests.webhook.lookup.clusters import LEADER, STANDBY, answer, published
 from tests.webhook.objects import (
     changed,

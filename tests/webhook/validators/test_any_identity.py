@@ -3,8 +3,8 @@
 import pytest
 from pydantic import JsonValue
 
-from libdnsapi.api._providers import ProviderRow
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import ProviderRow
 from tests.webhook.objects import changed, condition, creation, status_update
 from webhook.answer import message
 from webhook.review import Review

@@ -5,10 +5,10 @@ from dataclasses import replace
 import pytest
 from pydantic import JsonValue
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.api.externaldns.dnsprovider import CONFIG_KEYS
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from tests.webhook.objects import (
     changed,
     cluster_dns_provider,

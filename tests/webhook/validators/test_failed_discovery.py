@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.identity.plan import failed
 from tests.webhook.objects import condition, identity, status_update

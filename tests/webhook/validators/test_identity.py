@@ -3,8 +3,8 @@
 import pytest
 from pydantic import JsonValue
 
-from libdnsapi.api.cloudflare.identity import ACCOUNT_ID_WORDS, CLOUDFLARE_IDENTITY_KIND
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.cloudflare.identity import ACCOUNT_ID_WORDS, CLOUDFLARE_IDENTITY_KIND
 from tests.webhook.objects import changed, condition, creation, status_update
 from webhook.answer import message
 from webhook.validators.identity import IdentityRules

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api._retain_advice import KEEP_ZONE_RECORDS
+from libdnsapi.api.deletions.retain_advice import KEEP_ZONE_RECORDS
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey

@@ -6,8 +6,8 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import JsonObject, KubernetesObject
-from libdnsapi.api.selectors import LabelSelector
 from libdnsapi.contract.specs import references
 from libdnsapi.contract.specs.selectors import selector_problems
 from tests.webhook.objects import item, record_set, zone_unit

@@ -5,15 +5,15 @@ one that says that it should have no DS.
 """
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api._dnssec import STATES, SigningState
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import DNSSECStatus
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.dns.fields.dnssec import DNSSECStatus
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.dnssec import STATES, SigningState
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.dns.dnssec import fits
 from libdnsapi.rules.zones.children import child_mismatch, explain_impossible_ds, is_failing, name_servers

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from core_controller.zoneunit.facts.follower_partners import ServingPartner
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api._domains import relative_name
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.zone import Zone
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.rules.zones.followers import asks_together
 
 _ADOPT = (

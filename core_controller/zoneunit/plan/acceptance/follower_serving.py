@@ -7,13 +7,13 @@ from core_controller.zoneunit.facts.follower_partners import ServingPartner
 from core_controller.zoneunit.plan.acceptance.child_zones import values_in
 from core_controller.zoneunit.plan.acceptance.follower_answers import describe_listed_servers, find_differences
 from core_controller.zoneunit.snapshot import ParentClaim, UnitSnapshot
-from libdnsapi.api._dnssec import SIGNED
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._dnssec import DNSSEC
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.fields.dnssec import DNSSEC
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneTarget
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
+from libdnsapi.api.status.dnssec import SIGNED
 from libdnsapi.contract.follower_copies import AUTOMATIC_TTL
 from libdnsapi.rules.zones.children import is_failing
 from libdnsapi.rules.zones.followers import asks_signing, together_problems

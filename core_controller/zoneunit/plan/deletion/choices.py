@@ -2,11 +2,11 @@
 
 from core_controller.zoneunit.plan.deletion.delays import delayed
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._chosen_deletions import identify_deletion, is_chosen, read_choices
-from libdnsapi.api._deletion_delay import DEFAULT_DELAY
-from libdnsapi.api._lifecycle import Delay, can_be_chosen
+from libdnsapi.api.deletions.chosen import identify_deletion, is_chosen, read_choices
+from libdnsapi.api.deletions.delay import DEFAULT_DELAY
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger import transitions
+from libdnsapi.ledger.lifecycle import Delay, can_be_chosen
 
 
 def apply_choice(snapshot: UnitSnapshot, item: RecordSetItem, uid: str = "") -> RecordSetItem | None:

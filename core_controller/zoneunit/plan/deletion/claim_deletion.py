@@ -27,12 +27,12 @@ from core_controller.zoneunit.plan.ownership.successors import (
 )
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, is_wildcard_copy
+from libdnsapi.api.status.waits import WaitCause
 
 
 class Deletion(NamedTuple):

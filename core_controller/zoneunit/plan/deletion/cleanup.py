@@ -8,10 +8,10 @@ from core_controller.zoneunit.plan.ownership.conflicts import displaced_items
 from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import OwnerState
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.ledger import transitions
 
 
 def clean_up(name: NameState) -> None:

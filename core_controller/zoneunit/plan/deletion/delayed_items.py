@@ -25,11 +25,11 @@ from core_controller.zoneunit.plan.ownership.successors import (
     provider_refuses,
 )
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._deletion_delay import WITHDRAWAL
-from libdnsapi.api._lifecycle import successor_of
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.deletions.delay import WITHDRAWAL
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger import transitions
+from libdnsapi.ledger.lifecycle import successor_of
 
 
 def decide_delayed_items(name: NameState) -> None:

@@ -3,8 +3,8 @@
 from core_controller.zoneunit.plan.deletion.choices import is_held
 from core_controller.zoneunit.plan.deletion.outages import has_time_to_return, is_shut_out, last_stretch_at, postponed
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api.dns._protection import WaitingDeletions
 from libdnsapi.api.dns.annotations import is_true
+from libdnsapi.api.dns.fields.protection import WaitingDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import PAUSED_ANNOTATION
 from libdnsapi.ledger.restores import is_in_review

@@ -25,11 +25,11 @@ from core_controller.zoneunit.plan.ownership.successors import (
     pipeline_successors,
 )
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger import transitions
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,11 +3,11 @@
 from core_controller.zoneunit.plan.deletion.choices import apply_choice
 from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._chosen_deletions import identify_kept_origin
-from libdnsapi.api._lifecycle import ItemState, state_of
+from libdnsapi.api.deletions.chosen import identify_kept_origin
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
+from libdnsapi.ledger import transitions
+from libdnsapi.ledger.lifecycle import ItemState, state_of
 
 
 def decide_kept_records(name: NameState) -> None:

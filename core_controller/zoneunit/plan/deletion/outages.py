@@ -8,11 +8,11 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._deletion_delay import DEFAULT_DELAY
-from libdnsapi.api._lifecycle import delay_in
+from libdnsapi.api.deletions.delay import DEFAULT_DELAY
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.ledger import transitions
+from libdnsapi.ledger.lifecycle import delay_in
 from libdnsapi.rules.warnings.advice import Advice
 
 PROBE_PERIOD = timedelta(seconds=10)

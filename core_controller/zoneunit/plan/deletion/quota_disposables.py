@@ -1,8 +1,8 @@
 """Takes the mark `disposable` away. Only a new item gets it, so a wrong label unguards no existing record."""
 
 from core_controller.zoneunit.plan.ownership.name_state import NameState
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.ledger import transitions
 
 
 def guard_ordinary_records(name: NameState) -> None:

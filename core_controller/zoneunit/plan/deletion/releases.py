@@ -13,15 +13,15 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, is_
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.plan.ownership.new_claims import had_item
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api._lifecycle import successor_of
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import reference_to
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns.names import fqdn
+from libdnsapi.ledger.lifecycle import successor_of
 
 RETAINED = "ExternalResourceRetained"
 MAX_WAITING_EVENTS = 20

@@ -12,14 +12,14 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import is_copy, moved_key
 from core_controller.zoneunit.plan.ownership.successors import own_successors
 from core_controller.zoneunit.snapshot import OwnerState, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._chosen_deletions import identify_deletion
-from libdnsapi.api._deletion_delay import WITHDRAWAL, ended_until
+from libdnsapi.api.deletions.chosen import identify_deletion
+from libdnsapi.api.deletions.delay import WITHDRAWAL, ended_until
 from libdnsapi.api.dns.annotations import listed_uids
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.ledger import transitions
 
 
 def reserve_delayed_items(name: NameState) -> None:

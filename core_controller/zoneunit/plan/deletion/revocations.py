@@ -12,7 +12,7 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.actions import Action, UnitPlan
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api import _transitions as transitions
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.edits import EditLedger
 
 ANSWER_TIMEOUT = timedelta(minutes=1)

@@ -27,7 +27,6 @@ from core_controller.zoneunit.plan.ownership.items import newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.waits import removal
 from core_controller.zoneunit.snapshot import ClaimFacts, ParentClaim, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
@@ -37,6 +36,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.restores import is_in_review
 
 

@@ -8,15 +8,15 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outlives_namespace
 from core_controller.zoneunit.plan.ownership.items import newest_places, subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.record_sets import ZonePairRules
+from libdnsapi.ledger import transitions
 from libdnsapi.rules.ownership.owners import NameConflict, conflict, displaced, group_advice, seniority
 from libdnsapi.rules.warnings.advice import shared_set_advice
 

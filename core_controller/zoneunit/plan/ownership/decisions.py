@@ -9,10 +9,10 @@ from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
-from libdnsapi.api.externaldns._generated import has_mark_of_sources
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, RELEASED_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.generated import has_mark_of_sources
 from libdnsapi.api.verdicts import accepted, refused, undecided
 
 

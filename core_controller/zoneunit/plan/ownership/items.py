@@ -7,15 +7,15 @@ from core_controller.zoneunit.facts.acme_copies import WildcardCopy
 from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.child_zones import child_values
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._deletion_delay import is_token_set
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.deletions.delay import is_token_set
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RdataBody
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.contract.conversion import Converted
+from libdnsapi.ledger import transitions
 
 _PAYLOAD_FIELDS = frozenset({"options", "adoption"})
 """The Provider defines these, so an item has them only as converted to its storage version."""

@@ -13,7 +13,7 @@ from core_controller.zoneunit.plan.acceptance.record_sets import (
 )
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 

@@ -30,17 +30,17 @@ from core_controller.zoneunit.plan.ownership.quotas import take_room, with_total
 from core_controller.zoneunit.plan.ownership.returns import returns_to, take_back, waits_in
 from core_controller.zoneunit.plan.waits import waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._deletion_delay import MAX_WAITING
-from libdnsapi.api._dnssec import SIGNED, SigningState
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
-from libdnsapi.api.dns._dnssec import DNSSECStatus
+from libdnsapi.api.deletions.delay import MAX_WAITING
+from libdnsapi.api.dns.fields.dnssec import DNSSECStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.dnssec import SIGNED, SigningState
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.api.verdicts import refused, undecided, unprogrammed
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.edits import LedgerRef
 
 

@@ -5,8 +5,8 @@ from heapq import nsmallest
 
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import OwnerState, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.ledger import transitions
 from libdnsapi.rules.warnings.advice import Advice
 
 NAMED = 5

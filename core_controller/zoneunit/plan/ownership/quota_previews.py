@@ -16,8 +16,8 @@ from core_controller.zoneunit.plan.ownership.items import has_same_content, newe
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._adoption import is_preview
 from libdnsapi.api.dns.annotations import listed_uids, permits_adoption
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION

@@ -15,14 +15,14 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.quota_previews import is_quota_verdict, takes_over_record
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._lifecycle import Delay
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
+from libdnsapi.ledger import transitions
+from libdnsapi.ledger.lifecycle import Delay
 from libdnsapi.rules.access.quotas import Limit, describe_full_limit
 from libdnsapi.rules.ownership.owners import seniority
 

@@ -16,12 +16,12 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.plan.actions import Action, DeleteLedger, SetFinalizers
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api import _transitions as transitions
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RestoredItem
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.edits import EditLedger
 from libdnsapi.ledger.restores import content_of, is_in_review
 from libdnsapi.rules.warnings.advice import Advice

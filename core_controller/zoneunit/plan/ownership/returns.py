@@ -11,13 +11,13 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, acc
 from core_controller.zoneunit.plan.ownership.items import newest_place, newest_places
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._deletion_delay import MOVED_SEPARATOR, WITHDRAWAL
-from libdnsapi.api.dns._adoption import is_preview
+from libdnsapi.api.deletions.delay import MOVED_SEPARATOR, WITHDRAWAL
+from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import undecided
+from libdnsapi.ledger import transitions
 from libdnsapi.ledger.edits import LedgerRef
 
 AWAITS_PROVIDER = undecided(

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Iterator
 
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.status.undelegated import list_reports_about
-from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
-from libdnsapi.api._providers import lacks_signing_reports
-from libdnsapi.api.dns._dnssec import DNSSECStatus
+from libdnsapi.api.dns.fields.dnssec import DNSSECStatus
 from libdnsapi.api.dns.zone import ZONES, Zone, ZoneStatus
 from libdnsapi.api.meta import reference_to
+from libdnsapi.api.provider_table import lacks_signing_reports
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.rules.warnings.advice import Advice
 from libdnsapi.rules.zones.children import has_wrong_ds, with_vanity_servers
 

@@ -7,7 +7,7 @@ from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.items import subject
 from core_controller.zoneunit.snapshot import ClaimFacts, PublishedClaim, UnitSnapshot
 from libdnsapi.api.conditions import Condition, ConditionType, changed_conditions, find_condition
-from libdnsapi.api.dns._adoption import needs_permission
+from libdnsapi.api.dns.fields.adoption import needs_permission
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone

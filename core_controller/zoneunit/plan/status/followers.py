@@ -7,14 +7,14 @@ from core_controller.zoneunit.plan.acceptance.follower_answers import describe_l
 from core_controller.zoneunit.plan.acceptance.follower_serving import WAY_OUT, leaving_until, obstacles, removals
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.snapshot import ClaimFacts, CopyProgress, UnitSnapshot
-from libdnsapi.api._followers import MAX_EXAMPLES, FollowerState
-from libdnsapi.api.dns._followers import MAX_SERVERS, Following
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.dns.fields.followers import MAX_SERVERS, Following
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectReference
 from libdnsapi.api.printable import printable
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.followers import MAX_EXAMPLES, FollowerState
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.warnings.advice import Advice
 from libdnsapi.rules.zones.followers import UNSIGNED_FOLLOWER, asks_together

@@ -15,7 +15,7 @@ from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, 
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.reasons import COMPARED_REASONS, Reason
-from libdnsapi.api.states import WAITING_REASONS
+from libdnsapi.api.status.states import WAITING_REASONS
 
 
 def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:

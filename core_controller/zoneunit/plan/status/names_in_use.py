@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from core_controller.zoneunit.snapshot import NameUse, UnitSnapshot
 from libdnsapi.api.dns.zone import Zone
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.rules.warnings.advice import Advice
 
 

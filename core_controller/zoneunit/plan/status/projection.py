@@ -15,8 +15,6 @@ from core_controller.zoneunit.plan.acceptance.zones import keeps, zone_target
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.waits import as_verdict, published_wait, removal, waiting
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api import _transitions as transitions
-from libdnsapi.api._waits import HELD_CAUSES, WaitCause
 from libdnsapi.api.condition_types import KSTATUS_TYPES
 from libdnsapi.api.conditions import (
     Condition,
@@ -25,13 +23,15 @@ from libdnsapi.api.conditions import (
     find_condition,
     with_verdict,
 )
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus, ResolvedZone
 from libdnsapi.api.dns.references import FullRef, ProviderOutput, ProviderPublic
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import HELD_CAUSES, WaitCause
 from libdnsapi.api.verdicts import pending, reconciling, undecided
+from libdnsapi.ledger import transitions
 
 WAITING = "Waiting for the provider controller."
 HELD_BACK = "The last accepted version stays published until this one is accepted."

@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator
 
 from core_controller.zoneunit.plan.acceptance.follower_serving import allowed_signing
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
-from libdnsapi.api._domains import is_subdomain
 from libdnsapi.api.conditions import ConditionType
-from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns.fields.child_report import ChildReport
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.names import IGNORE_DELEGATIONS_ANNOTATION
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.names import fqdn

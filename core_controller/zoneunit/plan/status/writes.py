@@ -23,13 +23,13 @@ from core_controller.zoneunit.plan.status.projection import (
 from core_controller.zoneunit.plan.status.same_values import find_shared_record, reword_conflict
 from core_controller.zoneunit.plan.unit import waiting_verdict
 from core_controller.zoneunit.snapshot import NameGroup, UnitSnapshot
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, Verdict, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
 from libdnsapi.api.meta import reference_to
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.api.verdicts import unprogrammed
 
 NO_RESULT = UNDER_WAY | {Reason.PROVIDER_CHANGE_DEFERRED}

@@ -8,8 +8,8 @@ from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, 
 from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources.findings import Finding
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api.advice import AUTHOR
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.advice.reasons import AUTHOR
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 
 _OWN = ("metadata", "annotations")
 _OF_ITS_SERVICE = ("spec", "infrastructure", "annotations")

@@ -13,9 +13,9 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import events, marks, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fine
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi.api._source_advice import describe_unlisted_kinds
-from libdnsapi.api.advice import OPERATOR
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP, PIPELINE_ANNOTATION
+from libdnsapi.api.advice.reasons import OPERATOR
+from libdnsapi.api.advice.sources import describe_unlisted_kinds
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP, PIPELINE_ANNOTATION
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict

@@ -16,10 +16,10 @@ from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import acme, events, setup, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fails, fine
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi.api._domains import is_subdomain
-from libdnsapi.api.advice import AUTHOR, NOBODY
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.advice.reasons import AUTHOR, NOBODY
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.dns import rdata
 
 if TYPE_CHECKING:

@@ -10,8 +10,8 @@ from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, merged, nested, texts
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.shared.accounts.providers.route53 import PLATFORM_NAMESPACE, RUNTIME_NAMESPACES
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.bridge.names import lease_name
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.providers.bridge.names import lease_name
 
 _LISTS = {
     f"{SETTINGS}.source": ("sources", "source"),

@@ -11,7 +11,7 @@ from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.objects.pipelines import Pipeline
 from kubectl_dns.shared.accounts.providers.route53 import ASSUMING_ACTIONS
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.google._pipeline import IMPERSONATE
+from libdnsapi.api.externaldns.pipeline_types.google import IMPERSONATE
 
 SETTINGS = "sources.settings"
 _GLOBAL = {name: row for name, row in FLAGS.items() if row.text.startswith(SETTINGS)}

@@ -14,9 +14,9 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.accounts import rebuilds
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api._providers import BUILT_IN, PIPELINE_PROVIDERS
-from libdnsapi.api.dns._active_passive import MAX_GROUP
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
+from libdnsapi.api.dns.fields.active_passive import MAX_GROUP
+from libdnsapi.api.provider_table import BUILT_IN, PIPELINE_PROVIDERS
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 
 OPTION = "--rebuildable"
 (_DEFAULT_OWNER,) = DEFAULTS["txt-owner-id"]

@@ -4,8 +4,8 @@ import ipaddress
 
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
-from libdnsapi.api._selector_text import parse_selector, selector_problem
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.kubernetes.selector_text import parse_selector, selector_problem
 from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 
 WITHOUT_UNDERSCORE_LABELS = r"[^_.][^.]*(\.[^_.][^.]*)*"

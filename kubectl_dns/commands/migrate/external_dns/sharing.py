@@ -21,8 +21,8 @@ from kubectl_dns.commands.migrate.external_dns.zones import (
     select_zones_of,
     use,
 )
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.api.externaldns.rfc2136 import zones_of
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import zones_of
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from libdnsapi.dns.names import is_subdomain
 
 

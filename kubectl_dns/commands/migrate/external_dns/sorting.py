@@ -10,7 +10,7 @@ from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutco
 from kubectl_dns.commands.migrate.external_dns.table.clouds import OTHER_NAMES
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, VARIABLES, row_of
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 
 
 def sort(draft: Draft) -> dict[str, Given]:

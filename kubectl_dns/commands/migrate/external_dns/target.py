@@ -17,8 +17,8 @@ from kubectl_dns.shared.installation.pods import COMPONENT, SELECTOR, VERSION
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, ExitCode, RequestError
 from libdnsapi import __version__
-from libdnsapi.api._leader_version import version_of
-from libdnsapi.api._providers import BUILT_IN
+from libdnsapi.api.kubernetes.leader_version import version_of
+from libdnsapi.api.provider_table import BUILT_IN
 
 UNSEEN = "that dnsapi's upgrade has finished, the existing Zones and pipelines, and the API server's own rules"
 

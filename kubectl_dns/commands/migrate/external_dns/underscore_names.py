@@ -14,12 +14,12 @@ from kubectl_dns.commands.migrate.external_dns.selection import WITHOUT_UNDERSCO
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import manifest
 from kubectl_dns.objects.zone_rules import escape_name
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import MAX_PATTERN_LENGTH
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.names import VERSION
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.rules.access.policy import is_reserved
 from libdnsapi.sources.objects.endpoints import SourceEndpoint

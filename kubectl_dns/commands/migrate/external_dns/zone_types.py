@@ -7,7 +7,7 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
 from kubectl_dns.objects.models import Zone
-from libdnsapi.api.externaldns._described import DESCRIBED
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED
 
 FLAG = "aws-zone-type"
 BOTH = frozenset({"public", "private"})

@@ -16,16 +16,16 @@ from kubectl_dns.readers.target import given_zone
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
-from libdnsapi.api.bridge._pipeline import zones_of as bridged_zones
-from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.api.dns._permitted_markers import NO_MARKERS, read_permitted_markers
-from libdnsapi.api.externaldns._described import SETTINGS
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
+from libdnsapi.api.dns.permitted_markers import NO_MARKERS, read_permitted_markers
 from libdnsapi.api.externaldns.dnsprovider import pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
-from libdnsapi.api.externaldns.rfc2136 import zones_of
+from libdnsapi.api.externaldns.pipeline_types.bridge import zones_of as bridged_zones
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import zones_of
+from libdnsapi.api.externaldns.pipeline_types.table import SETTINGS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.rules.access.patterns import matches_anywhere
 

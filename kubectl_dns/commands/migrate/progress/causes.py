@@ -6,9 +6,9 @@ from dataclasses import replace
 from kubectl_dns.commands.migrate.progress.results import Result, Row
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.pipelines import Pipeline
-from libdnsapi.api.externaldns._compatibility import OmittedName
-from libdnsapi.api.externaldns._differences import DIFFERENCES, Difference, Effect
-from libdnsapi.api.externaldns.names import DIFFERENCES_ANNOTATION
+from libdnsapi.api.advice.differences import DIFFERENCES, Difference, Effect
+from libdnsapi.api.externaldns.compatibility import OmittedName
+from libdnsapi.api.source_metadata.names import DIFFERENCES_ANNOTATION
 
 _EFFECTS = {
     Result.CREATED: Effect.ADDS,

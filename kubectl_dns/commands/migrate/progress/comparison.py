@@ -20,10 +20,10 @@ from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION
-from libdnsapi.api.states import CONDITIONS, State, summarise
+from libdnsapi.api.status.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 1.0
 QUIET_SECONDS = 4.0

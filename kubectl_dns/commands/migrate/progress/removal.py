@@ -12,7 +12,7 @@ from kubectl_dns.objects import reading
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
-from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, REMOVE_MARKERS_ANNOTATION
 

@@ -15,9 +15,9 @@ from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from kubectl_dns.terminal.errors import ExitCode
+from libdnsapi.api.advice.differences import DIFFERENCES
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.externaldns._compatibility import MAX_OMITTED
-from libdnsapi.api.externaldns._differences import DIFFERENCES
+from libdnsapi.api.externaldns.compatibility import MAX_OMITTED
 
 VERDICTS = {
     ExitCode.DONE: "unchanged",

@@ -10,14 +10,14 @@ from kubectl_dns.objects.claimed_record import as_reference
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import is_queued
 from kubectl_dns.shared.takeovers.takeovers import Takeover
-from libdnsapi.api.dns._adoption import needs_permission
-from libdnsapi.api.dns._marker_report import MarkedRecord, MarkerReport
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.annotations import permits_adoption
-from libdnsapi.api.externaldns._differences import Difference
-from libdnsapi.api.externaldns._private_names import is_adopt_only
+from libdnsapi.api.dns.fields.adoption import needs_permission
+from libdnsapi.api.dns.fields.marker_report import MarkedRecord, MarkerReport
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.states import State, Summary
+from libdnsapi.api.source_metadata.private_names import is_adopt_only
+from libdnsapi.api.status.states import State, Summary
 
 
 class Result(StrEnum):

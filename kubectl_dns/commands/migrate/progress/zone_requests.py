@@ -10,7 +10,7 @@ from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.zone_actions import annotate
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import FORBIDDEN, NOT_FOUND, CommandError, RequestError
-from libdnsapi.api.dns._marker_report import MarkerReport
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import LIST_MARKERS_ANNOTATION, RECONCILE_REQUEST_ANNOTATION, REMOVE_MARKERS_ANNOTATION
 

@@ -24,7 +24,7 @@ from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import CommandError, ExitCode
-from libdnsapi.api.dns._marker_report import KeptMarker, KeptReason
+from libdnsapi.api.dns.fields.marker_report import KeptMarker, KeptReason
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import REMOVE_MARKERS_ANNOTATION
 

@@ -17,7 +17,7 @@ from kubectl_dns.objects.inventory import Inventory
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.shared.history.writes import shown_time
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.dns import quoting
 
 PROBLEMS = "Needs attention"

@@ -6,11 +6,11 @@ from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, Zon
 from kubectl_dns.shared.accounts.secrets import store_step
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.azure import _pipeline as keys
-from libdnsapi.api.azure._account import identity_spec
-from libdnsapi.api.azure._identity import AzureIdentity
-from libdnsapi.api.azure._resources import ZoneScope, dns_resource
+from libdnsapi.api.externaldns.accounts.azure import identity_spec
+from libdnsapi.api.externaldns.pipeline_types import azure as keys
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.identity import AzureIdentity
+from libdnsapi.api.providers.azure.resources import ZoneScope, dns_resource
 
 POD_LABELS = {"azure.workload.identity/use": "true"}
 """Azure's webhook gives a token for Workload Identity only to pods with this label."""

@@ -6,10 +6,18 @@ from contextlib import suppress
 from kubectl_dns.objects.names import canonical
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneRequest
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.bridge._account import identity_spec
-from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TXT, ZONES, entries, zone_problems, zones_of
-from libdnsapi.api.bridge.identity import BridgeIdentity
-from libdnsapi.api.bridge.names import controller_name
+from libdnsapi.api.externaldns.accounts.bridge import identity_spec
+from libdnsapi.api.externaldns.pipeline_types.bridge import (
+    INSTANCE,
+    RECORD_TYPES,
+    TXT,
+    ZONES,
+    entries,
+    zone_problems,
+    zones_of,
+)
+from libdnsapi.api.providers.bridge.identity import BridgeIdentity
+from libdnsapi.api.providers.bridge.names import controller_name
 from libdnsapi.dns.names import domain_name_problem
 
 

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.shared.accounts.secrets import store_step
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._dnssec import SIGNED
-from libdnsapi.api.cloudflare._account import SECRET_KEY, identity_spec
-from libdnsapi.api.cloudflare.identity import CloudflareIdentity
-from libdnsapi.api.cloudflare.payloads import ID_PATTERN
+from libdnsapi.api.externaldns.accounts.cloudflare import SECRET_KEY, identity_spec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity
+from libdnsapi.api.providers.cloudflare.payloads import ID_PATTERN
+from libdnsapi.api.status.dnssec import SIGNED
 
 ACCOUNT = "cloudflare-account-id"
 PROXIED = "cloudflare-proxied"

@@ -8,11 +8,11 @@ from kubectl_dns.generated.built_in import PROVIDERS
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneIds, ZoneRequest
 from kubectl_dns.shared.accounts.secrets import create_command
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._dnssec import SIGNED
-from libdnsapi.api.google._account import identity_spec
-from libdnsapi.api.google._pipeline import IMPERSONATE, KEY_FILE, PROJECT
-from libdnsapi.api.google.identity import GoogleIdentity
+from libdnsapi.api.externaldns.accounts.google import identity_spec
+from libdnsapi.api.externaldns.pipeline_types.google import IMPERSONATE, KEY_FILE, PROJECT
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.google.identity import GoogleIdentity
+from libdnsapi.api.status.dnssec import SIGNED
 
 _FOR_RECORDS = (
     "dns.managedZones.get",

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, ZoneRequest
 from kubectl_dns.shared.accounts.secrets import store_step
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.externaldns.rfc2136 import HOST, KEY_NAME, PORT, ZONE
-from libdnsapi.api.rfc2136._account import SECRET_KEY, identity_spec
-from libdnsapi.api.rfc2136.identity import Rfc2136Identity
+from libdnsapi.api.externaldns.accounts.rfc2136 import SECRET_KEY, identity_spec
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import HOST, KEY_NAME, PORT, ZONE
+from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
 
 ALGORITHM = "rfc2136-tsig-secret-alg"
 _STORED = "the TSIG secret, in base64"

@@ -8,11 +8,11 @@ from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup, Zon
 from kubectl_dns.shared.accounts.secrets import store_step
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._dnssec import SIGNED
+from libdnsapi.api.externaldns.accounts.route53 import REGIONS, ROLE_ACCOUNT, account_id, identity_spec, region
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53._account import REGIONS, ROLE_ACCOUNT, account_id, identity_spec, region
-from libdnsapi.api.route53.identity import Route53Identity
-from libdnsapi.api.route53.payloads import HOSTED_ZONE_ID_PATTERN, ZoneClassParameters
+from libdnsapi.api.providers.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.payloads import HOSTED_ZONE_ID_PATTERN, ZoneClassParameters
+from libdnsapi.api.status.dnssec import SIGNED
 
 ROLE = "aws-assume-role"
 REGION = "aws-region"

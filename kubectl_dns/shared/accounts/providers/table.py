@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 from kubectl_dns.shared.accounts.model import ProviderOption, ProviderSetup
-from libdnsapi.api._providers import PIPELINE_PROVIDERS, ProviderRow, import_modules
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS, ProviderRow, import_modules
 
 
 class OwnedOption(NamedTuple):

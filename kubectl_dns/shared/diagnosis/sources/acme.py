@@ -8,7 +8,7 @@ from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import spell_kubectl
 from libdnsapi.acme.challenge import SOLVER
-from libdnsapi.api.advice import AUTHOR
+from libdnsapi.api.advice.reasons import AUTHOR
 
 _SOLVER = ("spec", "solver", "dns01", "webhook")
 

@@ -13,7 +13,7 @@ from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
 from kubectl_dns.shared.sources.reading import SourceReader
-from libdnsapi.api._source_advice import MORE_HOSTS, REMARKS, SOURCES, find_event_step
+from libdnsapi.api.advice.sources import MORE_HOSTS, REMARKS, SOURCES, find_event_step
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")
 """The sources run alone, or in the process of core."""

@@ -3,8 +3,8 @@
 from typing import NamedTuple
 
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from libdnsapi.api._source_advice import find_step
-from libdnsapi.api.advice import AUTHOR, OPERATOR
+from libdnsapi.api.advice.reasons import AUTHOR, OPERATOR
+from libdnsapi.api.advice.sources import find_step
 
 GATEWAY_OWNER = "owner of the Gateway"
 NOT_WRITTEN = "RecordSetNotWritten"

@@ -5,9 +5,9 @@ from dataclasses import replace
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
-from libdnsapi.api.externaldns import names
-from libdnsapi.api.externaldns._generated import is_object_of
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL, GROUP
+from libdnsapi.api.source_metadata import names
+from libdnsapi.api.source_metadata.generated import is_object_of
 
 _TOKEN_NAME_ANNOTATION = f"acme.{GROUP}/fqdn"
 

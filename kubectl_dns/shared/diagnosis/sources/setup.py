@@ -8,8 +8,8 @@ from kubectl_dns.objects.source_kinds import BY_NAME, CHART_KINDS, DNS_ENDPOINT,
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
-from libdnsapi.api.advice import AUTHOR, OPERATOR
-from libdnsapi.api.selectors import LabelSelector
+from libdnsapi.api.advice.reasons import AUTHOR, OPERATOR
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.sources.forecasts import Forecaster
@@ -22,7 +22,7 @@ _INIT_NAMESPACE = "dns-platform"
 
 def name_chart_values(kind: Kind) -> str:
     """Return the chart values with which the sources read a kind."""
-    from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE  # noqa: PLC0415 — slow imports, rarely needed
+    from libdnsapi.api.externaldns.open_endpoints import CHART_VALUE  # noqa: PLC0415 — slow imports, rarely needed
 
     if kind is DNS_ENDPOINT:
         return f"the chart value {CHART_VALUE}=true"

@@ -20,7 +20,7 @@ from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
 from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN, Finding, advice
 from kubectl_dns.shared.diagnosis.view import View
 from kubectl_dns.terminal.commands import omit_identity, spell_dns
-from libdnsapi.api.advice import AUTHOR, OPERATOR
+from libdnsapi.api.advice.reasons import AUTHOR, OPERATOR
 from libdnsapi.dns.shown_values import ALIAS
 from libdnsapi.sources.forecast.outcomes import DELIBERATE, Outcome, RequestOutcome
 from libdnsapi.sources.objects.endpoints import NOT_SELECTED

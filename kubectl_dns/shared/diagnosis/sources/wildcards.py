@@ -14,7 +14,7 @@ from kubectl_dns.shared.diagnosis.other_answers import find_answer
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.contract.content import find_wildcard_answer, hides_values
 
 _HARMLESS = ("", WarningReason.ENDS_WILDCARD)

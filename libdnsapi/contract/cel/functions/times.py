@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
-from libdnsapi.api._durations import CEL, read_nanoseconds
+from libdnsapi.api.durations import CEL, read_nanoseconds
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
 from libdnsapi.contract.cel.functions.text import NANOS, moment
 from libdnsapi.contract.cel.operators import duration_of, timestamp_of

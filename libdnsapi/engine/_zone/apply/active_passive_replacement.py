@@ -2,9 +2,9 @@
 
 import structlog
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_replacement import list_cleared_annotations, name_own_annotation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot

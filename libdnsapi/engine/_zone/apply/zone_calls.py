@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.engine._zone.apply.active_passive import RoleCheck
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.actions import (

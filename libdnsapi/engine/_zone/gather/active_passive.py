@@ -3,9 +3,9 @@
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.gather.stores import (
     BY_GROUP,
     BY_OWN_TURN,

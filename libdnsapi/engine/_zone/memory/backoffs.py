@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.dns.fields.notices import REQUEST_MAX_LENGTH
 from libdnsapi.engine._zone.memory.retries import RetryState
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 

@@ -5,7 +5,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from libdnsapi.api.dns._child_report import server_names
+from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.engine._zone.memory.retries import RetryState
 from libdnsapi.engine._zone.model.observation import ApexRead, ObservedApex
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest

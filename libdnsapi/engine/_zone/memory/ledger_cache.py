@@ -4,7 +4,7 @@ from collections.abc import Callable, Container, Iterable
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from libdnsapi.api.dns._permitted_markers import NO_MARKERS, PermittedMarkers
+from libdnsapi.api.dns.permitted_markers import NO_MARKERS, PermittedMarkers
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey

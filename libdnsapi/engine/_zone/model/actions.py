@@ -5,12 +5,12 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
-from libdnsapi.api.dns._adoptable import Adoptable
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import SigningReport
-from libdnsapi.api.dns._followers import ApexServers, UnmanagedRecords, ZoneAnswers
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus
+from libdnsapi.api.dns.fields.adoptable import Adoptable
+from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.dns.fields.dnssec import SigningReport
+from libdnsapi.api.dns.fields.followers import ApexServers, UnmanagedRecords, ZoneAnswers
+from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.changes import ChangeGroup

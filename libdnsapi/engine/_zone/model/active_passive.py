@@ -6,9 +6,9 @@ from datetime import datetime, timedelta
 from hashlib import sha256
 from typing import NamedTuple
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, CLUSTER_NAME, Role
-from libdnsapi.api.dns._adoptable import adoption_token
+from libdnsapi.api.dns.fields.adoptable import adoption_token
 from libdnsapi.api.meta import ObjectKey, WireModel
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, CLUSTER_NAME, Role
 from libdnsapi.engine.adapter import RecordSet
 
 SECOND_COMPARISON = timedelta(minutes=1)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from libdnsapi.api._active_passive import Role
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.dns.names import APEX
 from libdnsapi.engine._zone.model.active_passive import StoredRole, name_active_record
 from libdnsapi.engine._zone.model.active_passive_receipts import is_page

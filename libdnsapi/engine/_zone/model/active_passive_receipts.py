@@ -12,7 +12,7 @@ from functools import cached_property
 from hashlib import sha256
 from typing import NamedTuple
 
-from libdnsapi.api._active_passive import RECEIPT_PAGE_PREFIX
+from libdnsapi.api.status.active_passive import RECEIPT_PAGE_PREFIX
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
 
 MOST_RECEIPTS = 10_000

@@ -4,8 +4,8 @@ The memory is an annotation of a Provider. That object outlasts namespaces and p
 the controllers of all providers watch it.
 """
 
-from libdnsapi.api._active_passive import REPLACED_ANNOTATION, REPLACED_IN_PREFIX
 from libdnsapi.api.dns.zoneunit import ZoneUnit
+from libdnsapi.api.status.active_passive import REPLACED_ANNOTATION, REPLACED_IN_PREFIX
 
 
 def speaks_for_cluster(unit: ZoneUnit) -> bool:

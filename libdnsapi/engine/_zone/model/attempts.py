@@ -3,8 +3,8 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine.adapter import RecordKey
 
 

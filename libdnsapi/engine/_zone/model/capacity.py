@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._adoptable import Adoptable
+from libdnsapi.api.dns.fields.adoptable import Adoptable
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.marker_survey import Marker
 from libdnsapi.engine.adapter import RecordSet
 

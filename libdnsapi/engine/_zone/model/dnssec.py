@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from hashlib import sha256
 
-from libdnsapi.api._providers import lacks_signing_reports
-from libdnsapi.api.dns._child_report import ChildReport, server_names
-from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
+from libdnsapi.api.dns.fields.child_report import ChildReport, server_names
+from libdnsapi.api.dns.fields.dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
+from libdnsapi.api.provider_table import lacks_signing_reports
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.dnssec import Signing
 from libdnsapi.engine.errors import ServiceError

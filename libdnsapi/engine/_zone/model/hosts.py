@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from functools import partial
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX
 from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_covering_wildcard, host_of
 from libdnsapi.engine._zone.model.name_tree import NameTree
 from libdnsapi.engine.adapter import RecordSet

@@ -7,13 +7,13 @@ from datetime import datetime
 from functools import cached_property
 from typing import NamedTuple
 
-from libdnsapi.api._deletion_delay import is_acme_challenge
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus
-from libdnsapi.api.dns._adoptable import Adoptable
-from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.deletions.delay import is_acme_challenge
+from libdnsapi.api.dns.fields.adoptable import Adoptable
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.dns.targets import Target
 from libdnsapi.engine._zone.model.active_passive_receipts import hash_record, make_receipt

@@ -12,17 +12,16 @@ from itertools import product
 from types import MappingProxyType
 from typing import NamedTuple
 
-from libdnsapi.api._deletion_delay import ACME_TOKEN
-from libdnsapi.api._lifecycle import successor_of
-from libdnsapi.api._released_waits import released_cause
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.dns._adoption import CommonAdoption, is_preview
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.deletions.delay import ACME_TOKEN
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoption import CommonAdoption, is_preview
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.status.released_waits import released_cause
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.dns.names import APEX, fqdn
 from libdnsapi.dns.targets import Target, targets_of
 from libdnsapi.engine._zone.model.items import AdjustedTtl, ConditionValue, Item, ItemFacts, LedgerObject, Mark
@@ -31,6 +30,7 @@ from libdnsapi.engine._zone.model.state import UnitState
 from libdnsapi.engine._zone.model.unsettled import UnsettledItems
 from libdnsapi.engine.adapter import Adoption, Dialect, InvalidPayloadError, RecordSet, UnwritableError
 from libdnsapi.engine.dialect import parsed
+from libdnsapi.ledger.lifecycle import successor_of
 from libdnsapi.ledger.restores import is_from_backup
 
 Seen = Mapping[str, tuple[RecordSet, ...]]

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from libdnsapi.api.dns._marker_report import KeptMarker, MarkerReport
+from libdnsapi.api.dns.fields.marker_report import KeptMarker, MarkerReport
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordKey
 

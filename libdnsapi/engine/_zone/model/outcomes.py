@@ -2,15 +2,15 @@
 
 from dataclasses import dataclass, field, replace
 
-from libdnsapi.api._held_deletions import advise_choice, deleted_before, explain_namespace_hold
-from libdnsapi.api._waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus
-from libdnsapi.api.dns._active_passive import OtherActive
-from libdnsapi.api.dns._adoptable import Adoptable
-from libdnsapi.api.dns.notices import HeldDeletions, StatusWarning
+from libdnsapi.api.deletions.held import advise_choice, deleted_before, explain_namespace_hold
+from libdnsapi.api.dns.fields.active_passive import OtherActive
+from libdnsapi.api.dns.fields.adoptable import Adoptable
+from libdnsapi.api.dns.fields.notices import HeldDeletions, StatusWarning
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.engine._zone.model.items import ConditionValue, Item, Mark
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.errors import Failure, ServiceError

@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.capacity import find_waiting_for_room

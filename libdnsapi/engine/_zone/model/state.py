@@ -14,7 +14,7 @@ from typing import Self
 
 from pydantic import Field, ValidationError, ValidationInfo, field_validator, model_validator
 
-from libdnsapi.api.dns._active_passive import OtherActive
+from libdnsapi.api.dns.fields.active_passive import OtherActive
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
 from libdnsapi.engine._zone.model.active_passive import StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from libdnsapi.api.dns._permitted_markers import NO_MARKERS, PermittedMarkers
+from libdnsapi.api.dns.permitted_markers import NO_MARKERS, PermittedMarkers
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.rules.ownership.adoption import may_namespace_adopt
 

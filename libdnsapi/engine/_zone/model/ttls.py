@@ -6,7 +6,7 @@ while an edit of the TTL, here or at the provider, is still sent.
 
 from dataclasses import replace
 
-from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.engine._zone.model.items import AdjustedTtl, Item, Mark
 from libdnsapi.engine.adapter import Dialect, RecordSet

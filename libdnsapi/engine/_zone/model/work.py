@@ -5,13 +5,13 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from libdnsapi.api import names as api_names
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, find_condition
-from libdnsapi.api.dns._followers import ApexServers
 from libdnsapi.api.dns.annotations import is_true
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.followers import ApexServers
+from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model.actions import Action, Notice, ReadAgain, Waiting
 from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.dnssec import Chain

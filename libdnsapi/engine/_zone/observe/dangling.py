@@ -11,8 +11,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.engine._zone.gather.stores import Stores
 from libdnsapi.engine._zone.memory.zone import ZoneMemory
 from libdnsapi.engine._zone.model.items import Item

@@ -3,9 +3,9 @@
 from collections.abc import Container, Iterator
 from itertools import chain
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
-from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.dns.fields.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.outcomes import claims_programmed, may_follow_child
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot

@@ -7,7 +7,7 @@ say why.
 from collections.abc import Iterable
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
-from libdnsapi.api.dns._child_report import ChildReport
+from libdnsapi.api.dns.fields.child_report import ChildReport
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.dnssec import Chain

@@ -10,9 +10,9 @@ from datetime import datetime
 from pydantic import JsonValue
 
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, Verdict, find_condition, with_verdict
-from libdnsapi.api.dns._marker_report import marker_request
-from libdnsapi.api.dns._waits_for import WaitsFor
-from libdnsapi.api.dns.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.dns.fields.marker_report import marker_request
+from libdnsapi.api.dns.fields.notices import REQUEST_MAX_LENGTH
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey

@@ -5,10 +5,10 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.externaldns._open_endpoints import UnfitEntry
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.externaldns.open_endpoints import UnfitEntry
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.dns import generic, quoting, rdata
 from libdnsapi.dns.hostnames import canonical
 

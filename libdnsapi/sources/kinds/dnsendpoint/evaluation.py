@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.externaldns._differences import Difference
-from libdnsapi.api.externaldns._open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
+from libdnsapi.api.externaldns.open_endpoints import MOST_ENTRIES, MOST_MISTAKES
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.dns.hostnames import canonical
 from libdnsapi.sources.kinds.dnsendpoint.entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
 from libdnsapi.sources.objects.annotations import (

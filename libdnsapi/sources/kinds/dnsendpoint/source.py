@@ -1,7 +1,7 @@
 """DNSEndpoints as sources."""
 
-from libdnsapi.api.externaldns._open_endpoints import BoundedDNSEndpoint
-from libdnsapi.api.externaldns.names import EXTERNALDNS_GROUP
+from libdnsapi.api.externaldns.open_endpoints import BoundedDNSEndpoint
+from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP
 from libdnsapi.sources.kinds.dnsendpoint.evaluation import evaluate_dns_endpoint
 from libdnsapi.sources.objects.adapters import Adapter
 from libdnsapi.sources.objects.sources import SourceWatches

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.sources.kinds.gateway.attachment import Attached, attached
 from libdnsapi.sources.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
 from libdnsapi.sources.kinds.gateway.names import Matches, RouteNames

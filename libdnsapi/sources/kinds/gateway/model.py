@@ -4,8 +4,8 @@ from typing import Annotated
 
 from pydantic import BeforeValidator, Field
 
+from libdnsapi.api.kubernetes.selectors import LabelSelector
 from libdnsapi.api.meta import JsonObject, KubernetesObject, ObjectKey, WireModel
-from libdnsapi.api.selectors import LabelSelector
 
 GATEWAY_GROUP = "gateway.networking.k8s.io"
 GATEWAY, LISTENER_SET = "Gateway", "ListenerSet"

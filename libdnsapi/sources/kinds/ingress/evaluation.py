@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from pydantic import Field
 
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.meta import JsonObject, KubernetesObject, WireModel
 from libdnsapi.sources.kinds.same_targets import at_targets
 from libdnsapi.sources.kinds.service.model import LoadBalancerStatus

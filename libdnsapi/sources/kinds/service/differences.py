@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from libdnsapi.api.externaldns._differences import Difference
+from libdnsapi.api.advice.differences import Difference
 from libdnsapi.sources.kinds.service.headless import ENDPOINTS_TYPE, HOST_IP
 from libdnsapi.sources.kinds.service.view import ServiceView
 from libdnsapi.sources.objects.claimant import Rules

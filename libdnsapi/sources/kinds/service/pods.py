@@ -2,8 +2,8 @@
 
 from collections.abc import Callable, Iterable
 
-from libdnsapi.api.externaldns.names import ANNOTATION_PREFIXES
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.sources.kinds.service.model import EndpointSlice, Pod
 from libdnsapi.sources.objects.installed import kind_table
 from libdnsapi.sources.objects.sources import SourceWatches

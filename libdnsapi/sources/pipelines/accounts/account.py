@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
 from libdnsapi.api.dns.identity import Identity, IdentityKind
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from libdnsapi.sources.pipelines.visibility import Visibility
 
 ONLY_ADOPTS: JsonObject = {"zoneCreationPolicy": "Deny", "zoneDeletionPolicy": "Retain"}

@@ -1,9 +1,9 @@
 """Managed pipelines of the type aws: the identity lists the hosted zones of its account. Pure."""
 
+from libdnsapi.api.externaldns.accounts.route53 import ROLE_ACCOUNT, account_id, identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53._account import ROLE_ACCOUNT, account_id, identity_spec
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITY_KIND, DiscoveredHostedZone, Route53Identity
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITY_KIND, DiscoveredHostedZone, Route53Identity
 from libdnsapi.sources.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from libdnsapi.sources.pipelines.visibility import ZONE_TYPE, Visibility, wanted_visibilities
 

@@ -1,9 +1,9 @@
 """Managed pipelines at Azure: the identity lists the public or the private zones of a resource group. Pure."""
 
-from libdnsapi.api.azure._account import identity_spec
-from libdnsapi.api.azure._identity import AZURE_IDENTITY_KIND, AzureIdentity
+from libdnsapi.api.externaldns.accounts.azure import identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.azure.identity import AZURE_IDENTITY_KIND, AzureIdentity
 from libdnsapi.sources.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from libdnsapi.sources.pipelines.visibility import is_private
 

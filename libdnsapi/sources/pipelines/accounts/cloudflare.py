@@ -1,9 +1,9 @@
 """Managed pipelines of the type cloudflare: the identity lists the zones of its token. Pure."""
 
-from libdnsapi.api.cloudflare._account import identity_spec
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND, CloudflareIdentity
+from libdnsapi.api.externaldns.accounts.cloudflare import identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_IDENTITY_KIND, CloudflareIdentity
 from libdnsapi.sources.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 
 

@@ -1,9 +1,9 @@
 """Managed pipelines of the type google: the identity lists the public or the private zones of its project. Pure."""
 
+from libdnsapi.api.externaldns.accounts.google import identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.google._account import identity_spec
-from libdnsapi.api.google.identity import GOOGLE_IDENTITY_KIND, DiscoveredManagedZone, GoogleIdentity
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITY_KIND, DiscoveredManagedZone, GoogleIdentity
 from libdnsapi.sources.pipelines.accounts.account import ONLY_ADOPTS, AccountType, FoundZone, discovery
 from libdnsapi.sources.pipelines.visibility import is_private
 

@@ -1,9 +1,9 @@
 """Managed pipelines of the type rfc2136. DNS cannot list the zones of a server, so the pipeline names them. Pure."""
 
+from libdnsapi.api.externaldns.accounts.rfc2136 import identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
-from libdnsapi.api.externaldns.rfc2136 import missing_settings, zones_of
-from libdnsapi.api.rfc2136._account import identity_spec
-from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITY_KIND, Rfc2136Identity
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import missing_settings, zones_of
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_IDENTITY_KIND, Rfc2136Identity
 from libdnsapi.sources.pipelines.accounts.account import AccountType, FoundZone
 
 

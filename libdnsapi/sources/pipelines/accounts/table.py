@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from importlib import import_module
 from typing import Any
 
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from libdnsapi.sources.pipelines.accounts.account import AccountType
 
 ACCOUNT_TYPES: Mapping[str, AccountType[Any]] = {

@@ -1,11 +1,11 @@
 """Managed pipelines of the type webhook. The protocol cannot list zones, so the pipeline names them. Pure."""
 
-from libdnsapi.api.bridge._account import identity_spec
-from libdnsapi.api.bridge._pipeline import INSTANCE
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND, BridgeIdentity
-from libdnsapi.api.bridge.names import controller_name
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.externaldns.accounts.bridge import identity_spec
 from libdnsapi.api.externaldns.dnsprovider import PipelineSpec
+from libdnsapi.api.externaldns.pipeline_types.bridge import INSTANCE
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITY_KIND, BridgeIdentity
+from libdnsapi.api.providers.bridge.names import controller_name
 from libdnsapi.sources.pipelines.accounts.account import AccountType, FoundZone
 
 

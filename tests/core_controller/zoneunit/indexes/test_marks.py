@@ -3,12 +3,12 @@
 import pytest
 
 from core_controller.zoneunit.pacing.dirty_names import ChangedNames
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
+from libdnsapi.api.status.waits import WaitCause
 from tests.core_controller.zoneunit.objects import PROVIDER, ZONE, condition, record_set
 from tests.core_controller.zoneunit.reading import words
 from tests.core_controller.zoneunit.world import World

@@ -7,8 +7,8 @@ from core_controller.zoneunit.indexes.names_in_use import NamesInUse
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneTargetStatus
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import NAMESPACES, JsonObject, Namespace, ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.rules.access.team_names import NAME_LABEL
 from libdnsapi.runtime.store import Store
 from tests.core_controller.zoneunit.objects import ZONE, allow, namespace, record_set, zone

@@ -5,8 +5,8 @@ from unittest.mock import patch
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from tests.core_controller.zoneunit.objects import ZONE, platform, record_set, renamed, zone
 from tests.core_controller.zoneunit.world import World
 

@@ -7,10 +7,10 @@ import pytest
 from pydantic.alias_generators import to_camel
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api._lifecycle import TRANSITIONS, state_of
-from libdnsapi.api._transitions import StateFields
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS
 from libdnsapi.api.dns.zoneunit import RecordSetItem
+from libdnsapi.ledger.lifecycle import TRANSITIONS, state_of
+from libdnsapi.ledger.transitions import StateFields
 from tests.core_controller.zoneunit.situations import WWW, after, item_after
 from tools.generated import ROOT
 
@@ -121,5 +121,8 @@ def names_set_in(source: str) -> Iterator[object]:
 def test_no_writer_of_ledgers_sets_a_state_field_itself() -> None:
     fields = {*StateFields.__annotations__, *map(to_camel, StateFields.__annotations__)}
     folders = ("core_controller", "libdnsapi/ledger", "kubectl_dns/commands/restore", "kubectl_dns/shared/takeovers")
-    files = [ROOT / "libdnsapi/api/_transitions.py", *(one for each in folders for one in (ROOT / each).rglob("*.py"))]
+    files = [
+        ROOT / "libdnsapi/ledger/transitions.py",
+        *(one for each in folders for one in (ROOT / each).rglob("*.py")),
+    ]
     assert [file for file in files if fields & set(names_set_in(file.read_text()))] == files[:1]

@@ -9,9 +9,9 @@ from core_controller.zoneunit.snapshot import PolicyMark
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider, DNSProvider, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
+from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION, PIPELINE_LABEL, POLICY_ANNOTATION
 from libdnsapi.testing.faults import Fault, refused
 from tests.apiserver.manifests import changed
 from tests.core_controller.zoneunit.objects import ZONE, namespace, record_set, zone

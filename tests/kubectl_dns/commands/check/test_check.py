@@ -11,7 +11,7 @@ from kubectl_dns.shared.installation import delegations, leaders, pods, provider
 from kubectl_dns.shared.installation.finding import Finding
 from kubectl_dns.shared.installation.kinds import Identity
 from kubectl_dns.shared.installation.providers import InstalledProvider
-from libdnsapi.api.bridge.names import BRIDGE_GROUP, controller_name, lease_name
+from libdnsapi.api.providers.bridge.names import BRIDGE_GROUP, controller_name, lease_name
 from tests.kubectl_dns.commands.check.installation import Listed, hook, pod
 from tests.kubectl_dns.commands.explain.records import resolver_at
 from tests.kubectl_dns.name_server import serving

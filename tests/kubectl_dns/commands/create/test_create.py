@@ -10,8 +10,8 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims, grants, inventory
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
-from libdnsapi.api.dns._zonegrant import ZoneGrantSpec
+from libdnsapi.api.advice.admission_warnings import NOT_ACCEPTED_NOW
+from libdnsapi.api.dns.zonegrant import ZoneGrantSpec
 from libdnsapi.dns import quoting, rdata
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.rights import ADMIN, Right, make_team_rights

@@ -6,7 +6,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from tests.apiserver.manifests import ABSENT, changed
 from tests.apiserver.program import condition
 from tests.kubectl_dns.memory_cluster import claim, member

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL
+from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.admission import warn_of_probe
 from tests.kubectl_dns.connection.kinds import INSTALLED, make_kinds

@@ -20,7 +20,7 @@ from kubectl_dns.shared.diagnosis.record_steps import list_steps
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.dns.bodies import RecordContent, RecordType
-from libdnsapi.api.states import State
+from libdnsapi.api.status.states import State
 from libdnsapi.dns.records import content_problems
 from tests.apiserver.program import condition
 from tests.kubectl_dns.commands.explain.records import describe, resolver_at

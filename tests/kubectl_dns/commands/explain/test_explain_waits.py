@@ -5,7 +5,7 @@ import json
 import pytest
 
 from kubectl_dns.shared.diagnosis.waits import WAIT_ADVICE
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.explain.records import waiting

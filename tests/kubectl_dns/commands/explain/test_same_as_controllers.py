@@ -13,12 +13,12 @@ from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.shared.diagnosis.groups import Group
 from kubectl_dns.shared.diagnosis.lookup import PublishedZone
 from kubectl_dns.shared.diagnosis.record_index import RecordIndex, RecordSetList
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import CLOUDFLARE_PROVIDER
-from libdnsapi.api.route53.identity import ROUTE53_GROUP
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
+from libdnsapi.api.providers.route53.identity import ROUTE53_GROUP
 from libdnsapi.dns.targets import Target
 from libdnsapi.rules.ownership.owners import NameClaim, conflict
 from tests.kubectl_dns.memory_cluster import claim

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.exported import ADDRESS, LIVE, PROVIDERS, all_stored, auto, content, every_type, zone

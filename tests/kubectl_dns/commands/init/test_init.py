@@ -9,9 +9,9 @@ import yaml
 from kubectl_dns.readers.found import Provider
 from kubectl_dns.readers.target import ImportTarget, given_owner
 from kubectl_dns.shared.accounts.providers.route53 import actions_without
-from libdnsapi.api._providers import BUILT_IN
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey, is_object_name
+from libdnsapi.api.provider_table import BUILT_IN
 from tests.kubectl_dns.commands.init.options import (
     ALL,
     AWS,

@@ -1,8 +1,8 @@
 """Deleted RecordSets, and a Zone that holds their deletions."""
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.memory_cluster import PUBLIC, MemoryCluster, claim
 

@@ -12,8 +12,6 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.deletions import keeping, release
 from kubectl_dns.terminal.errors import RequestError
-from libdnsapi.api._providers import BUILT_IN
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
 from libdnsapi.api.names import (
     ALLOW_RETAIN_ANNOTATION,
     DELETION_POLICY_ANNOTATION,
@@ -21,6 +19,8 @@ from libdnsapi.api.names import (
     PAUSED_ANNOTATION,
     RECORDSET_FINALIZER,
 )
+from libdnsapi.api.provider_table import BUILT_IN
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL, ORPHANED_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.keep.deletions import NOW, annotations, deleted, holding

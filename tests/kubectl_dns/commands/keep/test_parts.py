@@ -6,7 +6,7 @@ from datetime import datetime
 import pytest
 
 from kubectl_dns.shared.deletions import kept_delays, parts, release
-from libdnsapi.api._chosen_deletions import identify_deletion, read_choices
+from libdnsapi.api.deletions.chosen import identify_deletion, read_choices
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION, KEEP_RECORDS_ANNOTATION
 from libdnsapi.ledger.zone_size import short_hash

@@ -14,7 +14,7 @@ from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanV
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.admission_warnings import refusal
+from libdnsapi.api.advice.admission_warnings import refusal
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.commands.plan.changes import DOMAINS, HOLDER, ZONE_KEY, change, taken, together

@@ -13,7 +13,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan.adoptions import read_wish
 from kubectl_dns.commands.plan.existing_content import compare_content
 from kubectl_dns.objects import models
-from libdnsapi.api.dns._adoption import CommonAdoption
+from libdnsapi.api.dns.fields.adoption import CommonAdoption
 from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect
 from route53_controller.dialect import ROUTE53

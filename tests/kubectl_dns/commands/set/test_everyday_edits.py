@@ -10,7 +10,7 @@ import yaml
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from libdnsapi.api.admission_warnings import NOT_ACCEPTED_NOW
+from libdnsapi.api.advice.admission_warnings import NOT_ACCEPTED_NOW
 from libdnsapi.dns import shown_values
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called

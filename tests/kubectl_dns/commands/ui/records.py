@@ -1,7 +1,7 @@
 """The Zone and the records that the console's pages show."""
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 from tests.kubectl_dns.memory_cluster import claim
 
 ZONE = "dns/public"

@@ -11,9 +11,9 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.ui.memory import MOST_DRAFTS
 from kubectl_dns.commands.ui.routes import PAGES
 from kubectl_dns.shared.diagnosis import dns_queries
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.names import INVENTORY_LABEL
 from libdnsapi.api.printable import printable
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns import follower_zones as followed
 from tests.kubectl_dns.calls import PIECES, called

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.manifests import ADOPTION, LAST_APPLIED
 from kubectl_dns.commands.undo.notes import Remark, Step
-from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
+from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.dnssec_zones import RIGHT
 from tests.kubectl_dns.exported import LIVE

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from kubectl_dns.client.cluster import Document
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION, PIPELINE_ANNOTATION
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, PIPELINE_ANNOTATION
 from tests.kubectl_dns.histories import OLD_ZONE, RecordedCluster, a, live, page, ref, write
 from tests.kubectl_dns.screen import shown
 from tests.kubectl_dns.teams import TeamCluster, deletion, edited, grant

@@ -7,7 +7,7 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.undo.notes import Remark, Step
 from kubectl_dns.objects.unclaimed import UNSEEN
-from libdnsapi.api.externaldns.names import PIPELINE_ANNOTATION
+from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.connection.rights import forbid
 from tests.kubectl_dns.exported import LIVE

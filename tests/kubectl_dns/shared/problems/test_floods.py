@@ -10,7 +10,7 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.terminal.errors import ExitCode
-from libdnsapi.api._source_advice import SOURCES
+from libdnsapi.api.advice.sources import SOURCES
 from libdnsapi.sources.forecast import hosts
 from libdnsapi.sources.objects import namespace_limits
 from libdnsapi.sources.records.plan import HostPlan, HostSnapshot

@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 
 from kubectl_dns.shared.sources.reading import MAX_LOOKUPS
-from libdnsapi.api._source_advice import find_step
+from libdnsapi.api.advice.sources import find_step
 from libdnsapi.runtime.events import Event
 from tests.kubectl_dns.shared.problems.event_stories import (
     GATEWAY,

@@ -8,8 +8,8 @@ import pytest
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.problems import STRAY_COPY
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY_LABEL
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.sources.beside import TARGET, TEAM, Beside, ingress
 from tests.sources_controller.world import INGRESSES

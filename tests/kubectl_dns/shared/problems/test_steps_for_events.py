@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api._source_advice import REMARKS, SOURCES
-from libdnsapi.api.advice import NOTHING
+from libdnsapi.api.advice.reasons import NOTHING
+from libdnsapi.api.advice.sources import REMARKS, SOURCES
 from libdnsapi.sources.objects import namespace_limits
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.shared.problems import next_steps

@@ -8,9 +8,9 @@ from kubectl_dns.client.cluster import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey, ResourceType
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
 from libdnsapi.sources.kinds.table import KINDS as SOURCE_FLAGS
 from tests.kubectl_dns.looking import Looking
 from tests.kubectl_dns.memory_cluster import PUBLIC

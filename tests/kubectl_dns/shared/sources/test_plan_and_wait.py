@@ -10,7 +10,7 @@ import pytest
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.wait import command as wait
-from libdnsapi.api.externaldns._open_endpoints import CHART_VALUE
+from libdnsapi.api.externaldns.open_endpoints import CHART_VALUE
 from libdnsapi.api.meta import NAMESPACES
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.rights import forbid

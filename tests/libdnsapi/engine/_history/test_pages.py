@@ -6,8 +6,8 @@ import orjson
 import pytest
 from structlog.testing import capture_logs
 
-from libdnsapi.api.dns._history_pages import entries_of
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.history_pages import entries_of
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine._history import recorder
 from libdnsapi.engine._history.journal import Note, Write

@@ -2,8 +2,8 @@
 
 from datetime import timedelta
 
-from libdnsapi.api.dns._history_pages import entries_of, gaps_of
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES, ZoneHistory
+from libdnsapi.api.dns.history_pages import entries_of, gaps_of
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES, ZoneHistory
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._history.limits import HistorySettings
 from libdnsapi.engine._history.recorder import HistoryRecorder

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
+from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine._zone.model.active_passive import StoredRole, hash_ledger

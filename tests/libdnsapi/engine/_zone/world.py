@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP, ROUTE53_IDENTITY_KIND
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP, ROUTE53_IDENTITY_KIND
 from libdnsapi.engine._zone.gather.stores import Stores
 from libdnsapi.engine._zone.metrics import ZoneMetrics
 from libdnsapi.engine.names import ControllerNames

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from kubectl_dns.commands.migrate.progress.results import Result, result_of
-from libdnsapi.api.states import CONDITIONS, summarise
+from libdnsapi.api.status.states import CONDITIONS, summarise
 from libdnsapi.testing.items import DOMAIN, a, cname, leaving
 from tests.libdnsapi.engine.bridged.watched_zone import BAD, NAMES, NEW, OLD, SECOND, TAKE_OVER, WatchedZone
 from tests.libdnsapi.engine.bridged.world import COMPARISON, PROGRAMMED

@@ -7,8 +7,8 @@ from bridge_controller.dialect import DIALECT
 from e2e.emulators.bridge.api import InProcess
 from e2e.emulators.bridge.world import WITNESS
 from e2e.interop.bridge_adapter import adapter, zone
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITY_KIND
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITY_KIND
 from libdnsapi.testing.items import DOMAIN
 from libdnsapi.testing.world import ZoneWorld
 from tests.bridge_controller.builders import provider_with_zone

@@ -6,7 +6,7 @@ from pathlib import Path
 from e2e.kube import load_documents
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.zoneclass import ZoneClass
-from libdnsapi.api.route53.identity import Route53Identity
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from tests.route53_controller.identity.builders import identity
 
 PROVIDER_FILE = Path(__file__).parents[4] / "charts/dnsapi/charts/route53/files/provider.yaml"

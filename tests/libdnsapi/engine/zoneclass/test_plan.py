@@ -5,8 +5,8 @@ import pytest
 
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.dns.zoneclass import ZoneClass
+from libdnsapi.api.providers.route53.identity import Route53Identity
 from libdnsapi.api.reasons import Reason
-from libdnsapi.api.route53.identity import Route53Identity
 from libdnsapi.api.verdicts import refused
 from libdnsapi.dns.problems import Problem
 from libdnsapi.engine.adapter import ZonePolicy

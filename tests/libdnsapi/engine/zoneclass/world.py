@@ -8,7 +8,7 @@ from libdnsapi.api.dns.conversion import ConversionAnswer, ConversionCall
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, Route53Identity
 from libdnsapi.contract.cel import default_engine
 from libdnsapi.engine._scope import serves_all
 from libdnsapi.engine.parameters import ClassParameters

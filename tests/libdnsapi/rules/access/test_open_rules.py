@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.zone import ZoneSpec
-from libdnsapi.api.externaldns.names import ORDINARY_NAMES
+from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from libdnsapi.rules.access.open_rules import warn_of_open_rules
 from tests.libdnsapi.acme.objects import NAME_LABEL, zone
 

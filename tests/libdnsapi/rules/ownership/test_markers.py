@@ -1,6 +1,6 @@
 import pytest
 
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.rules.ownership.markers import marker_names, owner_of
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api._selector_text import parse_selector
+from libdnsapi.api.kubernetes.selector_text import parse_selector
 from libdnsapi.sources.objects.annotations import Annotations, ttl_seconds
 from libdnsapi.sources.objects.endpoints import read_options
 from libdnsapi.sources.objects.targets import sort_targets

@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.api.route53.payloads import RecordSetOptions
+from libdnsapi.api.providers.route53.payloads import RecordSetOptions
 from libdnsapi.sources.objects.annotations import Annotations
 from libdnsapi.sources.objects.endpoints import read_options
 from libdnsapi.sources.objects.routing_options import RoutingOptions, RoutingWishError

@@ -1,7 +1,7 @@
 """A pipeline that chooses among the hosted zones of an account."""
 
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.libdnsapi.sources.pipelines.accounts.managed import SPEC
 from tests.sources_controller.services import service
 from tests.sources_controller.world import SERVICES, World

@@ -9,7 +9,7 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.api.names import ALLOW_MARKER_ADOPTION_ANNOTATION
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.libdnsapi.sources.pipelines.accounts.managed import SPEC
 from tests.libdnsapi.sources.pipelines.deployments import ready, warnings
 from tests.libdnsapi.sources.pipelines.filters import listed, started

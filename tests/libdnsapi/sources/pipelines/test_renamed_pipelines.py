@@ -8,9 +8,9 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import ORPHANED_LABEL, PIPELINE_ANNOTATION, PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION, PIPELINE_LABEL
 from tests.core_controller.zoneunit.objects import condition
 from tests.libdnsapi.sources.pipelines.accounts.renamed import every, manage, managed, remove
 from tests.libdnsapi.sources.pipelines.deployments import ready

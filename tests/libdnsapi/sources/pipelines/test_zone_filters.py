@@ -6,9 +6,9 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES, HostedZoneDiscovery
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, HostedZoneDiscovery
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.sources.pipelines.building import pipeline_of
 from libdnsapi.sources.pipelines.model import hashed
 from libdnsapi.sources.pipelines.regex_filter import RegexFilter

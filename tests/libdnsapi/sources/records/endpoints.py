@@ -3,8 +3,8 @@
 from dataclasses import replace
 from typing import Any
 
-from libdnsapi.api.dns._adoption import MarkerSettings
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.sources.objects.endpoints import HostKey, SourceEndpoint, SourceKey
 from libdnsapi.sources.pipelines.model import Pipeline

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from libdnsapi.api._selector_text import parse_selector
+from libdnsapi.api.kubernetes.selector_text import parse_selector
 from libdnsapi.sources.objects.endpoints import EndpointOptions
 from libdnsapi.sources.objects.metadata import SourceMetadata
 from libdnsapi.sources.pipelines.object_filter import ObjectFilter

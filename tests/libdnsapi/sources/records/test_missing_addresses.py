@@ -5,8 +5,8 @@ from collections.abc import Callable
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns.names import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from libdnsapi.api.meta import ResourceType
+from libdnsapi.api.source_metadata.names import KEPT_WITHOUT_ADDRESS_ANNOTATION
 from sources_controller.settings import KNOWN_SOURCES, SourcesSettings
 from tests.apiserver.manifests import changed
 from tests.libdnsapi.sources.pipelines.deployments import ready

@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.externaldns.names import CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.records.plan import Delete, Orphan
 from tests.libdnsapi.sources.pipelines.zones import table

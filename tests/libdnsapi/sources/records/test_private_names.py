@@ -4,10 +4,10 @@ import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns._private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole
 from tests.libdnsapi.sources.pipelines.accounts.managed import SPEC
 from tests.libdnsapi.sources.pipelines.deployments import warnings
 from tests.libdnsapi.sources.pipelines.filters import listed, started

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api.bridge.names import BRIDGE_GROUP
+from libdnsapi.api.providers.bridge.names import BRIDGE_GROUP
 from tests.libdnsapi.sources.records.endpoints import OLD, TAKES, made_by
 
 

@@ -5,9 +5,9 @@ from contextlib import closing, contextmanager
 
 import pytest
 
-from libdnsapi.api.dns._history_pages import entries_of
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.history_pages import entries_of
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Cluster, Simulation
 from tests.simulation.stories.active_passive.pairs import set_up_pair

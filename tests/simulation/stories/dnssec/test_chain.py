@@ -4,7 +4,7 @@ from unittest.mock import patch
 
 import pytest
 
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.dnssec.provider import MANUAL, PLAIN, SLOW
 from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation

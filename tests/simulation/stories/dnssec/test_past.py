@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api._dnssec import UNSEEN_TTL
+from libdnsapi.api.status.dnssec import UNSEEN_TTL
 from tests.simulation.dnssec.provider import MANUAL, PLAIN
 from tests.simulation.dnssec.simulation import DAY, HOUR, DnssecSimulation
 

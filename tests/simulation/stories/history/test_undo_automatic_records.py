@@ -8,8 +8,8 @@ import yaml
 from kubectl_dns.commands.undo.notes import Step
 from kubectl_dns.objects.claims import make_movable_spec
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from tests.kubectl_dns.calls import Ended
 from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.dnssec.objects import PARENT, key

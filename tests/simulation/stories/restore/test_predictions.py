@@ -8,7 +8,7 @@ import pytest
 from kubectl_dns.commands.restore.review import Action
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.states import State, summarise
+from libdnsapi.api.status.states import State, summarise
 from tests.simulation.helpers import answers, publish
 from tests.simulation.simulation import Simulation
 

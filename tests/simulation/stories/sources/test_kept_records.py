@@ -8,8 +8,8 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
+from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.sources.simulation import SourcesSimulation

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.api.dns._adoption import LAST_LOOK, OWN_RECORD_ONLY
+from libdnsapi.api.dns.fields.adoption import LAST_LOOK, OWN_RECORD_ONLY
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey

@@ -10,7 +10,7 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.record_steps import list_steps
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns.names import MANAGED_BY_LABEL
+from libdnsapi.api.source_metadata.names import MANAGED_BY_LABEL
 from libdnsapi.runtime.leader import LEASES
 from libdnsapi.testing.faults import Fault, refused
 from tests.simulation.helpers import WWW, answers, publish, status

@@ -9,10 +9,10 @@ import pytest
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.problems import summary_of
 from kubectl_dns.shared.deletions.keeping import held_among
-from libdnsapi.api._waits import WAITS
-from libdnsapi.api.dns._zonehistory import ZONE_HISTORIES
+from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.api.states import summarise
+from libdnsapi.api.status.states import summarise
+from libdnsapi.api.status.waits import WAITS
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.judge import waits
 from tests.simulation.simulation import Simulation

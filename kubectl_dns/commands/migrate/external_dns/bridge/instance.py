@@ -12,8 +12,8 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, missing_variables, unresolved
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, mapping, objects, text
-from libdnsapi.api._providers import INSTANCE_PATTERN
 from libdnsapi.api.externaldns.dnsprovider import short_hash
+from libdnsapi.api.provider_table import INSTANCE_PATTERN
 
 _IMAGE = re.compile(r"(?P<repository>[^@\s]+?)(?::(?P<tag>[^/:@\s]+))?(?:@(?P<digest>sha256:[0-9a-f]{64}))?")
 _SHORT_NAME = re.compile(r"://(?!localhost\b)([a-z][-a-z0-9]{0,62})(?=[:/,]|$)")

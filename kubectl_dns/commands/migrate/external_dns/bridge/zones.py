@@ -5,7 +5,7 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.installation import missing_variables, with_blanks
 from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.bridge._pipeline import ZONE_WORDS, ZONES, entries, zone_of, zone_problems
+from libdnsapi.api.externaldns.pipeline_types.bridge import ZONE_WORDS, ZONES, entries, zone_of, zone_problems
 from libdnsapi.dns.names import is_subdomain
 
 OPTION = "--witness"

@@ -15,7 +15,7 @@ from kubectl_dns.commands.migrate.external_dns.providers import secrets
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.shared.accounts.providers.azure import POD_LABELS
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.azure import _pipeline as keys
+from libdnsapi.api.externaldns.pipeline_types import azure as keys
 
 TTL = 300
 """ExternalDNS's default at Azure."""

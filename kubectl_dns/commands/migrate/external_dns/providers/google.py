@@ -12,8 +12,8 @@ from kubectl_dns.commands.migrate.external_dns.table.google import KEY_VARIABLE
 from kubectl_dns.shared.accounts.secrets import create_command
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api.google._pipeline import KEY_FILE, PROJECT, VISIBILITY
-from libdnsapi.api.google.identity import PROJECT_PATTERN, PROJECT_WORDS, SERVICE_ACCOUNT_PATTERN
+from libdnsapi.api.externaldns.pipeline_types.google import KEY_FILE, PROJECT, VISIBILITY
+from libdnsapi.api.providers.google.identity import PROJECT_PATTERN, PROJECT_WORDS, SERVICE_ACCOUNT_PATTERN
 
 TTL = 300
 """ExternalDNS's default at Cloud DNS."""

@@ -12,8 +12,8 @@ from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.shared.accounts.providers.rfc2136 import ALGORITHM, allow_transfer
 from kubectl_dns.terminal.steps import Step
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
-from libdnsapi.api.externaldns.rfc2136 import HOST, KEY_NAME, PORT, ZONE
-from libdnsapi.api.rfc2136.identity import KEY_NAME_PATTERN, PORT_PATTERN
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import HOST, KEY_NAME, PORT, ZONE
+from libdnsapi.api.providers.rfc2136.identity import KEY_NAME_PATTERN, PORT_PATTERN
 
 _SHAPES = {
     HOST: (r"[\w.-]+|[0-9a-fA-F:.]+", "must be the name or address of the server"),

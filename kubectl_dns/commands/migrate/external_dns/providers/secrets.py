@@ -9,7 +9,7 @@ from kubectl_dns.commands.migrate.external_dns.installation import Installation,
 from kubectl_dns.shared.accounts.secrets import create_command, store_step
 from kubectl_dns.terminal.commands import spell_kubectl
 from kubectl_dns.terminal.steps import Step
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 
 _CONTAINERS = "{{range .spec.template.spec.containers}}%s{{end}}"
 

@@ -2,7 +2,7 @@
 
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
-from libdnsapi.api._durations import TTL_FLAG, read_seconds
+from libdnsapi.api.durations import TTL_FLAG, read_seconds
 
 
 def seconds(draft: Draft, flag: str) -> int:

@@ -10,9 +10,9 @@ from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.providers.ttls import seconds
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
 from kubectl_dns.terminal import manual
-from libdnsapi.api.bridge._pipeline import INSTANCE, RECORD_TYPES, TXT, TYPE
-from libdnsapi.api.bridge.identity import DEFAULT_TYPES, BridgeType
 from libdnsapi.api.externaldns.dnsprovider import DEFAULT_TTL
+from libdnsapi.api.externaldns.pipeline_types.bridge import INSTANCE, RECORD_TYPES, TXT, TYPE
+from libdnsapi.api.providers.bridge.identity import DEFAULT_TYPES, BridgeType
 
 _BARE_TXT = ("adguard", "mikrotik", "unifi")
 """Words in the images of webhooks that take TXT values without quotes."""

@@ -2,7 +2,7 @@
 
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, coded
-from libdnsapi.api.bridge._pipeline import TYPE
+from libdnsapi.api.externaldns.pipeline_types.bridge import TYPE
 
 URL = "webhook-provider-url"
 FLAGS = (

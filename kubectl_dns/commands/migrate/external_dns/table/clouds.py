@@ -5,7 +5,7 @@ of pipeline for each further name that `--provider` accepts).
 """
 
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row
-from libdnsapi.api._providers import DESCRIBING_PROVIDERS, import_modules
+from libdnsapi.api.provider_table import DESCRIBING_PROVIDERS, import_modules
 
 _TABLES = import_modules(f"{__package__}.{{}}", DESCRIBING_PROVIDERS)
 NAMES = tuple(row.name for row in _TABLES)

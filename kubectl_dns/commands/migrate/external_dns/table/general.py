@@ -2,7 +2,7 @@
 
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.table.rows import Row, Takes, coded, copied
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 
 NOTHING, ONE, MANY = Takes
 _WIDER = SettingOutcome.WIDER

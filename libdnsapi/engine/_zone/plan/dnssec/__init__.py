@@ -1,1 +1,1 @@
-"""The signing of the zone itself. `libdnsapi/api/_dnssec.py` has the table of its states."""
+"""The signing of the zone itself. `libdnsapi/api/status/dnssec.py` has the table of its states."""

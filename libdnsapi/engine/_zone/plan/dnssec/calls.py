@@ -4,11 +4,11 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from itertools import chain
 
-from libdnsapi.api import _dnssec
-from libdnsapi.api._dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.api.conditions import ConditionStatus
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, SigningReport
 from libdnsapi.api.names import DS_REMOVED_ANNOTATION
+from libdnsapi.api.status import dnssec
+from libdnsapi.api.status.dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.engine._zone.model.actions import Plan
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, SigningCall, effective_ttl, ledger_basis
 from libdnsapi.engine._zone.model.observation import LASTING, Observation
@@ -193,7 +193,7 @@ def _load_report(snapshot: ZoneSnapshot) -> SigningReport:
 
     # This is the first report, or it comes from a backup. Its waits and answers may be outdated, so all begin again.
     if not _was_always_watched(snapshot, stored):
-        stored = after_ttl(stored, snapshot.now, _dnssec.UNSEEN_TTL)
+        stored = after_ttl(stored, snapshot.now, dnssec.UNSEEN_TTL)
     return changed(
         stored,
         basis=basis,

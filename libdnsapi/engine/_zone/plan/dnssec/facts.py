@@ -6,12 +6,12 @@ from datetime import datetime, timedelta
 from hashlib import sha256
 from typing import NamedTuple
 
-from libdnsapi.api._dnssec import CAUSES, STATES
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import MAX_TEXT, DSReport, FormerDS, SigningReport
-from libdnsapi.api.dns._waits_for import WaitsFor
+from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.dns.fields.dnssec import MAX_TEXT, DSReport, FormerDS, SigningReport
+from libdnsapi.api.dns.fields.waits_for import WaitsFor
+from libdnsapi.api.status.dnssec import CAUSES, STATES
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine._zone.model.dnssec import ObservedSigning, cached_until
 from libdnsapi.engine.dnssec import Signing, Switch

@@ -6,10 +6,10 @@ The DS is withdrawn first. The parent Zone's report or a person confirms that it
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from libdnsapi.api._dnssec import REGISTRY_TTL
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._dnssec import SigningReport
+from libdnsapi.api.dns.fields.dnssec import SigningReport
+from libdnsapi.api.status.dnssec import REGISTRY_TTL
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.engine._zone.model.dnssec import cached_until, last_expiry
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, after_ttl, changed, make_token, with_state
 from libdnsapi.engine._zone.plan.dnssec.switching import switch_signing

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 
-from libdnsapi.api._dnssec import REGISTRY_TTL
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES, SigningReport
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, SigningReport
+from libdnsapi.api.status.dnssec import REGISTRY_TTL
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.dns.dnssec import canonical, ds_of, fits
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, changed, make_token, with_state
 

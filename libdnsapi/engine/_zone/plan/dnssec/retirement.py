@@ -1,8 +1,8 @@
 """Takes the keys of `spec.dnssec.retiredKeys` out of the DS, and says when they may go (RFC 6781, 4.1.2). Pure."""
 
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._dnssec import SigningReport
+from libdnsapi.api.dns.fields.dnssec import SigningReport
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.dns.dnssec import ds_of, fits
 from libdnsapi.engine._zone.model.dnssec import cached_until, last_expiry, shown_time
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, changed, with_state

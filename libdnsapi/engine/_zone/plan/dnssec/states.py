@@ -3,9 +3,9 @@
 A DS is offered only when no resolver has an unsigned answer. Signing stops only when no resolver has a DS.
 """
 
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, SigningReport
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, MAX_TEXT, SigningReport
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.dns.dnssec import canonical
 from libdnsapi.engine._zone.model.dnssec import cached_until, shown_time
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, changed, with_state

@@ -1,8 +1,8 @@
 """Asks for the call that turns signing on or off, and says why it waits. Pure."""
 
-from libdnsapi.api._dnssec import SigningCause as Cause
-from libdnsapi.api._dnssec import SigningState as State
-from libdnsapi.api.dns._dnssec import SigningReport
+from libdnsapi.api.dns.fields.dnssec import SigningReport
+from libdnsapi.api.status.dnssec import SigningCause as Cause
+from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.engine._zone.plan.dnssec.facts import Facts, Step, with_state
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message

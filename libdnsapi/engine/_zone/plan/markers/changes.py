@@ -3,7 +3,7 @@
 from collections.abc import Collection, Container, Sequence
 from dataclasses import dataclass, replace
 
-from libdnsapi.api.dns._marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, KeptReason
+from libdnsapi.api.dns.fields.marker_report import MAX_MESSAGE, MAX_NAME, KeptMarker, KeptReason
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_survey import Marker, marker_key

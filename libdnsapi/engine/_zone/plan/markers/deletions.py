@@ -7,7 +7,7 @@ the item stays in the ledger with its stored deletion. That is all that a new pr
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes

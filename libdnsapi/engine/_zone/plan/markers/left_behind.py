@@ -5,7 +5,7 @@ Such a marker would vouch for whatever somebody makes at that name later, and a 
 
 from collections.abc import Container, Iterator, Sequence
 
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.model.marker_index import has_only_markers
 from libdnsapi.engine._zone.model.marker_survey import Marker

@@ -5,8 +5,8 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain, combinations
 
-from libdnsapi.api.dns._adoption import MarkerSettings
-from libdnsapi.api.dns._marker_report import (
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
+from libdnsapi.api.dns.fields.marker_report import (
     MAX_KEPT,
     MAX_NAME,
     MAX_OWNERS,

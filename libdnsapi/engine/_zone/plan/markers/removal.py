@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import NamedTuple
 
-from libdnsapi.api.dns._marker_report import (
+from libdnsapi.api.dns.fields.marker_report import (
     MAX_KEPT,
     MAX_MESSAGE,
     KeptMarker,

@@ -6,7 +6,7 @@ one that is forgotten on the Zone never removes a later token.
 
 from hashlib import sha256
 
-from libdnsapi.api._deletion_delay import ACME_TOKEN
+from libdnsapi.api.deletions.delay import ACME_TOKEN
 from libdnsapi.api.names import REMOVE_TOKENS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model.decisions import Put, Refuse

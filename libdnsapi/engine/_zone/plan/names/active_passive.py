@@ -6,10 +6,10 @@ As for a preview, the ordinary rules decide on a draft that is thrown away. No r
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._adoptable import Adoptable
+from libdnsapi.api.dns.fields.adoptable import Adoptable
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.items import Item, ItemFacts

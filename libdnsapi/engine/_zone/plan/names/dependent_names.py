@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._adoptable import FOUND_LENGTH, Adoptable, adoption_token
+from libdnsapi.api.dns.fields.adoptable import FOUND_LENGTH, Adoptable, adoption_token
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.descriptions import shown
 from libdnsapi.engine._zone.model.items import Item

@@ -5,7 +5,7 @@ BIND accepts a DS without NS and removes it in the same update. Other providers 
 
 from collections.abc import Iterable, Sequence
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext

@@ -7,10 +7,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from libdnsapi.api._dnssec import SigningCause, SigningState
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._dnssec import DSReport, SigningReport
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.fields.dnssec import DSReport, SigningReport
+from libdnsapi.api.status.dnssec import SigningCause, SigningState
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.dnssec import canonical, fits
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.dnssec import ANSWER_TIME, RelatedZone, effective_ttl, last_expiry, shown_time

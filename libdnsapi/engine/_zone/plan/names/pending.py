@@ -7,7 +7,7 @@ The next change also waits, unless the open one is `LISTED`.
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._pacing_limits import BETWEEN_EDITS
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.decisions import Wait

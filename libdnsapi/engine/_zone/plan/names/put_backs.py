@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.model.replaced import ReplacedRecord
 from libdnsapi.engine._zone.model.snapshot import earliest

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from libdnsapi.api.dns._active_passive import OtherActive
+from libdnsapi.api.dns.fields.active_passive import OtherActive
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.decisions import Refuse

@@ -4,9 +4,9 @@ Since the backup, a record may have been edited, deleted, retained, or replaced 
 """
 
 from libdnsapi.api import names as api_names
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.names import RESTORE_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait

@@ -5,7 +5,7 @@ Half of a shift gives a group that nobody asked for, such as only zero weights, 
 
 from collections.abc import Sequence
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.model.record_sets import standby_advice
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext

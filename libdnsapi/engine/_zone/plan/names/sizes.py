@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.model.decisions import Refuse, Wait
 from libdnsapi.engine._zone.model.items import Item

@@ -5,7 +5,7 @@ Each new member of a group succeeds the deleted ones. The members that remain ma
 
 from collections.abc import Sequence
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.decisions import Wait
 from libdnsapi.engine._zone.model.items import Item
 from libdnsapi.engine._zone.plan.evidence.context import ZoneContext

@@ -2,8 +2,8 @@
 
 from datetime import timedelta
 
-from libdnsapi.api._providers import wildcards_cover_empty_names
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.wildcards import ancestors, find_wildcard, host_of
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.changes import ChangeGroup

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from libdnsapi.api._waits import WAITS, WaitCause
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Notice, Plan, SubmitChanges, Waiting
 from libdnsapi.engine._zone.model.capacity import waits_for_room

@@ -6,8 +6,8 @@ from dataclasses import replace
 from heapq import nsmallest
 from itertools import chain
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model.capacity import (
     ZoneCapacity,
     count_growth,

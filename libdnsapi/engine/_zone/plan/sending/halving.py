@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model.attempts import Rejection
 from libdnsapi.engine._zone.model.changes import ChangeGroup
 from libdnsapi.engine._zone.plan.sending.refused_batches import MESSAGE_LIMIT

@@ -4,9 +4,9 @@ from collections.abc import Container, Iterator, Mapping
 from datetime import datetime
 from typing import NamedTuple
 
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._zonehistory import WriteCause
+from libdnsapi.api.dns.zonehistory import WriteCause
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine._zone.model.descriptions import difference, shown
 from libdnsapi.engine._zone.model.items import Item

@@ -5,7 +5,7 @@ Resolvers follow a CNAME for every type (RFC 1034, section 3.6.2), unless the pr
 
 from collections.abc import Sequence
 
-from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.exclusions import UNHIDE, allows_beside_cname
 from libdnsapi.engine._zone.model.items import Item

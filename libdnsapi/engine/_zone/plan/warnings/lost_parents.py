@@ -4,7 +4,7 @@ Only the record that was sent first gets the warning, since all later ones below
 The record itself works, so the warning is no problem.
 """
 
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH, StatusWarning
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH, StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.wildcards import find_ended_wildcard

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from libdnsapi.api.dns.notices import StatusWarning
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.engine._zone.model.items import Item

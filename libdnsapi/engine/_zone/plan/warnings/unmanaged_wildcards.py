@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from libdnsapi.api._domains import relative_name
-from libdnsapi.api._providers import wildcards_cover_empty_names
 from libdnsapi.api.dns.bodies import RecordType
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.visibility import Published, find_lost_wildcard

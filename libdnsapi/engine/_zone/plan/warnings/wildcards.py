@@ -2,9 +2,9 @@
 
 from heapq import nsmallest
 
-from libdnsapi.api._providers import wildcards_cover_empty_names
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH, StatusWarning
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH, StatusWarning
 from libdnsapi.api.printable import printable
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.wildcards import ADDRESS_TYPES, find_ended_wildcard, host_of
 from libdnsapi.engine._zone.model.items import Item

@@ -6,7 +6,7 @@ A round that changes the role or the record does nothing else. So every other pl
 from dataclasses import replace
 from datetime import datetime
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, Role
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.engine._zone.model.actions import ChangeActiveRecord, Notice, Plan, ZoneOutcome
 from libdnsapi.engine._zone.model.active_passive import (
     FIRST_TURN,

@@ -1,8 +1,8 @@
 """Decides which ledger becomes active without an activation, while the zone has no record that names one. Pure."""
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import RESTORED_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_items import is_per_cluster, may_own
 from libdnsapi.engine._zone.model.items import Item

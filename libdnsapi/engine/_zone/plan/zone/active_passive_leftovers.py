@@ -4,8 +4,8 @@ They are never deleted here: one may stop a cluster that returns late, or belong
 unmanaged records has them, so only the Zone's message can tell its owner.
 """
 
-from libdnsapi.api._active_passive import is_active_record
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import is_active_record
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot

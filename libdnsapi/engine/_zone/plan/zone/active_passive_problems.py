@@ -1,8 +1,8 @@
 """Says why a Zone with `spec.activePassive` is not Programmed. Pure."""
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.model.active_passive import FIRST_TURN, ActiveLedger, StoredRole
 from libdnsapi.engine._zone.model.items import ConditionValue
 from libdnsapi.engine._zone.model.observation import Observation, ObservedActiveRecord

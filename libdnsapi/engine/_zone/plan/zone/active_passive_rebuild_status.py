@@ -1,8 +1,8 @@
 """Reports what a rebuild has left over, and why it needs a person, or the next one would. Pure."""
 
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.model.active_passive_receipts import MOST_RECEIPTS, ReceiptSurvey, name_pages
 from libdnsapi.engine._zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot

@@ -3,10 +3,10 @@
 from collections import Counter
 from collections.abc import Iterable, Mapping
 
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._active_passive import ActivePassiveStatus, Displacement
+from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus, Displacement
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.active_passive import StoredRole
 from libdnsapi.engine._zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine._zone.model.items import Item

@@ -6,8 +6,8 @@ take (`own_turn`), and is passive until it has written that turn. Any doubt mean
 
 from collections.abc import Sequence
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.names import RESTORED_ANNOTATION
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine._zone.model.active_passive import FIRST_TURN, ActiveLedger, StoredRole, hash_ledger
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine._zone.model.state import UnitState

@@ -6,8 +6,8 @@ record that names the active ledger comes with each comparison.
 
 from collections.abc import Mapping
 
-from libdnsapi.api._active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX, is_active_record
-from libdnsapi.api.dns._active_passive import MAX_GROUP, OtherActive
+from libdnsapi.api.dns.fields.active_passive import MAX_GROUP, OtherActive
+from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX, is_active_record
 from libdnsapi.engine._zone.model.active_passive import ActiveLedger, hash_ledger
 from libdnsapi.engine._zone.model.active_passive_items import may_own
 from libdnsapi.engine._zone.model.ledger import at_names

@@ -5,10 +5,10 @@ It is True if the zone and all records are programmed; False wins over Unknown.
 
 from collections.abc import Iterator, Mapping
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import ZONE_UNIT_REASONS, Reason, is_known
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine._zone.model.actions import ZoneOutcome
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome

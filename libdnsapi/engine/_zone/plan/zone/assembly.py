@@ -3,12 +3,12 @@
 from dataclasses import replace
 from datetime import datetime
 
-from libdnsapi.api._active_passive import Role
-from libdnsapi.api._waits import UNREAD_CAUSES, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
-from libdnsapi.api.dns._active_passive import OtherActive
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.active_passive import OtherActive
+from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import Role
+from libdnsapi.api.status.waits import UNREAD_CAUSES, WAITS, WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import Plan, StatusPlan, ZoneOutcome
 from libdnsapi.engine._zone.model.active_passive import SECOND_COMPARISON

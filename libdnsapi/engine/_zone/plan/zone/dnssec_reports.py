@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from hashlib import sha256
 
-from libdnsapi.api import _dnssec
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS, SigningReport
+from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, MAX_TEXT, DSReport, FormerDS, SigningReport
+from libdnsapi.api.status import dnssec
 from libdnsapi.dns.dnssec import canonical, fits
 from libdnsapi.engine._zone.model.dnssec import RelatedZone, cached_until, effective_ttl
 from libdnsapi.engine._zone.model.items import Item
@@ -77,14 +77,14 @@ def _track_moves(name: Delegation) -> ChildReport:
     if dropped or name.has_unknown_past:
         former_zones = []
         if name.has_unknown_past:
-            old_ttl = max(old_ttl, ttl or 0, _dnssec.UNSEEN_TTL)
+            old_ttl = max(old_ttl, ttl or 0, dnssec.UNSEEN_TTL)
         else:
             former_zones = _find_watched_zones(name, dropped)
         former_until = max(cached_until(now + name.snapshot.propagation, old_ttl), former_until or now)
         if former_zones:
             ends.extend(signing.lowered_until or now for signing in former_zones)
         else:  # nobody knows the TTLs of the former zone
-            ends.append(cached_until(former_until, _dnssec.UNSEEN_TTL))
+            ends.append(cached_until(former_until, dnssec.UNSEEN_TTL))
     if former_until:  # the TTLs of the former zone can still rise
         ends.append(cached_until(former_until, name.largest_ttl(delegated=False)))
 
@@ -184,7 +184,7 @@ def _list_former_ds(name: Delegation, old: DSReport, key_ttl: int, *, is_replace
     if old.ds and is_replaced:
         ended_ttls[old.ds] = old.ttl or 0
     if name.has_unknown_past:
-        ended_ttls[()] = _dnssec.UNSEEN_TTL  # a DS of unknown values may have just gone
+        ended_ttls[()] = dnssec.UNSEEN_TTL  # a DS of unknown values may have just gone
     for ds, ttl in ended_ttls.items():
         end = cached_until(now + name.snapshot.propagation, ttl) + timedelta(seconds=key_ttl)
         until[ds] = max(until.get(ds, now), end)

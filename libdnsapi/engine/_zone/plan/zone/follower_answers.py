@@ -3,13 +3,13 @@
 from collections.abc import Iterable
 from heapq import nsmallest
 
-from libdnsapi.api._domains import relative_name
-from libdnsapi.api._followers import MAX_EXAMPLES
-from libdnsapi.api._providers import wildcards_cover_empty_names
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers, ZoneAnswers
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.fields.followers import MAX_SERVERS, ApexServers, ZoneAnswers
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.printable import printable
+from libdnsapi.api.provider_table import wildcards_cover_empty_names
+from libdnsapi.api.status.followers import MAX_EXAMPLES
 from libdnsapi.engine._zone.model.observation import Observation
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine._zone.model.work import ZoneWork

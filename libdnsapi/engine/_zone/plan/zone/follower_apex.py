@@ -2,9 +2,9 @@
 
 from datetime import datetime
 
-from libdnsapi.api.dns._child_report import server_names
-from libdnsapi.api.dns._followers import MAX_SERVERS, ApexServers
-from libdnsapi.api.dns.notices import WARNING_MAX_LENGTH
+from libdnsapi.api.dns.fields.child_report import server_names
+from libdnsapi.api.dns.fields.followers import MAX_SERVERS, ApexServers
+from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine._zone.model.actions import ChangeApex
 from libdnsapi.engine._zone.model.dnssec import AUTOMATIC_TTL, cached_until

@@ -11,11 +11,11 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from hashlib import sha256
 
-from libdnsapi.api._active_passive import Role
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns._adoptable import Adoptable, adoption_token
+from libdnsapi.api.dns.fields.adoptable import Adoptable, adoption_token
 from libdnsapi.api.names import RECREATE_ZONE_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.active_passive import Role
 from libdnsapi.api.verdicts import refused, unprogrammed
 from libdnsapi.engine._zone.model.observation import ObservedZone
 from libdnsapi.engine._zone.model.snapshot import ZoneSnapshot

@@ -2,10 +2,10 @@
 
 from dataclasses import replace
 
-from libdnsapi.api._waits import HELD_CAUSES, WAITS, WaitCause
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.waits import HELD_CAUSES, WAITS, WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.items import ConditionValue, Item
 from libdnsapi.engine._zone.model.observation import RetryAfter

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from core_controller.zoneunit.indexes.follower_findings import Comparison
 from core_controller.zoneunit.snapshot import CopyProgress
-from libdnsapi.api.dns._followers import Following
+from libdnsapi.api.dns.fields.followers import Following
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey

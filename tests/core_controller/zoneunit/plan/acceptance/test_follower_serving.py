@@ -5,12 +5,12 @@ from datetime import timedelta
 import pytest
 
 from core_controller.zoneunit.snapshot import CopyProgress
-from libdnsapi.api._followers import ORIGINAL_ANNOTATION, copy_name
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, IGNORE_DELEGATIONS_ANNOTATION
+from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION, copy_name
 from tests.core_controller.zoneunit.families import (
     CHILD,
     FIRST,

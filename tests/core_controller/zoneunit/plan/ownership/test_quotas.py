@@ -6,7 +6,7 @@ import pytest
 
 from core_controller.zoneunit import reconciler
 from core_controller.zoneunit.facts import quota_room
-from libdnsapi.api._deletion_delay import ACME_CHALLENGE_LABEL
+from libdnsapi.api.deletions.delay import ACME_CHALLENGE_LABEL
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES, Quota
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey

@@ -3,7 +3,7 @@
 import pytest
 
 from core_controller.zoneunit.snapshot import UnitSnapshot
-from libdnsapi.api._lifecycle import state_of
+from libdnsapi.ledger.lifecycle import state_of
 from tests.core_controller.zoneunit.situations import item_after
 
 

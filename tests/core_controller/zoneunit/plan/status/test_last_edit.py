@@ -3,8 +3,8 @@
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
 from tests.core_controller.zoneunit.objects import provider, record_set
 from tests.core_controller.zoneunit.reading import WWW
 from tests.core_controller.zoneunit.world import World

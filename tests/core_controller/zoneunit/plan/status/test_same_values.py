@@ -11,9 +11,9 @@ from core_controller.zoneunit.plan.status.same_values import find_shared_record,
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import RecordSetItemStatus
-from libdnsapi.api.externaldns.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.verdicts import refused
 from libdnsapi.contract.conversion import Converted
 from libdnsapi.ledger.edits import LedgerRef

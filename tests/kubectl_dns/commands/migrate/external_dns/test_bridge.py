@@ -6,7 +6,7 @@ import pytest
 
 from kubectl_dns.commands.migrate.external_dns.bridge.instance import name_of
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at
-from libdnsapi.api._providers import INSTANCE_PATTERN
+from libdnsapi.api.provider_table import INSTANCE_PATTERN
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     CLOUDFLARE,
     PDNS,

@@ -14,7 +14,7 @@ from kubectl_dns.commands.migrate.external_dns.table import providers
 from kubectl_dns.commands.migrate.external_dns.table.lookup import FLAGS, SECTIONS, VARIABLES, row_of
 from kubectl_dns.commands.migrate.external_dns.table.rows import Takes
 from kubectl_dns.commands.migrate.external_dns.translation import PROVIDERS
-from libdnsapi.api._providers import PIPELINE_PROVIDERS
+from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
 from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 from tests.docs.pages import PERMISSIONS, granted
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (

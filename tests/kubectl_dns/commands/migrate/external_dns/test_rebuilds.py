@@ -14,10 +14,10 @@ from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.installation.kinds import Pod
-from libdnsapi.api.dns._active_passive import ActivePassive
+from libdnsapi.api.dns.fields.active_passive import ActivePassive
 from libdnsapi.api.externaldns.dnsprovider import pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,

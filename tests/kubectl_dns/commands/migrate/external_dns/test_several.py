@@ -4,9 +4,9 @@ import re
 
 import pytest
 
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
-from libdnsapi.api.google._pipeline import IMPERSONATE
+from libdnsapi.api.externaldns.pipeline_types.google import IMPERSONATE
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.sources.pipelines.model import Pipeline
 from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec, pipeline_name, short_hash
-from libdnsapi.api.externaldns.names import PIPELINE_LABEL
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.rules.access.open_rules import warn_of_open_pipeline
 from libdnsapi.rules.access.patterns import matches_fully
 from tests.apiserver.manifests import changed

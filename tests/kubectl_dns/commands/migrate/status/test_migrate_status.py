@@ -16,9 +16,9 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.codes import Codes
 from libdnsapi.api import names
-from libdnsapi.api.dns._marker_report import MarkerReport
-from libdnsapi.api.externaldns.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.dns.fields.marker_report import MarkerReport
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL, PIPELINE_ANNOTATION
 from tests.apiserver.manifests import changed
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.connection import Connection

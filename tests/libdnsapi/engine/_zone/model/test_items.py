@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.items import ConditionValue
 
 WAITING = ConditionValue("False", "ProviderChangeDeferred", "It waits.", 1)

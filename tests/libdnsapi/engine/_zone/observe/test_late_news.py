@@ -2,8 +2,8 @@
 
 import pytest
 
-from libdnsapi.api._waits import WAITS, WaitCause
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure
 from tests.libdnsapi.engine._zone.world import World, a, cname, item, leaving

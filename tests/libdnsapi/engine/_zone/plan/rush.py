@@ -11,7 +11,7 @@ from datetime import datetime, timedelta
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.actions import SubmitChanges, Waiting, ZoneOutcome
 from libdnsapi.engine._zone.model.active_passive import GroupZones

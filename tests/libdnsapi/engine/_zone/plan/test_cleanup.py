@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER, ROUTE53_IDENTITIES, ROUTE53_IDENTITY_KIND
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_IDENTITIES, ROUTE53_IDENTITY_KIND
 from libdnsapi.engine._scope import serves_all
 from libdnsapi.engine._zone.apply.inuse import InUseReconciler, Used, UseKeeper, UseKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet

@@ -2,10 +2,10 @@
 
 import pytest
 
-from libdnsapi.api._waits import WaitCause
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model import outcomes
 from libdnsapi.engine._zone.model.outcomes import RecordOutcome
 from libdnsapi.engine._zone.plan.render import item_statuses, slice_status

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api._selector_text import parse_selector
+from libdnsapi.api.kubernetes.selector_text import parse_selector
 from libdnsapi.api.meta import NAMESPACES, ResourceType
 from libdnsapi.sources.kinds.gateway.evaluation import evaluate_route
 from libdnsapi.sources.kinds.gateway.model import Gateway, GatewayRoute, ListenerSet

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api._selector_text import parse_selector
+from libdnsapi.api.kubernetes.selector_text import parse_selector
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.kinds.gateway.parents import GatewayFilters
 from libdnsapi.sources.objects.claimant import Rules

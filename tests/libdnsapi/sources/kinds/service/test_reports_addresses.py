@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.externaldns.accounts.route53 import region
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.route53._account import region
 from sources_controller.objects.cluster_domain import cluster_domain
 from tests.sources_controller.services import ELB, named, service
 from tests.sources_controller.world import (

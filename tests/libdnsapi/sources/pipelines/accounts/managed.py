@@ -6,7 +6,7 @@ import pytest
 
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 
 ROLE = "arn:aws:iam::111122223333:role/external-dns"

@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ResourceType
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from tests.core_controller.zoneunit.objects import condition
 from tests.libdnsapi.sources.pipelines.accounts.managed import SPEC
 from tests.sources_controller.services import named, service

@@ -5,7 +5,7 @@ import pytest
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
-from libdnsapi.api.google.identity import GOOGLE_IDENTITIES
+from libdnsapi.api.providers.google.identity import GOOGLE_IDENTITIES
 from tests.sources_controller.world import World
 
 ACCOUNT = "dns@acme-dns-prod.iam.gserviceaccount.com"

@@ -6,10 +6,10 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
+from libdnsapi.api.externaldns.accounts.route53 import account_id
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, ClusterDNSProvider
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.route53._account import account_id
-from libdnsapi.api.route53.identity import ROUTE53_IDENTITIES
+from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES
 from libdnsapi.sources.pipelines.managed import spec_problem
 from libdnsapi.testing.faults import Fault, Verb, refused
 from tests.libdnsapi.sources.pipelines.accounts.managed import ROLE, SPEC, discovered, managed

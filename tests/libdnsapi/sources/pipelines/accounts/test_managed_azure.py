@@ -3,12 +3,12 @@
 import pytest
 
 from e2e.emulators.azure.world import CLIENT, GROUP, SUBSCRIPTION, TENANT
-from libdnsapi.api.azure._identity import AZURE_IDENTITIES
-from libdnsapi.api.azure._pipeline import TYPES
-from libdnsapi.api.azure._resources import ZoneScope
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProviderSpec
+from libdnsapi.api.externaldns.pipeline_types.azure import TYPES
+from libdnsapi.api.providers.azure.identity import AZURE_IDENTITIES
+from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.sources.pipelines.accounts.azure import ACCOUNT
 from tests.libdnsapi.sources.pipelines.accounts.managed import (
     apply,

@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api.bridge.identity import BRIDGE_IDENTITIES
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITIES
 from tests.libdnsapi.sources.pipelines.accounts.managed import specs
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, World, gateway, http_route
 

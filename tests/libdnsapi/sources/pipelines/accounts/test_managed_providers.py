@@ -4,15 +4,15 @@ from typing import Any
 
 import pytest
 
-from libdnsapi.api.cloudflare.identity import CLOUDFLARE_IDENTITIES
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
-from libdnsapi.api.externaldns._described import DESCRIBED
-from libdnsapi.api.externaldns._types import PipelineType, Setting
 from libdnsapi.api.externaldns.dnsprovider import DNS_PROVIDERS
-from libdnsapi.api.externaldns.rfc2136 import server_of
+from libdnsapi.api.externaldns.pipeline_types.rfc2136 import server_of
+from libdnsapi.api.externaldns.pipeline_types.settings import PipelineType, Setting
+from libdnsapi.api.externaldns.pipeline_types.table import DESCRIBED
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.rfc2136.identity import RFC2136_IDENTITIES
+from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_IDENTITIES
+from libdnsapi.api.providers.rfc2136.identity import RFC2136_IDENTITIES
 from tests.libdnsapi.sources.pipelines.accounts.managed import apply, specs, started
 from tests.sources_controller.world import World
 

@@ -6,8 +6,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from google_controller.dialect import GoogleDialect
-from libdnsapi.api.dns._child_report import ChildReport
-from libdnsapi.api.dns._dnssec import DSReport, FormerDS, SigningReport
+from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.dns.fields.dnssec import DSReport, FormerDS, SigningReport
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine._zone.model.actions import ZoneOutcome

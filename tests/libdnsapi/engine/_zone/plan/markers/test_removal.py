@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.api.dns._marker_report import MAX_UNMANAGED
+from libdnsapi.api.dns.fields.marker_report import MAX_UNMANAGED
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine._zone.plan.markers import removal

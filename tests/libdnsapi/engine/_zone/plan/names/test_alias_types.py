@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api.dns._adoption import MarkerSettings
+from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.rules.ownership.markers import marker_names
 from libdnsapi.testing.items import DOMAIN, a, cname, item, leaving, rdata, txt

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api.dns._adoptable import Adoptable
+from libdnsapi.api.dns.fields.adoptable import Adoptable
 from libdnsapi.engine._zone.model.decisions import Refuse
 from libdnsapi.engine._zone.plan.names.decision import decide_staying
 from libdnsapi.engine.adapter import RecordSet

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from libdnsapi.api._waits import WaitCause
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._zone.model.decisions import Complete, Decision, Delete, HandOver, Wait
 from libdnsapi.engine._zone.plan.names.decision import Successor, decide_leaving, decide_staying
 from libdnsapi.engine._zone.plan.names.draft import NameDraft

@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.api.dns._adoptable import OtherType
+from libdnsapi.api.dns.fields.adoptable import OtherType
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.testing.items import DOMAIN, a, cname, item, txt

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.route53.identity import ROUTE53_CONTROLLER
+from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER
 from libdnsapi.engine._pacing_limits import HOLD_NOTICE_DELAY
 from libdnsapi.engine._zone.model.state import DeletionGuard
 from libdnsapi.engine._zone.plan.sending import deletions

@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from libdnsapi.api.dns.notices import HeldDeletions
+from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.engine._zone.model.outcomes import held_message
 
 

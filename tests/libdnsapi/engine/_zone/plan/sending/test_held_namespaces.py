@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.api._chosen_deletions import Choice, write_choices
+from libdnsapi.api.deletions.chosen import Choice, write_choices
 from libdnsapi.testing.items import a
 from tests.libdnsapi.engine._zone.plan.sending.holds import TWELVE, due, held, play, waiting, zone_with
 

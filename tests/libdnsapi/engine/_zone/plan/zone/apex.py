@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from libdnsapi.api.dns._followers import ApexServers
+from libdnsapi.api.dns.fields.followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.libdnsapi.engine._zone.world import DOMAIN, UNIT, World

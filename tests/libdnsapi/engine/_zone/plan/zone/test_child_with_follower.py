@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from libdnsapi.api._waits import WaitCause
-from libdnsapi.api.dns._dnssec import DSReport, SigningReport
-from libdnsapi.api.dns._followers import ApexServers
+from libdnsapi.api.dns.fields.dnssec import DSReport, SigningReport
+from libdnsapi.api.dns.fields.followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine._history.recorder import _leads_to
 from libdnsapi.engine._zone.model.dnssec import RelatedZone
 from libdnsapi.engine._zone.plan.names.dnssec_guard import _Delegation, _find_ds_wait

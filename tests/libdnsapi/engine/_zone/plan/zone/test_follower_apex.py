@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from libdnsapi.api.dns._followers import ApexServers
+from libdnsapi.api.dns.fields.followers import ApexServers
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.errors import Failure
