@@ -8,11 +8,10 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
 from libdnsapi.api.kubernetes.selectors import LabelSelector
-from libdnsapi.sources.objects.annotations import UNSUPPORTED, Annotations, SourceFinding
+from libdnsapi.sources.objects.annotations import UNSUPPORTED, Annotations, SourceFinding, note_address_of_others
 from libdnsapi.sources.objects.endpoints import TARGET_TYPES, HostKey, MissingValue, SourceEvaluation, SourceKey
 from libdnsapi.sources.objects.evaluations import Evaluations
 from libdnsapi.sources.objects.metadata import SourceMetadata
-from libdnsapi.sources.objects.shared_names import note_address_of_others
 from libdnsapi.sources.pipelines.model import PipelineTable
 from sources_controller.events import EVALUATION, SourceEvents
 

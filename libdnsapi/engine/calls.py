@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 
+import structlog
 from prometheus_client import CollectorRegistry, Counter, Histogram
 
 from libdnsapi.engine._callers import CallerLog
@@ -12,6 +13,7 @@ from libdnsapi.engine.errors import ServiceError
 
 SUCCESS = "Success"
 SECONDS = (0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30)
+log = structlog.get_logger(__name__)
 
 
 @dataclass(slots=True)
@@ -62,3 +64,8 @@ class CallMetrics:
         finally:
             self.total.labels(action, identity, self._outcomes.get(call.outcome, call.outcome)).inc()
             self._seconds.labels(action).observe(time.monotonic() - started)
+
+
+def log_unexpected(action: str, problem: str) -> None:
+    """Log the call and what is wrong. `problem` may name a field, never a value."""
+    log.warning("unexpected answer", action=action, problem=problem)

@@ -13,9 +13,8 @@ from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.answers import misfit
-from libdnsapi.engine.calls import CallMetrics
+from libdnsapi.engine.calls import CallMetrics, log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.clock import Clock
 
 Changes = Mapping[str, Sequence[Entry]]

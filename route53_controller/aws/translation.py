@@ -8,8 +8,8 @@ from socket import gaierror
 import aiohttp
 from botocore import exceptions as sdk
 
+from libdnsapi.engine.calls import log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.proxies import proxy_for, through
 from route53_controller.aws.codes import error_from_response
 

@@ -20,7 +20,7 @@ from libdnsapi.engine.adapter import NameChange, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
-from libdnsapi.engine.rest.metrics import RestMetrics
+from libdnsapi.engine.rest.identities import RestMetrics
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import DOMAIN, item

@@ -14,7 +14,7 @@ from prometheus_client import CollectorRegistry
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.rest.metrics import RestMetrics
+from libdnsapi.engine.rest.identities import RestMetrics
 from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.settings import EngineSettings
 from tools.generated import ROOT

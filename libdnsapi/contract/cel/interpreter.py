@@ -12,8 +12,8 @@ from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Slots
 from libdnsapi.contract.cel.engine import CelFailure, CelProblem, CelValue, Deadline, Environment, unlimited
 from libdnsapi.contract.cel.functions.libraries import CONVERSION, STANDARD
 from libdnsapi.contract.cel.functions.text import to_text
+from libdnsapi.contract.cel.syntax.nodes import CompileError
 from libdnsapi.contract.cel.syntax.parse import parse
-from libdnsapi.contract.cel.syntax.problem import CompileError
 from libdnsapi.contract.cel.types import DYN
 from libdnsapi.contract.cel.values import CelError, Omitted, Opt, StoppedError, Value
 

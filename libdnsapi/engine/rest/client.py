@@ -10,11 +10,10 @@ import aiohttp
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.answers import misfit
-from libdnsapi.engine.calls import CallMetrics
+from libdnsapi.engine.calls import CallMetrics, log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.tokens import TokenSource
-from libdnsapi.engine.unexpected import log_unexpected
 from libdnsapi.runtime.proxies import proxy_for, through
 
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password

@@ -7,16 +7,18 @@ from hashlib import sha256
 from typing import TYPE_CHECKING, ClassVar
 
 import aiohttp
+from prometheus_client import CollectorRegistry, Gauge
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.metrics import BudgetMetrics
+from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.rest._token_cache import CachedToken
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import RestClient
-from libdnsapi.engine.rest.metrics import RestMetrics
 from libdnsapi.engine.rest.sessions import open_session
 from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.rest.tokens import AccessToken, FetchToken
@@ -132,4 +134,19 @@ class RestIdentities[IdentityT: Identity](IdentityAdapter[IdentityT]):
             permit=self._context.permit,
             is_throttled=self.is_throttled,
             doubt=partial(self._context.doubt, identity.key),
+        )
+
+
+class RestMetrics:
+    """The metrics of all identities in one registry."""
+
+    def __init__(self, registry: CollectorRegistry, prefix: str, provider: str) -> None:
+        """Register all metrics. Their names begin with `prefix`."""
+        self.calls = CallMetrics(registry, f"{prefix}_api_call", provider)
+        self.budgets = BudgetMetrics(registry, prefix)
+        self.token_ends = Gauge(
+            f"{prefix}_token_expiry_timestamp_seconds",
+            "When the API token of an identity (namespace/name) expires, in seconds since 1970.",
+            ("identity",),
+            registry=registry,
         )

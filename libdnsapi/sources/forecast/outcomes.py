@@ -12,7 +12,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.source_metadata.names import ENTRIES_ANNOTATION, ORPHANED_LABEL
 from libdnsapi.sources.forecast.finding_index import FindingIndex
 from libdnsapi.sources.kinds.dnsendpoint.entries import family
-from libdnsapi.sources.objects.annotations import SourceFinding, Subject
+from libdnsapi.sources.objects.annotations import SourceFinding, Subject, note_address_of_others
 from libdnsapi.sources.objects.concerned_entries import concerned_entries
 from libdnsapi.sources.objects.endpoints import (
     ALREADY_REPORTED,
@@ -24,7 +24,6 @@ from libdnsapi.sources.objects.endpoints import (
     SourceEvaluation,
     SourceKey,
 )
-from libdnsapi.sources.objects.shared_names import note_address_of_others
 from libdnsapi.sources.objects.targets import INVALID_TARGET, LOCAL_ADDRESS
 from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable
 from libdnsapi.sources.pipelines.routing import UNROUTED, route

@@ -1,7 +1,7 @@
 """The annotations that users of ExternalDNS write, under both of its prefixes. Pure."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from libdnsapi.api.advice.differences import Difference
@@ -222,3 +222,10 @@ def ttl_seconds(text: str) -> int | None:
         return None
     seconds = int(read_seconds(text, TTL_ANNOTATION) or 0)
     return seconds if 1 <= seconds <= TTL_MAX else None
+
+
+def note_address_of_others(finding: SourceFinding) -> SourceFinding:
+    """Return a remark in place of the warning that a name has no target."""
+    name = finding.subject.name or "the name"
+    note = f"{name} gets its address from another object of this namespace, because this one has none"
+    return replace(finding, note=note, warning=False, step="")

@@ -24,7 +24,7 @@ from libdnsapi.sources.objects.cloudflare import NOTHING, CloudflareOptions
 from libdnsapi.sources.objects.metadata import SourceMetadata
 from libdnsapi.sources.objects.readings import Reading
 from libdnsapi.sources.objects.routing_options import ANNOTATION, SIMPLE, RoutingOptions
-from libdnsapi.sources.objects.targets import Targets
+from libdnsapi.sources.objects.targets import LOCAL_ADDRESS, Targets
 
 ALIAS_TYPES = (RecordType.A, RecordType.AAAA)
 TARGET_TYPES = (*ALIAS_TYPES, RecordType.CNAME)
@@ -375,3 +375,11 @@ def endpoints_of(like: SourceEndpoint, targets: Targets) -> tuple[SourceEndpoint
     """Return one endpoint for each record type in these targets."""
     typed = ((RecordType.A, targets.ipv4), (RecordType.AAAA, targets.ipv6), (RecordType.CNAME, targets.names))
     return tuple(replace(like, type=type_, values=values) for type_, values in typed if values)
+
+
+def note_local_name(hold: SourceHold, reported: Targets) -> SourceHold:
+    """Return the hold for a missing address, with its true cause. No target of `reported` can be published."""
+    if not reported.names:
+        return hold
+    note = f"{hold.note} except {reported.names[0]}, which other machines cannot resolve"
+    return replace(hold, reason=LOCAL_ADDRESS, note=note)

@@ -3,7 +3,7 @@
 A RecordSet lives in the namespace of its source objects.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
@@ -12,6 +12,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.domains import relative_name
 from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
@@ -34,7 +35,6 @@ from libdnsapi.sources.pipelines.model import Pipeline, TargetZone
 from libdnsapi.sources.pipelines.routing import ZonePlacement
 from libdnsapi.sources.records.differences import differences_annotation
 from libdnsapi.sources.records.entries import entries_annotation, incomplete_sources
-from libdnsapi.sources.records.kept_ttls import with_kept_ttl
 from libdnsapi.sources.records.members import group_by_identifier
 from libdnsapi.sources.records.merged import Content
 from libdnsapi.sources.records.object_names import ObjectNames, RecordIdentity
@@ -42,6 +42,8 @@ from libdnsapi.sources.records.parents import needs_delegation
 from libdnsapi.sources.records.pins import Excluded
 from libdnsapi.sources.records.published import SetKey, competes, settings_annotation
 from libdnsapi.sources.records.refused_tags import REFUSED_TAGS_ANNOTATION, refused_tags, tags_refused, without_tags
+
+_PROVIDERS_THAT_KEEP_TTLS = frozenset(row.group for row in BUILT_IN if row.keeps_ttls)
 
 
 @dataclass(frozen=True)
@@ -225,3 +227,17 @@ def _build_record_set(around: _Surroundings, content: Content, asked: Sequence[S
         spec=spec,
         incomplete=incomplete_sources(content, asked),
     )
+
+
+def with_kept_ttl(
+    adoption: JsonObject, zone: TargetZone, content: Content, asked: Iterable[SourceEndpoint]
+) -> JsonObject:
+    """Add `keepTTL` to an adoption that overwrites, if the provider has that field and no object names a TTL.
+
+    That avoids a write that would only set the pipeline's default.
+    """
+    if zone.provider.name not in _PROVIDERS_THAT_KEEP_TTLS or adoption.get("whenDifferent") != "Overwrite":
+        return adoption
+    contributors = set(content.contributors)
+    own = (endpoint for endpoint in asked if endpoint.source in contributors and endpoint.type is content.type)
+    return adoption if any(endpoint.options.ttl is not None for endpoint in own) else {**adoption, "keepTTL": True}

@@ -1,4 +1,4 @@
-"""What a type of pipeline takes. A provider describes its types as `TYPES` in the module of its name in this package."""
+"""What a type of pipeline takes. A provider describes its types as `TYPES` in the module of its name here."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -2,8 +2,7 @@
 
 from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
 from libdnsapi.contract.cel.functions.elements import type_name
-from libdnsapi.contract.cel.syntax.nodes import Index, Node, Select
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError, Index, Node, Select
 from libdnsapi.contract.cel.types import BOOL, DYN, STRING, Type, optional_of, unify
 from libdnsapi.contract.cel.types import INT as INT_TYPE
 from libdnsapi.contract.cel.values import ABSENT, CelError, Opt, Value

@@ -5,8 +5,7 @@ from collections.abc import Callable
 from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
 from libdnsapi.contract.cel.functions.elements import less, type_name
 from libdnsapi.contract.cel.operators import add, divide, modulo, multiply, negate, subtract
-from libdnsapi.contract.cel.syntax.nodes import Binary, ListNode, Literal, Node, Unary
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import Binary, CompileError, ListNode, Literal, Node, Unary
 from libdnsapi.contract.cel.types import (
     BOOL,
     BYTES,

@@ -6,8 +6,7 @@ from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
 from libdnsapi.contract.cel.functions.elements import type_name
 from libdnsapi.contract.cel.functions.overload import Overload, fits
 from libdnsapi.contract.cel.functions.patterns import PATTERN_FUNCTIONS, compiled
-from libdnsapi.contract.cel.syntax.nodes import Call, Ident, Literal, Node, Select
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import Call, CompileError, Ident, Literal, Node, Select
 from libdnsapi.contract.cel.types import DYN, Type, join, resolved, unify
 from libdnsapi.contract.cel.values import CelError, Value
 

@@ -1,8 +1,7 @@
 """List and map literals."""
 
 from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
-from libdnsapi.contract.cel.syntax.nodes import ListNode, MapNode
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError, ListNode, MapNode
 from libdnsapi.contract.cel.types import DYN, OPTIONAL, STRING, Type, join, list_of, map_of, unify
 from libdnsapi.contract.cel.values import CelError, Opt, Value
 

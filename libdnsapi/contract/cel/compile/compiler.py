@@ -10,6 +10,7 @@ from libdnsapi.contract.cel.compile.scope import Scope, Typed
 from libdnsapi.contract.cel.syntax.nodes import (
     Binary,
     Call,
+    CompileError,
     Conditional,
     Ident,
     Index,
@@ -21,7 +22,6 @@ from libdnsapi.contract.cel.syntax.nodes import (
     Select,
     Unary,
 )
-from libdnsapi.contract.cel.syntax.problem import CompileError
 
 
 def build(node: Node, scope: Scope) -> Typed:

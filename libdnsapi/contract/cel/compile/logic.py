@@ -1,8 +1,7 @@
 """Compiles `&&`, `||` and the conditional. If one operand decides the result, errors of the others are ignored."""
 
 from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
-from libdnsapi.contract.cel.syntax.nodes import Conditional, Logic
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError, Conditional, Logic
 from libdnsapi.contract.cel.types import BOOL, DYN, NULL, unify
 from libdnsapi.contract.cel.values import CelError, Value
 

@@ -6,8 +6,7 @@ from libdnsapi.contract.cel.compile.collections import add_entry
 from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Typed
 from libdnsapi.contract.cel.functions.elements import type_name
 from libdnsapi.contract.cel.functions.lists import sort_by
-from libdnsapi.contract.cel.syntax.nodes import Call, Ident, Node
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import Call, CompileError, Ident, Node
 from libdnsapi.contract.cel.types import BOOL, DYN, INT, LIST, MAP, STRING, Type, list_of, map_of, optional_of, unify
 from libdnsapi.contract.cel.values import ABSENT, CelError, Opt, Value
 

@@ -1,8 +1,7 @@
 """Constants, variables and type names."""
 
 from libdnsapi.contract.cel.compile.scope import UNBOUND, Frame, Scope, Typed
-from libdnsapi.contract.cel.syntax.nodes import Ident, Literal
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError, Ident, Literal
 from libdnsapi.contract.cel.types import BOOL, BYTES, DOUBLE, INT, NULL, STRING, TYPE, UINT, Type
 from libdnsapi.contract.cel.values import INT_MAX, CelError, TypeValue, UInt, Value
 

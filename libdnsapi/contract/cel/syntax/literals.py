@@ -2,7 +2,7 @@
 
 import re
 
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError
 from libdnsapi.contract.cel.values import INT_MAX, INT_MIN, UINT_MAX, UInt
 
 _SIMPLE = {

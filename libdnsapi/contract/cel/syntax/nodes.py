@@ -99,3 +99,12 @@ class Binary(Node):
     operator: str
     left: Node
     right: Node
+
+
+class CompileError(Exception):
+    """The expression is refused. `position` is the offset of the first wrong character."""
+
+    def __init__(self, position: int, message: str) -> None:
+        super().__init__(message)
+        self.position = position
+        self.message = message

@@ -13,6 +13,7 @@ from libdnsapi.contract.cel.syntax.literals import literal_value
 from libdnsapi.contract.cel.syntax.nodes import (
     Binary,
     Call,
+    CompileError,
     Conditional,
     Ident,
     Index,
@@ -24,7 +25,6 @@ from libdnsapi.contract.cel.syntax.nodes import (
     Select,
     Unary,
 )
-from libdnsapi.contract.cel.syntax.problem import CompileError
 from libdnsapi.contract.cel.syntax.scan import Scanned, scan
 from libdnsapi.contract.cel.values import INT_MAX, INT_MIN, UInt
 

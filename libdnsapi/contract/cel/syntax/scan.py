@@ -10,7 +10,7 @@ strings wrongly, or would overflow the stack for deep nesting.
 import re
 from dataclasses import dataclass
 
-from libdnsapi.contract.cel.syntax.problem import CompileError
+from libdnsapi.contract.cel.syntax.nodes import CompileError
 
 MAX_LENGTH = 10_240
 MAX_BRACKETS = 40

@@ -9,8 +9,7 @@ from libdnsapi.sources.kinds.gateway.attachment import Attachment
 from libdnsapi.sources.kinds.gateway.model import Gateway, GatewayAddress, GatewayRoute
 from libdnsapi.sources.kinds.gateway.parents import RouteParents
 from libdnsapi.sources.objects.claimant import Claimant, Rules
-from libdnsapi.sources.objects.endpoints import MissingValue, ServedBy, SourceHold
-from libdnsapi.sources.objects.local_names import note_local_name
+from libdnsapi.sources.objects.endpoints import MissingValue, ServedBy, SourceHold, note_local_name
 from libdnsapi.sources.objects.targets import Targets, outside, sort_targets
 
 REACHED_BY = frozenset({"IPAddress", "Hostname"})

@@ -10,8 +10,14 @@ from libdnsapi.sources.kinds.same_targets import at_targets
 from libdnsapi.sources.kinds.service.model import LoadBalancerStatus
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.claimant import Claimant, Rules
-from libdnsapi.sources.objects.endpoints import MissingValue, ServedBy, SourceEndpoint, SourceEvaluation, SourceHold
-from libdnsapi.sources.objects.local_names import note_local_name
+from libdnsapi.sources.objects.endpoints import (
+    MissingValue,
+    ServedBy,
+    SourceEndpoint,
+    SourceEvaluation,
+    SourceHold,
+    note_local_name,
+)
 from libdnsapi.sources.objects.targets import Targets
 
 CLASS_ANNOTATION = "kubernetes.io/ingress.class"

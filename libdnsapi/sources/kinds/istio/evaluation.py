@@ -21,8 +21,8 @@ from libdnsapi.sources.objects.endpoints import (
     SourceEvaluation,
     SourceHold,
     WithheldCause,
+    note_local_name,
 )
-from libdnsapi.sources.objects.local_names import note_local_name
 from libdnsapi.sources.objects.targets import Targets, is_loopback, sort_targets, unite_targets
 
 ISTIO_GROUP = "networking.istio.io"

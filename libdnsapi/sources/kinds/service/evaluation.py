@@ -17,8 +17,8 @@ from libdnsapi.sources.objects.endpoints import (
     SourceEvaluation,
     SourceHold,
     legal_hostnames,
+    note_local_name,
 )
-from libdnsapi.sources.objects.local_names import note_local_name
 from libdnsapi.sources.objects.readings import OTHER_READINGS
 from libdnsapi.sources.objects.targets import Targets, change_targets, sort_targets
 

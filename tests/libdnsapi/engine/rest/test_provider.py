@@ -31,7 +31,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import RecordChange, RecordOperation, record_changes, send_in_order
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
-from libdnsapi.engine.rest.metrics import RestMetrics
+from libdnsapi.engine.rest.identities import RestMetrics
 from libdnsapi.engine.rest.service import RestService
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import *  # noqa: F403
