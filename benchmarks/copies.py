@@ -19,7 +19,7 @@ from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
-from libdnsapi.engine._zone.plan.zone.acceptance import account_digest
+from libdnsapi.engine.zone.plan.zone.acceptance import account_digest
 
 KINDS = (ZONES, ZONE_UNITS, ZONE_UNIT_SLICES, RECORD_SETS, ZONE_HISTORIES)
 RECORDS_AN_EDIT = 500

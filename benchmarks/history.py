@@ -26,11 +26,11 @@ from e2e.suite import manifests
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine._history.journal import Ledger, Note, Write
-from libdnsapi.engine._history.limits import MAX_BYTES, HistorySettings
-from libdnsapi.engine._history.requests import PageRequests
-from libdnsapi.engine._history.zone import StoredHistory
 from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.engine.zone.history.journal import Ledger, Note, Write
+from libdnsapi.engine.zone.history.limits import MAX_BYTES, HistorySettings
+from libdnsapi.engine.zone.history.requests import PageRequests
+from libdnsapi.engine.zone.history.zone import StoredHistory
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.clock import micro_time
 from libdnsapi.runtime.connection import connect

@@ -18,11 +18,11 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey, ResourceType
-from libdnsapi.engine._zone.plan.zone.acceptance import account_digest
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
 from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.controller import ProviderController
+from libdnsapi.engine.zone.plan.zone.acceptance import account_digest
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
 from route53_controller.aws.client import AccountAccess, AwsClient

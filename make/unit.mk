@@ -3,7 +3,7 @@
 .PHONY: unit unit-fast unit-slow unit-route53 unit-providers unit-core unit-plugin unit-others unit-quick long
 
 # Tests that take several seconds each by their nature (10,000 records, 20,000 requests): part of `unit-slow`, not of `check`.
-LONG_TESTS := tests/libdnsapi/engine/_zone/test_budget.py tests/libdnsapi/engine/_zone/test_faults.py \
+LONG_TESTS := tests/libdnsapi/engine/zone/test_budget.py tests/libdnsapi/engine/zone/test_faults.py \
   tests/webhook/test_fuzz.py
 # These have targets of their own.
 OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
@@ -18,7 +18,7 @@ PLUGIN_TESTS := tests/kubectl_dns
 # `make quick` runs the unit tests with fixed input and no event loop: those of planners, rules, commands and the manual.
 # It leaves out the tests of our tooling and packaging, recorded releases, and the planner under load.
 QUICK_TESTS := -m 'not asyncio and not hypothesis'
-NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/_zone/plan/sending/test_pace.py
+NOT_QUICK := tests/harness tests/tools tests/benchmarks tests/package tests/golden tests/libdnsapi/engine/zone/plan/sending/test_pace.py
 
 # Seeded tests repeat only if sets have the same order. PYTHONHASHSEED=n tries another one.
 unit unit-fast unit-slow $(UNIT) long unit-quick: export PYTHONHASHSEED ?= 0

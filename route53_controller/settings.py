@@ -11,7 +11,7 @@ from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53
 from libdnsapi.engine.budget.account import AccountLimits
 from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
 from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy

@@ -21,14 +21,14 @@ from libdnsapi.api.dns.zonegrant import MAX_DELETION_BYTES, MAX_DELETIONS, MAX_G
 from libdnsapi.api.dns.zoneunit import MAX_ITEMS
 from libdnsapi.api.externaldns.dnsprovider import DNSProviderSpec
 from libdnsapi.api.externaldns.open_endpoints import MOST_ENTRIES, MOST_MISTAKES
-from libdnsapi.contract import nesting
+from libdnsapi.contract import payload_limits
 from libdnsapi.contract.admission import MAX_WORDS
 from libdnsapi.contract.cel import budget
 from libdnsapi.contract.cel.syntax import scan
 from libdnsapi.contract.schema.structural import MAX_DEPTH
 from libdnsapi.contract.specs import pattern_budget, payloads, zones
 from libdnsapi.dns import generic
-from libdnsapi.engine._history import limits as history
+from libdnsapi.engine.zone.history import limits as history
 from libdnsapi.rules.access import patterns
 from libdnsapi.rules.ownership.owners import MAX_MEMBERS
 from libdnsapi.runtime.conversion import ANSWER_LIMIT
@@ -123,7 +123,7 @@ TABLES: dict[str, tuple[Limit, ...]] = {
             "refused",
         ),
         Limit("values in `parameters`, `options` or `adoption`", f"{payloads.MAX_VALUES:,}", "refused"),
-        Limit("levels of nesting in `parameters`, `options` or `adoption`", str(nesting.DEEPEST), "refused"),
+        Limit("levels of nesting in `parameters`, `options` or `adoption`", str(payload_limits.DEEPEST), "refused"),
         Limit("characters in all `rdata.values` of a RecordSet", f"{generic.MAX_CHARACTERS:,}", "refused"),
         Limit("names in an Order for an ACME account with dnsapi's solver", f"{orders.MAX_NAMES:,}", "refused"),
         Limit("entries of `records` in all rules of a Zone's `allowedRecordSets`", f"{zones.MAX_ENTRIES:,}", "refused"),

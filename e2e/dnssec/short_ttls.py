@@ -8,7 +8,7 @@ import sys
 from importlib import import_module
 
 from libdnsapi.api.status import dnssec
-from libdnsapi.engine._zone.plan.dnssec import states
+from libdnsapi.engine.zone.plan.dnssec import states
 
 if __name__ == "__main__":
     module, ttl = sys.argv.pop(1), int(sys.argv.pop(1))

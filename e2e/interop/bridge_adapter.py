@@ -12,8 +12,8 @@ from e2e.emulators.bridge.world import WITNESS
 from e2e.jumping_clock import JumpingClock
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.bridge.identity import BridgeIdentity
+from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.testing.items import DOMAIN
 

@@ -14,8 +14,8 @@ from pydantic import ValidationError
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS
 from libdnsapi.engine.adapter import ProviderZone, Service
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.runtime.clock import SystemClock
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.kubernetes import FakeKubernetes

@@ -25,8 +25,8 @@ from e2e.soak.requests import EXPECTED, hasty
 from e2e.soak.verdict import Settled, ledgers, storms
 from e2e.stack import CORE, ROUTE53, SERVICES, Stack
 from e2e.toolchain.relay import Relay
-from libdnsapi.engine._zone.plan.zone.provider_zone import LOOKS_FOR_MISSING_ZONE
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.plan.zone.provider_zone import LOOKS_FOR_MISSING_ZONE
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
 
 Say = Callable[[str], None]

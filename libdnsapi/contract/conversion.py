@@ -28,7 +28,7 @@ from libdnsapi.api.dns.provider import ConversionWebhook
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import API_VERSION
 from libdnsapi.contract.cel.engine import CelFailure, CelProblem, Deadline, Program, unlimited
-from libdnsapi.contract.nesting import number_problem
+from libdnsapi.contract.payload_limits import number_problem
 from libdnsapi.contract.targets import PAYLOAD_FIELDS, Target
 from libdnsapi.contract.versions import Contract, VersionContract
 from libdnsapi.dns.problems import Problem, all_at

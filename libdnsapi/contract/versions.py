@@ -9,7 +9,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import is_known
 from libdnsapi.contract.cel.engine import CelEngine, CelProblem, Deadline, Program, unlimited
 from libdnsapi.contract.environments import CONVERSION, OBJECT, PAIR
-from libdnsapi.contract.nesting import nesting_problem
+from libdnsapi.contract.payload_limits import nesting_problem
 from libdnsapi.contract.rules import Rule, Switch, compiled_rules, compiled_switches
 from libdnsapi.contract.schema.payload import PayloadSchema, SchemaError
 from libdnsapi.contract.targets import CORE_REASONS, PAYLOAD_FIELDS, STATUS_DATA, Section, Target, section

@@ -12,18 +12,11 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES, ZoneUnitSlice
 from libdnsapi.api.meta import NAMESPACES, SECRETS, Namespace, ObjectKey, PartialObject, ResourceType
 from libdnsapi.contract.cel import default_engine
-from libdnsapi.engine._history.recorder import HistoryRecorder
-from libdnsapi.engine._history.writer import HistoryWriter
-from libdnsapi.engine._inventory.writer import InventoryWriter
-from libdnsapi.engine._late_secrets import AfterSecrets
-from libdnsapi.engine._scope import Unserved, scope_of
-from libdnsapi.engine._stored_waits import has_stored_waits
-from libdnsapi.engine._zone.apply.dnssec import SigningCalls
-from libdnsapi.engine._zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
-from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
-from libdnsapi.engine._zone.metrics import ZoneMetrics
-from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.cluster.parameters import ClassParameters
+from libdnsapi.engine.cluster.scope import Unserved, scope_of
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
+from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.identity._metrics import IdentityMetrics
@@ -31,19 +24,26 @@ from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
 from libdnsapi.engine.identity.reconciler import IdentityReconciler
-from libdnsapi.engine.parameters import ClassParameters
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.engine.settings import EngineSettings
-from libdnsapi.engine.status import StatusWriter
-from libdnsapi.engine.unit_watches import UnitCaches, UnitMappers
-from libdnsapi.engine.use_watches import UseMappers
-from libdnsapi.engine.watches import (
+from libdnsapi.engine.watches.caches import (
     IDENTITY_INDEXES,
     ZONE_CLASS_INDEXES,
     SharedCaches,
     watch_identities,
     watch_zone_classes,
 )
+from libdnsapi.engine.watches.late_secrets import AfterSecrets
+from libdnsapi.engine.watches.stored_waits import has_stored_waits
+from libdnsapi.engine.watches.units import UnitCaches, UnitMappers
+from libdnsapi.engine.watches.uses import UseMappers
+from libdnsapi.engine.zone.apply.dnssec import SigningCalls
+from libdnsapi.engine.zone.apply.inuse import InUseReconciler, UseKeeper, UseKey
+from libdnsapi.engine.zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, Stores, claim_of
+from libdnsapi.engine.zone.history.recorder import HistoryRecorder
+from libdnsapi.engine.zone.history.writer import HistoryWriter
+from libdnsapi.engine.zone.inventory.writer import InventoryWriter
+from libdnsapi.engine.zone.metrics import ZoneMetrics
+from libdnsapi.engine.zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
 from libdnsapi.ledger.ledgers import SLICES_A_PAGE

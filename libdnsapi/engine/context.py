@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.secrets import IdentitySecrets
+from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock
 
 

@@ -12,7 +12,6 @@ from libdnsapi.api.meta import JsonObject, WireModel, unfit_fields
 from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import meaning, write
-from libdnsapi.engine._specs import plain_fields
 from libdnsapi.engine.adapter import (
     Adoption,
     Dialect,
@@ -23,6 +22,7 @@ from libdnsapi.engine.adapter import (
     UnwritableError,
     ZonePolicy,
 )
+from libdnsapi.engine.zone.model.spec_fields import plain_fields
 
 CNAME = "CNAME"
 DIGEST_LENGTH = 16

@@ -7,9 +7,9 @@ from pydantic import AfterValidator, Field
 
 from libdnsapi.api.names import VERSION
 from libdnsapi.api.status.active_passive import CLUSTER_NAME
-from libdnsapi.engine._history.limits import MAX_AGE, MAX_BYTES, HistorySettings
 from libdnsapi.engine.identity.snapshot import CheckIntervals
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.history.limits import MAX_AGE, MAX_BYTES, HistorySettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration, RuntimeSettings
 
 

@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Awaitable, Callable, Collection, Hashable, Mapping, Sequence
 
 from libdnsapi.api.dns.identity import Identity
-from libdnsapi.engine._txt_reads import read_txt
 from libdnsapi.engine.adapter import (
     Allowance,
     CreatedZone,
@@ -18,6 +17,7 @@ from libdnsapi.engine.adapter import (
     Service,
 )
 from libdnsapi.engine.dnssec import Signing
+from libdnsapi.engine.txt_reads import read_txt
 
 Hook = Callable[[str], Awaitable[None]]
 """A function that gets the name of a call, such as submit. If it raises a ServiceError, the engine gets that."""

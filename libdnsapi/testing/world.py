@@ -22,14 +22,14 @@ from libdnsapi.api.meta import (
     ResourceType,
     WireModel,
 )
-from libdnsapi.engine._zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Stores, claim_of
-from libdnsapi.engine._zone.metrics import ZoneMetrics
-from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Dialect, ServiceSource
+from libdnsapi.engine.cluster.parameters import Parameters
 from libdnsapi.engine.names import ControllerNames
-from libdnsapi.engine.parameters import Parameters
-from libdnsapi.engine.watches import ZONE_CLASS_INDEXES
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.watches.caches import ZONE_CLASS_INDEXES
+from libdnsapi.engine.zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Stores, claim_of
+from libdnsapi.engine.zone.metrics import ZoneMetrics
+from libdnsapi.engine.zone.reconciler import Dependencies, ZoneUnitReconciler
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.summary_store import SummaryStore

@@ -13,7 +13,7 @@ from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.settings import ApiUrl
 from libdnsapi.engine.settings import ControllerName, ProviderName
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 
 
 @dataclass(frozen=True, slots=True)

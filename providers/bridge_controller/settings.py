@@ -12,7 +12,7 @@ from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.bridge import names
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
 
 _UNNAMED = "controller"

@@ -9,7 +9,7 @@ from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.rfc2136.identity import RFC2136_CONTROLLER, RFC2136_GROUP
 from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.settings import Duration
 from rfc2136_controller.allowed import AllowedServers
 from rfc2136_controller.transfers import TransferLimits

@@ -10,13 +10,13 @@ from libdnsapi.api.dns.history_pages import entries_of, gaps_of
 from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.names import API_VERSION
-from libdnsapi.engine._history.limits import MAX_AGE
+from libdnsapi.engine.zone.history.limits import MAX_AGE
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 from libdnsapi.testing.faults import refused
 from libdnsapi.testing.items import UNIT, a, leaving
 from tests.apiserver.definitions import install
-from tests.libdnsapi.engine._history.world import HistoryWorld
+from tests.libdnsapi.engine.zone.history.world import HistoryWorld
 
 
 class LosingClient(KubernetesClient):

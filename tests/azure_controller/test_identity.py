@@ -22,10 +22,10 @@ from e2e.emulators.azure.app import serving
 from e2e.emulators.azure.world import ASSERTION, CLIENT, GROUP, SECRET, SUBSCRIPTION, TENANT, World
 from libdnsapi.api.meta import SECRETS, ObjectKey
 from libdnsapi.api.providers.azure.identity import AzureIdentity
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone

@@ -9,7 +9,7 @@ from pydantic import ValidationError
 from bridge_controller.settings import BridgeSettings, loopback_url
 from e2e.emulators.bridge.api import InProcess
 from e2e.interop.bridge_adapter import adapter, identity, zone
-from libdnsapi.engine._scope import scope_of
+from libdnsapi.engine.cluster.scope import scope_of
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed
 from libdnsapi.testing.clock import FakeClock

@@ -14,9 +14,9 @@ from e2e.emulators.cloudflare.records import Record
 from e2e.emulators.cloudflare.world import World
 from libdnsapi.api.meta import SECRETS, JsonObject
 from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity, CloudflareIdentityStatus
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.identity.adapter import CheckedCredentials
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone

@@ -63,7 +63,7 @@ def test_each_function_is_in_the_file_that_the_page_gives(page: Path) -> None:
 def test_each_line_of_a_drawn_tree_exists() -> None:
     paths = [path for tree in DRAWN_TREE.findall(ARCHITECTURE.read_text()) for path in list_drawn_paths(tree)]
 
-    assert ROOT / "libdnsapi/engine/_zone/plan/planner.py" in paths
+    assert ROOT / "libdnsapi/engine/zone/plan/planner.py" in paths
     assert [path for path in paths if not path.exists()] == []
 
 

@@ -17,7 +17,7 @@ from e2e.stack import ROUTE53, Stack, up
 from e2e.suite import manifests
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._zone.model.state import UnitState, item_hash
+from libdnsapi.engine.zone.model.state import UnitState, item_hash
 
 pytestmark = pytest.mark.repetition
 

@@ -21,8 +21,8 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.dns.zonegrant import ZONE_GRANTS, ZoneGrant
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.contract.cel.interpreter import InterpretingEngine
-from libdnsapi.engine._history.writer import ALL
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.history.writer import ALL
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.store import Store
 from libdnsapi.testing.interceptor import WRITES
 from libdnsapi.testing.world import new_stores

@@ -1,7 +1,7 @@
 """Writes what 0.1.0 stores, as JSON: `python -m tests.golden.record` runs that version and asks it.
 
 Three moments of one cluster: all is settled; changes are in flight, one of them while its call is under way; and so
-many are that others are put off. The objects have the names that `tests/libdnsapi/engine/_zone/world.py` uses, so
+many are that others are put off. The objects have the names that `tests/libdnsapi/engine/zone/world.py` uses, so
 that its world can take them over.
 """
 

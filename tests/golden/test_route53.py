@@ -9,7 +9,7 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from tests.golden.scenes import LEDGER_KINDS, scene
 from tests.golden.worlds import fill_route53
-from tests.libdnsapi.engine._zone.world import World
+from tests.libdnsapi.engine.zone.world import World
 
 SECOND = ObjectKey("dns", "second")
 LATE = ("late-0", "late-1", "late-2")

@@ -25,8 +25,8 @@ from libdnsapi.api.meta import SECRETS, ObjectKey
 from libdnsapi.api.providers.google.identity import GoogleIdentity
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes

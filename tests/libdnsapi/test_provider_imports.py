@@ -13,7 +13,10 @@ EXCEPTIONS = {
     # `kubectl dns` shows Azure's aliases with the same text.
     "azure": {("dialect.py", "libdnsapi.api.providers.azure.resources.shown_alias")},
     # Route 53 has its own escapes. Others pass zone-file values to `ZoneFileDialect.spec_fields`.
-    "route53": {("specs.py", "libdnsapi.dns.rdata"), ("specs.py", "libdnsapi.engine._specs.plain_fields")},
+    "route53": {
+        ("specs.py", "libdnsapi.dns.rdata"),
+        ("specs.py", "libdnsapi.engine.zone.model.spec_fields.plain_fields"),
+    },
 }
 
 

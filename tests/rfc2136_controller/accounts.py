@@ -9,8 +9,8 @@ from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import SECRETS
 from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes

@@ -4,9 +4,9 @@ import pytest
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes

@@ -24,8 +24,8 @@ from tests.simulation.story import RUNS, TOO_LONG
 CPU_LIMIT = 120
 """Seconds in which generated stories must notice a rule."""
 PACKAGES = {
-    "engine": "libdnsapi.engine._zone",
-    "history": "libdnsapi.engine._history",
+    "engine": "libdnsapi.engine.zone",
+    "history": "libdnsapi.engine.zone.history",
     "core": "core_controller.zoneunit",
     "followers": "core_controller.followers",
     "contract": "libdnsapi.contract",

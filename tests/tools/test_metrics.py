@@ -1,7 +1,7 @@
 import pytest
 from prometheus_client import CollectorRegistry, generate_latest
 
-from libdnsapi.engine._zone.metrics import ZoneMetrics
+from libdnsapi.engine.zone.metrics import ZoneMetrics
 from libdnsapi.runtime.metrics import Metrics
 from route53_controller.aws.metrics import AwsMetrics
 from tools.metrics import SECTIONS, names, page, rows

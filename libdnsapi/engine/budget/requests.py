@@ -20,11 +20,11 @@ from contextlib import nullcontext
 from datetime import timedelta
 from math import ceil
 
-from libdnsapi.engine._pacing_limits import COLLECTING_END
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import FIRST_READ, Caller, DeferredError, Place, current_caller
 from libdnsapi.engine.budget.bucket import Bucket, Limits
 from libdnsapi.engine.budget.metrics import BudgetGauges
+from libdnsapi.engine.budget.pacing_limits import COLLECTING_END
 from libdnsapi.engine.budget.queue import FairQueue, Waiter
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.workers import worker_released

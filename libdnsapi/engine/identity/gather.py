@@ -6,10 +6,10 @@ from typing import Any
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine._scope import scope_of
+from libdnsapi.engine.cluster.scope import scope_of
+from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.snapshot import Basis, CheckIntervals, IdentitySnapshot, LiveCheck
-from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Lister
 

@@ -5,10 +5,10 @@ from datetime import timedelta
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
 from libdnsapi.engine.identity.plan import check_is_due, plan
-from libdnsapi.engine.status import StatusWriter
 from libdnsapi.runtime.reconciler import Result
 
 CREDENTIALS_EXPIRE = "CredentialsExpire"

@@ -10,9 +10,9 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.contract.targets import Target
 from libdnsapi.dns.problems import Problem
-from libdnsapi.engine._scope import Unserved
 from libdnsapi.engine.adapter import ZonePolicy
-from libdnsapi.engine.parameters import ClassParameters
+from libdnsapi.engine.cluster.parameters import ClassParameters
+from libdnsapi.engine.cluster.scope import Unserved
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
 from libdnsapi.runtime.clock import Clock
 from libdnsapi.runtime.store import Lister

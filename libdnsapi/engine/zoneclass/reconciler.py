@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.status import StatusWriter
+from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.plan import plan
 from libdnsapi.runtime.reconciler import Result

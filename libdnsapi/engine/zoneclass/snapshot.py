@@ -7,7 +7,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.dns.zoneclass import ZoneClass
 from libdnsapi.dns.problems import Problem
-from libdnsapi.engine.parameters import Parameters
+from libdnsapi.engine.cluster.parameters import Parameters
 
 
 @dataclass(frozen=True, slots=True)

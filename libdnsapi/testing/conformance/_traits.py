@@ -10,10 +10,10 @@ from uuid import uuid4
 import pytest
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._txt_reads import read_txt
-from libdnsapi.engine._zone.model.record_sets import fits
 from libdnsapi.engine.adapter import Guard, NameChange, Priority, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.txt_reads import read_txt
+from libdnsapi.engine.zone.model.record_sets import fits
 from libdnsapi.testing.conformance._markers import texts
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
 from libdnsapi.testing.conformance.strangers import THEIRS

@@ -9,7 +9,7 @@ from uuid import uuid4
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet, Service
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.testing.interceptor import Interceptor
 from libdnsapi.testing.items import DOMAIN
 from libdnsapi.testing.world import SETTINGS, ZoneWorld

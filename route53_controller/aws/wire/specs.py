@@ -2,8 +2,8 @@
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import rdata
-from libdnsapi.engine._specs import plain_fields
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.engine.zone.model.spec_fields import plain_fields
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.wire import generic, strings
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire

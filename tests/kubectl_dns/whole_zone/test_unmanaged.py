@@ -11,7 +11,7 @@ import yaml
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneinventory import ZONE_INVENTORIES
 from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
-from libdnsapi.engine._inventory import pages
+from libdnsapi.engine.zone.inventory import pages
 from libdnsapi.testing.kubernetes import Fault, refused
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.whole_zone.running import ZONE, Running, read_json, record_set, stranger

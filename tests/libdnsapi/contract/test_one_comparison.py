@@ -26,8 +26,8 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.content import has_same_values, read_content
 from libdnsapi.dns import presentation
 from libdnsapi.dns import rdata as _rdata
-from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
+from libdnsapi.engine.zone.model.spec_fields import content_of
 from libdnsapi.testing.conformance._types import examples
 from libdnsapi.testing.items import DOMAIN
 from rfc2136_controller.dialect import Rfc2136Dialect

@@ -6,15 +6,15 @@ from dataclasses import replace
 import pytest
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine._zone.model.items import Item, LedgerObject
-from libdnsapi.engine._zone.model.ledger import merge
-from libdnsapi.engine._zone.model.unsettled import is_leaving, matching
-from libdnsapi.engine._zone.plan.evidence.context import ZoneContext
-from libdnsapi.engine._zone.plan.evidence.record import RecordState
 from libdnsapi.engine.adapter import Guard, Priority, RecordSet, Traits
+from libdnsapi.engine.zone.model.items import Item, LedgerObject
+from libdnsapi.engine.zone.model.ledger import merge
+from libdnsapi.engine.zone.model.unsettled import is_leaving, matching
+from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
+from libdnsapi.engine.zone.plan.evidence.record import RecordState
 from libdnsapi.testing.conformance import TestedZone
 from libdnsapi.testing.items import a
-from tests.libdnsapi.engine._zone.plan.builders import item
+from tests.libdnsapi.engine.zone.plan.builders import item
 from tests.libdnsapi.testing.setups import setup_of
 
 

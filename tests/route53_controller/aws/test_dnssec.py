@@ -6,13 +6,13 @@ from e2e.emulators.route53.faults import Fault
 from e2e.emulators.route53.remote import Remote
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
-from libdnsapi.engine._zone.apply.dnssec import SigningCalls
-from libdnsapi.engine._zone.model.dnssec import SigningCall
 from libdnsapi.engine.adapter import InvalidPayloadError, RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.failures import Recovery, consequence, failure_message
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.apply.dnssec import SigningCalls
+from libdnsapi.engine.zone.model.dnssec import SigningCall
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.clock import SystemClock
 from route53_controller.aws.api import Dnssec, DnssecAction, SigningKey
 from route53_controller.dialect import ROUTE53

@@ -11,13 +11,13 @@ from pydantic import JsonValue
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
 from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, Route53Identity
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets
+from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
 from libdnsapi.engine.identity.reconciler import IdentityReconciler
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets
-from libdnsapi.engine.status import StatusWriter
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.runtime.reconciler import Result

@@ -3,7 +3,7 @@
 from unittest.mock import patch
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.engine._zone.plan.zone import active_passive_pages
+from libdnsapi.engine.zone.plan.zone.active_passive import pages
 from tests.simulation.active_passive import results
 from tests.simulation.active_passive.actors import Clusters
 from tests.simulation.active_passive.ledgers import is_programmed
@@ -35,7 +35,7 @@ class RebuildSimulation(Simulation):
         apart: bool = False,
     ) -> None:
         self.time = stage = Stage(PROVIDERS[provider])
-        stage._closing.enter_context(patch.object(active_passive_pages, "RECEIPTS_A_PAGE", RECEIPTS_A_PAGE))
+        stage._closing.enter_context(patch.object(pages, "RECEIPTS_A_PAGE", RECEIPTS_A_PAGE))
         self.zones = {ending: make_zone(stage, ending, exists=not creates_zones) for ending in ENDINGS[:zones]}
         self.clusters = Clusters(stage, self.zones, protected=protected, apart=apart)
         self.clusters.build("" if nameless else "lab")

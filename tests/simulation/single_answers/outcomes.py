@@ -9,7 +9,7 @@ from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zonehistory import ZONE_HISTORIES
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine._inventory.writer import DIGEST_ANNOTATION
+from libdnsapi.engine.zone.inventory.writer import DIGEST_ANNOTATION
 from tests.simulation.sources.world import SourcesWorld
 
 Outcome = dict[str, object]

@@ -7,7 +7,7 @@ from unittest.mock import patch
 from core_controller import watches
 from core_controller.zoneunit import apply, reconciler
 from core_controller.zoneunit.pacing import collector, dirty_names, edits
-from libdnsapi.engine._zone.plan.sending import pacing
+from libdnsapi.engine.zone.plan.sending import pacing
 from libdnsapi.runtime import lines
 from sources_controller.records.bulks import Bulks
 

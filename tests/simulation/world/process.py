@@ -14,8 +14,8 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.contract.cel import interpreter
 from libdnsapi.engine.adapter import Dialect, Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
+from libdnsapi.engine.cluster.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.manager import Manager

@@ -14,7 +14,7 @@ from core_controller.zoneunit.plan.status.writes import _is_under_way
 from core_controller.zoneunit.writers.statuses import BULK_REASON, ClaimStatuses
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.meta import ObjectKey, ObjectReference
-from libdnsapi.engine._pacing_limits import OVERDUE
+from libdnsapi.engine.budget.pacing_limits import OVERDUE
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.store import Store
 from libdnsapi.runtime.workqueue import WorkQueue

@@ -14,8 +14,8 @@ from kubectl_dns.commands.plan.adoptions import read_wish
 from kubectl_dns.commands.plan.existing_content import compare_content
 from kubectl_dns.objects import models
 from libdnsapi.api.dns.fields.adoption import CommonAdoption
-from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.zone.model.spec_fields import content_of
 from route53_controller.dialect import ROUTE53
 from tests.kubectl_dns.commands.plan.manifests import A, publish
 

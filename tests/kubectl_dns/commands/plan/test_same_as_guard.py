@@ -7,11 +7,11 @@ import pytest
 
 from kubectl_dns.shared.plans import changes
 from kubectl_dns.shared.plans.changes import PlannedAction
-from libdnsapi.engine._zone.model.state import DeletionGuard
-from libdnsapi.engine._zone.plan.sending.deletions import _too_many
-from libdnsapi.engine.zone_settings import ZoneUnitSettings
+from libdnsapi.engine.zone.model.state import DeletionGuard
+from libdnsapi.engine.zone.plan.sending.deletions import _too_many
+from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from tests.kubectl_dns.commands.plan.changes import change
-from tests.libdnsapi.engine._zone.plan.blanks import blank_guard_case
+from tests.libdnsapi.engine.zone.plan.blanks import blank_guard_case
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 DEFAULTS = ZoneUnitSettings(controller_name="controller", provider_name="provider")

@@ -9,8 +9,8 @@ from cloudflare_controller.dialect import DIALECT as CLOUDFLARE
 from kubectl_dns.commands.undo.manifests import looks_like
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine._specs import content_of
 from libdnsapi.engine.adapter import Dialect
+from libdnsapi.engine.zone.model.spec_fields import content_of
 from libdnsapi.testing.items import DOMAIN, item
 from rfc2136_controller.dialect import Rfc2136Dialect
 from route53_controller.dialect import ROUTE53

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from libdnsapi.engine._zone.plan.sending import replaced
+from libdnsapi.engine.zone.plan.sending import replaced
 from libdnsapi.testing.items import a, cname, leaving
 from tests.libdnsapi.engine.bridged.watched_zone import BAD, NAMES, NEW, OLD, TAKE_OVER, WatchedZone
 

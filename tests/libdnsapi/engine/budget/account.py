@@ -13,8 +13,6 @@ from prometheus_client import CollectorRegistry
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine._zone.model.ledger import unit_state
-from libdnsapi.engine._zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.budget.bucket import Limits
@@ -22,12 +20,14 @@ from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.service import RestService
+from libdnsapi.engine.zone.model.ledger import unit_state
+from libdnsapi.engine.zone.reconciler import Dependencies, ZoneUnitReconciler
 from libdnsapi.runtime.controller import Controller
 from libdnsapi.runtime.workqueue import WorkQueue
 from libdnsapi.testing.items import unit_document
 from libdnsapi.testing.world import PlainParameters
 from route53_controller.settings import Route53Settings
-from tests.libdnsapi.engine._zone.world import World
+from tests.libdnsapi.engine.zone.world import World
 
 LATENCY = timedelta(milliseconds=60)
 CHANGE = "change_record_sets"

@@ -11,8 +11,8 @@ from libdnsapi.engine.budget.bucket import Limits
 from libdnsapi.engine.budget.metrics import BudgetMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.testing.clock import FakeClock, settle
-from tests.libdnsapi.engine._zone.world import a
 from tests.libdnsapi.engine.budget.account import Account
+from tests.libdnsapi.engine.zone.world import a
 
 NEW = "198.51.100.1"
 

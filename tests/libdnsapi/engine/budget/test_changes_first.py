@@ -3,9 +3,9 @@
 import pytest
 
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from tests.libdnsapi.engine._zone.world import a
 from tests.libdnsapi.engine.budget.account import CHANGE, Account
 from tests.libdnsapi.engine.budget.callers import NEW, publish, records
+from tests.libdnsapi.engine.zone.world import a
 
 
 @pytest.mark.repetition

@@ -2,8 +2,8 @@
 
 import pytest
 
-from libdnsapi.engine._zone.model.ledger import unit_state
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.zone.model.ledger import unit_state
 from tests.libdnsapi.engine.budget.account import Account
 from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 

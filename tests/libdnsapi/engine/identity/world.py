@@ -5,11 +5,11 @@ import base64
 from libdnsapi.api.conditions import find_condition
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import SECRETS, ObjectKey
+from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
+from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.identity.gather import IdentityGatherer
 from libdnsapi.engine.identity.observe import CredentialObserver
 from libdnsapi.engine.identity.reconciler import IdentityReconciler
-from libdnsapi.engine.secrets import CredentialSecret, IdentitySecrets, secret_trim
-from libdnsapi.engine.status import StatusWriter
 from libdnsapi.runtime.events import Event
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock

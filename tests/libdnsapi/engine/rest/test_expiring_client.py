@@ -10,13 +10,13 @@ from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.identities import RestIdentities
 from libdnsapi.engine.rest.runtime_credentials import CloudSettings
 from libdnsapi.engine.rest.tokens import AccessToken
-from libdnsapi.engine.secrets import IdentitySecrets
 from libdnsapi.testing.clock import FakeClock
 from tests.libdnsapi.engine.example import example
 

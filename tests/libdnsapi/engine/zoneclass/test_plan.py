@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
 from libdnsapi.dns.problems import Problem
 from libdnsapi.engine.adapter import ZonePolicy
-from libdnsapi.engine.parameters import Parameters, ParametersProblem
+from libdnsapi.engine.cluster.parameters import Parameters, ParametersProblem
 from libdnsapi.engine.zoneclass.plan import ClassPlan, acceptance, plan
 from libdnsapi.engine.zoneclass.snapshot import ClassSnapshot
 from tests.libdnsapi.engine.zoneclass.builders import accepted_identity, zone_class

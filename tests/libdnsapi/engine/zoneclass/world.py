@@ -10,10 +10,10 @@ from libdnsapi.api.dns.zoneclass import ZONE_CLASSES, ZoneClass
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, Route53Identity
 from libdnsapi.contract.cel import default_engine
-from libdnsapi.engine._scope import serves_all
-from libdnsapi.engine.parameters import ClassParameters
-from libdnsapi.engine.status import StatusWriter
-from libdnsapi.engine.watches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, SharedCaches, watch_zone_classes
+from libdnsapi.engine.cluster.parameters import ClassParameters
+from libdnsapi.engine.cluster.scope import serves_all
+from libdnsapi.engine.cluster.status import StatusWriter
+from libdnsapi.engine.watches.caches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES, SharedCaches, watch_zone_classes
 from libdnsapi.engine.zoneclass.gather import ClassGatherer
 from libdnsapi.engine.zoneclass.reconciler import ZoneClassReconciler
 from libdnsapi.runtime.events import Event

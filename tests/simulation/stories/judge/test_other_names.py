@@ -6,7 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
-from libdnsapi.engine._zone.plan.names import dependent_names
+from libdnsapi.engine.zone.plan.names import dependent_names
 from libdnsapi.rules.ownership.dependent_names import Harm, HarmKind
 from tests.simulation.helpers import answers
 from tests.simulation.judge.exceptions import USES, Excuse

@@ -77,7 +77,7 @@ def test_a_record_goes_although_a_stranger_removed_a_value_while_its_edit_was_pa
 @with_ids
 def test_the_rest_of_a_record_goes_although_its_mark_is_from_an_earlier_release(provider: str) -> None:
     with Simulation(provider, protected=True) as s:
-        with patch("libdnsapi.engine._zone.plan.evidence.record.pack_records", return_value=""):
+        with patch("libdnsapi.engine.zone.plan.evidence.record.pack_records", return_value=""):
             publish(s, "www", size=3)
         s.tenants.delete(WWW)
         s.time.wait(30)

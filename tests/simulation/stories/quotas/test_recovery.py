@@ -210,7 +210,7 @@ def test_each_member_that_has_a_record_is_taken_over() -> None:
 
 @pytest.mark.repetition
 def test_an_adoption_passes_with_a_providers_controller_that_reports_no_filter() -> None:
-    without_filter = patch("libdnsapi.engine._zone.plan.render._render_unmanaged_filter", return_value={})
+    without_filter = patch("libdnsapi.engine.zone.plan.render._render_unmanaged_filter", return_value={})
     with without_filter, Simulation("route53") as s:
         s.quotas.limit(each=0)
         s.owner.allow_adoption(allowed=True)

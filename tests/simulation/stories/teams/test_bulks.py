@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.engine._zone.memory.ledger_cache import LedgerCache
+from libdnsapi.engine.zone.memory.ledger_cache import LedgerCache
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
 
