@@ -9,7 +9,8 @@ from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet, ImportKey, seconds
 from libdnsapi.dns import generic, quoting
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES, Body, Row, Value, is_generic, is_text
+from libdnsapi.dns.rdata import reader as rdata_reader
 
 TtlRule = Callable[[ImportedRecordSet, Sequence[int]], int | None]
 """Chooses among the different TTLs of a record set."""
@@ -52,9 +53,9 @@ def record_set(
     try:
         body = _body(type_, given, spelling)
     except ValueError as error:
-        return replace(empty, left="a value cannot be read" + (f": {error}" if _rdata.is_generic(type_) else ""))
+        return replace(empty, left="a value cannot be read" + (f": {error}" if is_generic(type_) else ""))
     imported = ImportedRecordSet(full, type_, empty.ttl, body)
-    joined = [spelling.text(value) for value in given if _rdata.is_text(type_) and quoting.has_own_strings(value)]
+    joined = [spelling.text(value) for value in given if is_text(type_) and quoting.has_own_strings(value)]
     return note_joined_strings(imported, joined) if joined else imported
 
 
@@ -134,7 +135,7 @@ def _find_obstacle(same: Sequence[ImportedRecordSet]) -> str:
     return ""
 
 
-def _list_distinct_values(bodies: Iterable[_rdata.Body], row: _rdata.Row) -> list[_rdata.Value]:
+def _list_distinct_values(bodies: Iterable[Body], row: Row) -> list[Value]:
     by_text = {}  # a value can be a dict, which has no hash
     for body in filter(None, bodies):
         for value in [body[row.key]] if row.single else body[row.key]:
@@ -142,25 +143,25 @@ def _list_distinct_values(bodies: Iterable[_rdata.Body], row: _rdata.Row) -> lis
     return list(by_text.values())
 
 
-def _row(type_: str) -> _rdata.Row:
-    return _rdata.TYPES["CNAME" if type_ == ALIAS else type_]
+def _row(type_: str) -> Row:
+    return TYPES["CNAME" if type_ == ALIAS else type_]
 
 
 def _unreadable(type_: str, values: Sequence[str]) -> str:
-    if type_ != ALIAS and type_ not in _rdata.TYPES:
+    if type_ != ALIAS and type_ not in TYPES:
         return f"{type_} records are not supported" if type_ else "it has no type"
     if _row(type_).single and len(values) > 1:
         return f"it has {len(values)} targets, and may have only one"
     return "" if values else "it has no value"
 
 
-def _body(type_: str, values: Iterable[str], spelling: Spelling) -> _rdata.Body:
+def _body(type_: str, values: Iterable[str], spelling: Spelling) -> Body:
     """Raise ValueError for a value that cannot be read."""
     row = _row(type_)
-    if _rdata.is_generic(type_):
+    if is_generic(type_):
         return row.body(_canonical(type_, spelling.rdata(value)) for value in values)
-    reader = _rdata.reader(name=spelling.name, unquote=spelling.text)
-    return row.body(row.read(value if _rdata.is_text(type_) else value.strip(), reader) for value in values)
+    reader = rdata_reader(name=spelling.name, unquote=spelling.text)
+    return row.body(row.read(value if is_text(type_) else value.strip(), reader) for value in values)
 
 
 def _canonical(type_: str, text: str) -> str:

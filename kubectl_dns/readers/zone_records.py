@@ -13,7 +13,7 @@ from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.values import record_set
 from kubectl_dns.readers.zone_lines import RecordFields, bare
 from libdnsapi.dns import generic
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES, is_generic, is_text
 
 _CODEC = dns.name.IDNA_2008_Practical
 _STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|(?:[^"\\]+|\\.)+', re.DOTALL)
@@ -50,9 +50,9 @@ def record(owner: dns.name.Name, fields: RecordFields, ttl: int | None, origin: 
     left = ""
     if fields.class_ != "IN":
         left = f"its class is {fields.class_}, not IN"
-    elif _rdata.is_text(type_) and fields.values[:1] != [r"\#"]:  # some tools write strings of any length
+    elif is_text(type_) and fields.values[:1] != [r"\#"]:  # some tools write strings of any length
         values = [_strings(fields.values)] if fields.values else []
-    elif type_ in _rdata.TYPES or type_ == ALIAS:
+    elif type_ in TYPES or type_ == ALIAS:
         try:
             values = [_value("CNAME" if type_ == ALIAS else type_, " ".join(fields.values), origin)]
         except (dns.exception.DNSException, ValueError) as error:
@@ -74,4 +74,4 @@ def _strings(words: Iterable[str]) -> str:
 def _value(type_: str, text: str, origin: dns.name.Name) -> str:
     """Return a value with full names."""
     rdata = dns.rdata.from_text(IN, type_, text, origin, relativize=False, idna_codec=_CODEC)
-    return generic.text_of(rdata) if _rdata.is_generic(type_) else rdata.to_text()
+    return generic.text_of(rdata) if is_generic(type_) else rdata.to_text()

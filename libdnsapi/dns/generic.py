@@ -13,8 +13,8 @@ from dns.rdataclass import IN
 from dns.rdtypes.ANY.CERT import CERT
 from dns.rdtypes.ANY.LOC import LOC
 
-from libdnsapi.dns import rdata as _rdata
 from libdnsapi.dns.names import is_address, target_name_problem
+from libdnsapi.dns.rdata import TYPES
 
 MAX_CHARACTERS = 150_000
 """A DNS message has at most 65,535 octets, and an octet takes two hex digits. Parsing more would only waste time."""
@@ -47,7 +47,7 @@ def size_problem(texts: Iterable[str]) -> str | None:
 def problem(type_: str, text: str) -> str | None:
     """Return why a RecordSet cannot have this value, with an example of the type. None if it can."""
     wrong = _syntax_problem(text) or _value_problem(type_, text)
-    row = _rdata.TYPES[type_]
+    row = TYPES[type_]
     return None if wrong is None else f"{wrong}; the form is {row.form!r}; example of {type_}: {row.example}"
 
 

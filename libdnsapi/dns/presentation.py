@@ -13,7 +13,8 @@ from dns.rdatatype import RdataType
 
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
 from libdnsapi.dns import generic, quoting
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES, Converters, body_field, is_generic
+from libdnsapi.dns.rdata import writer as rdata_writer
 
 if TYPE_CHECKING:
     from dns.rdtypes.ANY.CAA import CAA
@@ -34,17 +35,17 @@ def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[st
     `name` writes the names in them, except the root. Values of `rdata` get their canonical text instead, and there are
     none if one is invalid.
     """
-    body = getattr(content, _rdata.body_field(type_))
+    body = getattr(content, body_field(type_))
     if body is None:
         return ()
-    if _rdata.is_generic(type_):
+    if is_generic(type_):
         invalid = any(generic.problem(type_, text) for text in body.values)
         return () if invalid else tuple(generic.canonical(type_, text) for text in body.values)
-    return _rdata.TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
+    return TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
 
 
-def _writer(name: Spelling | None = None) -> _rdata.Converters:
-    return _rdata.writer(string=quoting.zone_string, strings=quoting.zone_strings, name=name)
+def _writer(name: Spelling | None = None) -> Converters:
+    return rdata_writer(string=quoting.zone_string, strings=quoting.zone_strings, name=name)
 
 
 def quote(text: str) -> str:
@@ -72,12 +73,12 @@ def rdata_meaning(type_: str, text: str) -> str:
 
 def txt_text(value: str) -> str:
     """Return quoted strings with at most 255 octets each."""
-    return _rdata.TYPES[RecordType.TXT].write(value, _writer())
+    return TYPES[RecordType.TXT].write(value, _writer())
 
 
 def caa_text(flags: int, tag: str, value: str) -> str:
     """Return a CAA value."""
-    return _rdata.TYPES[RecordType.CAA].write({"flags": flags, "tag": tag, "value": value}, _writer())
+    return TYPES[RecordType.CAA].write({"flags": flags, "tag": tag, "value": value}, _writer())
 
 
 def meaning(type_: str, values: Iterable[str], own: Mapping[str, Spelling] | None = None) -> frozenset[str] | None:

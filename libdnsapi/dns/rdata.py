@@ -34,7 +34,7 @@ class Field(StrEnum):
     STRINGS = auto()
     """A text that DNS sends as several short strings."""
     RDATA = auto()
-    """A whole record as a zone file has it. `_generic` reads it."""
+    """A whole record as a zone file has it. `generic` reads it."""
 
 
 Converters = Mapping[Field, Callable[[Any], Any]]

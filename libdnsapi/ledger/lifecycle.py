@@ -1,4 +1,4 @@
-"""The states of a ledger item, and the transitions between them. `_transitions.py` sets the fields.
+"""The states of a ledger item, and the transitions between them. `transitions.py` sets the fields.
 
 A state is derived from the item's fields, and never stored.
 """

@@ -1,4 +1,4 @@
-"""Every change of a ledger item's state fields. No other module sets them. `_lifecycle.py` has the states.
+"""Every change of a ledger item's state fields. No other module sets them. `lifecycle.py` has the states.
 
 Each function returns a new item. Core's planner decides when to call it.
 """

@@ -14,7 +14,6 @@ import yaml
 from e2e.pages import commands, inline
 from e2e.toolchain.helm import find_helm
 from libdnsapi import __version__
-from libdnsapi import project as _project
 from tools import address
 from tools.generated import ROOT
 from tools.passages import IN_ONE_FILE
@@ -157,7 +156,7 @@ def test_an_edited_passage_is_named(unpublished: Path, tmp_path: Path) -> None:
 def test_a_wrong_address_ends_the_generator_with_one_line(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(_project, "ADDRESS", "https://git.example.com/dns/dnsapi")
+    monkeypatch.setattr("libdnsapi.project.ADDRESS", "https://git.example.com/dns/dnsapi")
     monkeypatch.setattr(sys, "argv", ["address.py", "--check"])
 
     with pytest.raises(SystemExit, match="1"):

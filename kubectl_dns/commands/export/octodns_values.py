@@ -9,7 +9,7 @@ import dns.rdtypes.svcbbase
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.export import values
 from libdnsapi.dns import generic
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import Value, is_generic, is_text
 
 _FIELDS = {
     "SRV": ("priority", "weight", "port", "target"),
@@ -38,7 +38,7 @@ class InexpressibleError(Exception):
 
 def value(type_: str, text: str) -> object:
     """Convert one record value to octoDNS's format. Raises ValueError if it is invalid."""
-    if not _rdata.is_generic(type_):
+    if not is_generic(type_):
         return _typed(type_, values.parsed(type_, text))
     words = _WORD.findall(values.rdata(type_, text))
     if type_ == "URI" and words[-1] != words[-1].lower():
@@ -74,13 +74,13 @@ def is_unusual(type_: str, name: str, listed: Sequence[Any]) -> bool:
     return False
 
 
-def _typed(type_: str, parsed: _rdata.Value) -> object:
+def _typed(type_: str, parsed: Value) -> object:
     """Convert a value for octoDNS if its record type has its own spec field. Both use the same field names."""
     if isinstance(parsed, dict):
         if "\\;" in parsed.get("value", ""):
             raise InexpressibleError("octoDNS would drop the backslash before a semicolon")
         return parsed
-    if not _rdata.is_text(type_):
+    if not is_text(type_):
         return parsed
     if '" "' in parsed:
         raise InexpressibleError('octoDNS would drop " " from its text')

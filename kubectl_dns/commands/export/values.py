@@ -7,13 +7,15 @@ import dns.name
 
 from libdnsapi.api.providers.azure.resources import ALIAS_TO
 from libdnsapi.dns import generic, quoting
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import ROOT, TYPES, Converters, Field, Value, is_generic
+from libdnsapi.dns.rdata import reader as rdata_reader
+from libdnsapi.dns.rdata import writer as rdata_writer
 from libdnsapi.dns.shown_values import ALIAS
 
 
 def name(text: str) -> str:
     """Return a name with escapes and a final dot. Raises ValueError if DNS cannot hold it."""
-    labels = () if text == _rdata.ROOT else text.encode().split(b".")
+    labels = () if text == ROOT else text.encode().split(b".")
     try:
         return dns.name.Name((*labels, b"")).to_text()
     except dns.exception.DNSException as error:
@@ -26,29 +28,29 @@ def _ipv6(text: str) -> str:
     return text
 
 
-_READER: _rdata.Converters = {
-    **_rdata.reader(name=name, unquote=quoting.from_display, strict=True),
-    _rdata.Field.IPV4: lambda text: str(ipaddress.IPv4Address(text)),
-    _rdata.Field.IPV6: _ipv6,
+_READER: Converters = {
+    **rdata_reader(name=name, unquote=quoting.from_display, strict=True),
+    Field.IPV4: lambda text: str(ipaddress.IPv4Address(text)),
+    Field.IPV6: _ipv6,
 }
-_WRITER = _rdata.writer(string=quoting.zone_string, strings=quoting.zone_strings)
+_WRITER = rdata_writer(string=quoting.zone_string, strings=quoting.zone_strings)
 
 
-def parsed(type_: str, text: str) -> _rdata.Value:
+def parsed(type_: str, text: str) -> Value:
     """Parse a record value into its form in a RecordSet's spec, but with DNS names in zone-file syntax.
 
     Raises ValueError if it is no value of this type.
     """
-    if text.startswith((ALIAS, ALIAS_TO)) or type_ not in _rdata.TYPES:
+    if text.startswith((ALIAS, ALIAS_TO)) or type_ not in TYPES:
         raise ValueError(text)
-    return _rdata.TYPES[type_].read(text, _READER, exact=True)
+    return TYPES[type_].read(text, _READER, exact=True)
 
 
 def rdata(type_: str, text: str) -> str:
     """Return a value of a ClaimedRecord with escapes. Raises ValueError if it is no value of this type."""
-    if _rdata.is_generic(type_):
+    if is_generic(type_):
         if generic.problem(type_, text):
             raise ValueError(text)
         return generic.canonical(type_, text)
     value = parsed(type_, text)
-    return _rdata.TYPES[type_].write(value, _WRITER)
+    return TYPES[type_].write(value, _WRITER)

@@ -6,9 +6,9 @@ from typing import Any
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.shared.edits import spf, values
 from libdnsapi.dns import rdata
-from libdnsapi.dns.mail import spf as _spf
 from libdnsapi.dns.mail.mail_texts import read_kind
 from libdnsapi.dns.mail.policy_texts import SINGLE
+from libdnsapi.dns.mail.spf import VERSION as SPF_VERSION
 from libdnsapi.dns.presentation import meaning
 
 
@@ -60,7 +60,7 @@ def remove(spec: Document, given: list[Any]) -> Combination:
         removed = kept.pop(_read_meaning(type_, value), None)
         if removed is None and type_ == "TXT":
             for key, text in before.items():
-                if read_kind(name, text) == _spf.VERSION:
+                if read_kind(name, text) == SPF_VERSION:
                     kept[key] = spf.subtract(text, spf.read_policy(value))
         if kept == before:
             notes.append(f"the record does not have {values.spell(type_, [value])[0]}")
@@ -79,7 +79,7 @@ def _merge_policy(name: str, result: Combination, text: str) -> bool:
     if not rivals:
         return False
     replacement = [*(value for value in result.values if value not in rivals), new]
-    if kind != _spf.VERSION:
+    if kind != SPF_VERSION:
         raise OnlyOneError(f"a name may have only one {SINGLE[kind][0]}, and two cannot be merged", replacement)
     if len(rivals) > 1:
         raise OnlyOneError(f"the name has {len(rivals)} SPF policies; first take one away with --remove", [])
@@ -89,7 +89,7 @@ def _merge_policy(name: str, result: Combination, text: str) -> bool:
         raise OnlyOneError(f"cannot merge the SPF policies: {error}", []) from error
     result.values[result.values.index(rivals[0])] = merged
     if senders := spf.list_missing(rivals[0], new):
-        result.changed.insert(0, " ".join([_spf.VERSION, *senders]))
+        result.changed.insert(0, " ".join([SPF_VERSION, *senders]))
         result.notes.append(f"a name may have only one SPF policy, so the two are merged: {merged}")
     if omitted:
         result.notes.append(f"the SPF policy keeps its own ending, and does not take {' '.join(omitted)}")

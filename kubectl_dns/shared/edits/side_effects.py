@@ -10,9 +10,9 @@ from kubectl_dns.shared.edits import spf, values
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.domains import APEX, is_subdomain
 from libdnsapi.api.provider_table import wildcards_cover_empty_names
-from libdnsapi.dns.mail import spf as _spf
 from libdnsapi.dns.mail.mail_texts import DMARC, read_kind
 from libdnsapi.dns.mail.policy_texts import SINGLE
+from libdnsapi.dns.mail.spf import VERSION as SPF_VERSION
 from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
 from libdnsapi.rules.warnings.advice import content_advice
 
@@ -41,7 +41,7 @@ def find_lost_texts(before: Document, after: Document, *, are_named: bool) -> It
             yield f'this removes the {SINGLE[kind][0]} "{text}".{advice}'
         elif are_named:
             continue
-        elif kind == _spf.VERSION:
+        elif kind == SPF_VERSION:
             if senders := spf.list_missing(successors[kind], text):
                 yield f"the new SPF policy lacks {' '.join(senders)}.{advice}"
         elif kind == DMARC:

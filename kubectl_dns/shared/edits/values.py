@@ -16,7 +16,8 @@ from kubectl_dns.readers import values, zone_lines, zone_records
 from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.dns import quoting
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES, Field, body_field, is_text
+from libdnsapi.dns.rdata import writer as rdata_writer
 
 EXAMPLES = {
     "A": "192.0.2.10",
@@ -26,12 +27,12 @@ EXAMPLES = {
     "MX": "10 mail.example.com",
     "CAA": '0 issue "letsencrypt.org"',
     "NS": "ns1.example.net",
-    **{type_: row.example for type_, row in _rdata.TYPES.items() if row.example},
+    **{type_: row.example for type_, row in TYPES.items() if row.example},
 }
 _QUOTED = re.compile(r'\s*(\(\s*)?"')
 _NAME_FIELDS = ("target", "exchange", "replacement")
 """Where dnspython keeps the names of a value."""
-_AS_TYPED = _rdata.writer(
+_AS_TYPED = rdata_writer(
     string=quoting.zone_string, strings=quoting.zone_strings, name=lambda name: name if "." in name else f"{name}."
 )
 
@@ -52,8 +53,8 @@ def read(name: str, type_: str, arguments: Sequence[str], ttl: str) -> ImportedR
     """Return the record set. Raises CommandError if the input is invalid or ambiguous."""
     name = full_name(name)
     type_ = type_.upper()
-    if type_ not in _rdata.TYPES:
-        hint = f"Write NAME TYPE VALUE, and a TTL with --ttl. The types are {', '.join(_rdata.TYPES)}."
+    if type_ not in TYPES:
+        hint = f"Write NAME TYPE VALUE, and a TTL with --ttl. The types are {', '.join(TYPES)}."
         raise CommandError(f"{type_} is not a supported record type", hint)
     return record_set(name, type_, arguments, seconds(ttl))
 
@@ -65,14 +66,14 @@ def as_typed(spec: Document) -> list[str]:
 
 def spell(type_: str, stored: Sequence[object]) -> list[str]:
     """Return values of a manifest as arguments that `read` takes."""
-    return [_rdata.TYPES[type_].write(value, _AS_TYPED) for value in stored]
+    return [TYPES[type_].write(value, _AS_TYPED) for value in stored]
 
 
 def list_stored(spec: Document) -> list[Any]:
     """Return the values of a spec as a manifest has them."""
     type_ = spec["type"]
-    body = spec.get(_rdata.body_field(type_)) or {}
-    stored = body.get(_rdata.TYPES[type_].key, ())
+    body = spec.get(body_field(type_)) or {}
+    stored = body.get(TYPES[type_].key, ())
     return [stored] if isinstance(stored, str) else list(stored)
 
 
@@ -86,7 +87,7 @@ def seconds(ttl: str) -> int:
 
 def record_set(name: str, type_: str, arguments: Sequence[str], ttl: int = 300) -> ImportedRecordSet:
     """Return the record set of a supported type. Raises CommandError if the values are invalid or ambiguous."""
-    if _rdata.is_text(type_):
+    if is_text(type_):
         _check_texts(arguments)
     (found,) = values.merged(_record(name, type_, value, ttl) for value in _regrouped(type_, arguments))
     if found.left:
@@ -107,8 +108,8 @@ def _check_texts(arguments: Sequence[str]) -> None:
 
 def _regrouped(type_: str, arguments: Sequence[str]) -> Sequence[str]:
     """Join the fields of a single value that was typed without quotes, as in `MX 10 mail.example.com`."""
-    row = _rdata.TYPES[type_]
-    fields = len(row.form.split()) if isinstance(row.fields, _rdata.Field) else len(row.fields)
+    row = TYPES[type_]
+    fields = len(row.form.split()) if isinstance(row.fields, Field) else len(row.fields)
     if not (1 < fields == len(arguments) and arguments[0].isdecimal()):
         return arguments
     return [" ".join(map(_quote_field, arguments))]
@@ -121,7 +122,7 @@ def _quote_field(field: str) -> str:
 
 def _record(name: str, type_: str, value: str, ttl: int) -> ImportedRecordSet:
     try:
-        if _rdata.is_text(type_) and not _QUOTED.match(value):
+        if is_text(type_) and not _QUOTED.match(value):
             found = values.record_set(name, type_, [value], ttl=ttl)
         else:
             fields = zone_lines.RecordFields(ttl, "IN", type_, _words(value))

@@ -3,7 +3,7 @@
 A model would refuse a whole page for one word of a later release, such as a new cause.
 
 List the ZoneHistories of the Zone's namespace with `history_selector`, then pass them to `entries_of` and `gaps_of`.
-`_zonehistory` describes the fields. Compare times as datetimes: their texts differ in length. Use `get --raw`:
+`zonehistory` describes the fields. Compare times as datetimes: their texts differ in length. Use `get --raw`:
 kubectl needs seconds to print a full history as JSON.
 """
 

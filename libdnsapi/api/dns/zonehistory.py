@@ -1,6 +1,6 @@
 """ZoneHistory: one page of the record of what dnsapi wrote to a zone at its provider.
 
-A Zone's pages are in its namespace and have the label `HISTORY_LABEL`. `_history_pages` has that label's value, puts
+A Zone's pages are in its namespace and have the label `HISTORY_LABEL`. `history_pages` has that label's value, puts
 pages in order and finds their gaps.
 
 The provider's controller adds to the newest page a few seconds after a write, and deletes the oldest pages by age and

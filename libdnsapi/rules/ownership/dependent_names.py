@@ -119,7 +119,7 @@ def find_harms(new: Record, zone: ZoneNames, patterns: tuple[str, ...]) -> list[
 def continues(new: Record, present: Record) -> bool:
     """Return True if a record only replaces or joins one at its name, so that it is not new to any client.
 
-    An unmanaged record counts, because the rules of takeovers and of `_unmanaged_names` decide about its name.
+    An unmanaged record counts, because the rules of takeovers and of `unmanaged_names` decide about its name.
     """
     is_same_kind = new.type == present.type or {new.type, present.type} <= ADDRESS_TYPES
     return is_same_kind and present.namespace in ("", new.namespace) and not present.is_bookkeeping

@@ -25,7 +25,7 @@ from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.contract.content import has_same_values, read_content
 from libdnsapi.dns import presentation
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES, Value, body_field, is_generic
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 from libdnsapi.engine.zone.model.spec_fields import content_of
 from libdnsapi.testing.conformance._types import examples
@@ -62,22 +62,22 @@ class Sample(NamedTuple):
     """What would be published without the fields that clients do not notice."""
 
 
-def list_values(type_: str) -> list[_rdata.Value]:
-    row = _rdata.TYPES[type_]
+def list_values(type_: str) -> list[Value]:
+    row = TYPES[type_]
     values = [*MORE_VALUES.get(type_, ())]
     for edited in (False, True):
         (example,) = examples([type_], edited=edited)
-        found = example[_rdata.body_field(type_)][row.key]
+        found = example[body_field(type_)][row.key]
         values += [found] if row.single else found
     return values
 
 
-def respell(chance: Random, type_: str, value: _rdata.Value) -> _rdata.Value:
+def respell(chance: Random, type_: str, value: Value) -> Value:
     if not isinstance(value, str):
         return value
     if type_ == "AAAA":
         return chance.choice([value, value.upper(), IPv6Address(value).exploded])
-    if not _rdata.is_generic(type_):
+    if not is_generic(type_):
         return value  # admission allows only one spelling
     rdata = dns.rdata.from_text("IN", type_, value, origin=dns.name.root, relativize=False)
     return chance.choice([value, value.replace(" ", "  ", 1), rdata.to_text()])
@@ -104,7 +104,7 @@ def draw_options(chance: Random, provider: str, type_: str) -> Spec:
 
 def draw_specs(chance: Random, provider: str, type_: str) -> list[Spec]:
     """Return specs with only a few sets of values, so that many pairs are equal or nearly so."""
-    row = _rdata.TYPES[type_]
+    row = TYPES[type_]
     known = list_values(type_)
     value_sets = [chance.sample(known, 1), chance.sample(known, 1), chance.sample(known, 1 if row.single else 2)]
     specs = []
@@ -116,7 +116,7 @@ def draw_specs(chance: Random, provider: str, type_: str) -> list[Spec]:
         if options:
             spec["options"] = options
         if "alias" not in options:
-            spec[_rdata.body_field(type_)] = row.body(values)
+            spec[body_field(type_)] = row.body(values)
         if "alias" not in options and "ttl" not in options:
             spec["ttl"] = chance.choice([300, 300, 600])
         specs.append(spec)
@@ -175,7 +175,7 @@ def test_all_comparisons_agree_with_the_dialect(provider: str, seed: int) -> Non
     chance = Random(f"{provider} {seed}")  # noqa: S311 — repeatable, and no secret
     dialect = DIALECTS[provider]
     verdicts = Counter[tuple[bool, bool]]()
-    for type_ in _rdata.TYPES:
+    for type_ in TYPES:
         samples = []
         for spec in draw_specs(chance, provider, type_):
             with suppress(UnwritableError):  # Azure lacks some types, and the bridge some texts

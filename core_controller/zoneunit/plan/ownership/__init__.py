@@ -12,6 +12,6 @@ A rule that needs no other RecordSet belongs in `plan/acceptance`.
 
 Two other programs predict these rules, and need a new one too: `kubectl_dns/shared/plans/contests.py` for
 `kubectl dns plan`, and `webhook/validators/previews.py` for the warnings of `kubectl apply`. Put what they share into
-`libdnsapi/dns`, as `_addresses.py` does.
+`libdnsapi/rules/ownership`, as `addresses.py` does.
 `tests/kubectl_dns/commands/plan/test_same_as_core.py` compares `plan` with core.
 """

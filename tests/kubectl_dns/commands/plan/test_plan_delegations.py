@@ -11,12 +11,12 @@ from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft
 from kubectl_dns.shared.plans.manifests import Manifests
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION, RECORDSET_FINALIZER
-from libdnsapi.dns import rdata as _rdata
+from libdnsapi.dns.rdata import TYPES
 from tests.apiserver.manifests import ABSENT, RECORD_SET, changed
 from tests.kubectl_dns.commands.plan.changes import DOMAINS, Stored, change
 from tests.kubectl_dns.commands.plan.manifests import planned, rdata
 
-DS = changed(rdata("DS", _rdata.TYPES["DS"].example), metadata__name="ds", spec__name="lab")
+DS = changed(rdata("DS", TYPES["DS"].example), metadata__name="ds", spec__name="lab")
 NS = changed(
     RECORD_SET,
     metadata__name="ns",

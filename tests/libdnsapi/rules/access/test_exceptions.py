@@ -4,7 +4,6 @@ import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, NamePattern
-from libdnsapi.rules.access import exceptions as _exceptions
 from libdnsapi.rules.access.patterns import matches_fully
 from libdnsapi.rules.access.policy import NAME_EXCEPTED, NAME_NOT_ALLOWED, TYPE_NOT_ALLOWED, covers, policy_refusal
 from libdnsapi.rules.warnings.pattern_advice import warn_of_names
@@ -72,7 +71,7 @@ def test_a_thousand_exceptions_cost_one_match(monkeypatch: pytest.MonkeyPatch) -
         asked.append(text)
         return matches_fully(pattern, text)
 
-    monkeypatch.setattr(_exceptions, "matches_fully", note_match)
+    monkeypatch.setattr("libdnsapi.rules.access.exceptions.matches_fully", note_match)
     entry = names(".*", *(rf"(.+\.)?team-{number}" for number in range(1000)))
 
     assert (covers(entry, "blog"), covers(entry, "www.team-999")) == (True, False)

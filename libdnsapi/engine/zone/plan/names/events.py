@@ -15,6 +15,7 @@ from libdnsapi.engine.zone.plan.names.confirmations import has_receipt
 
 
 def note_adoptions(snapshot: ZoneSnapshot, context: ZoneContext, work: ZoneWork) -> None:
+    """Add an Event for each record set that existed before its item, and is ours from now on."""
     for key, result in work.items.items():
         item = snapshot.items[key]
         known = item.facts.mark is not None or bool(context.evidence.get(key, NO_EVIDENCE).contents)

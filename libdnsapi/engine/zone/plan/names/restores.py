@@ -93,6 +93,7 @@ def with_restore(snapshot: ZoneSnapshot, work: ZoneWork) -> UnitState:
 
 
 def covered_by_restore(snapshot: ZoneSnapshot, state: UnitState) -> frozenset[str]:
+    """Return the items that the restore annotation applies to: those without a mark when the restore began."""
     if not _restoring(snapshot):
         return frozenset()
     return frozenset(_unmarked(snapshot) if state.restore is None else state.restore.covered)

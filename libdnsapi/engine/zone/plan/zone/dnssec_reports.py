@@ -32,6 +32,7 @@ class Delegation:
 
     @property
     def zones(self) -> Sequence[RelatedZone]:
+        """The child Zones of this domain."""
         return self.snapshot.children.get(self.new.domain_name, ())
 
     @property

@@ -16,7 +16,7 @@ from libdnsapi.engine.zone.plan.markers import removal
 from libdnsapi.testing.conformance._markers import OURS, REQUEST, THEIRS, texts
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, a, leaving, slice_document, txt
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, Site
 from tests.libdnsapi.engine.zone.plan.markers.zones import Zone, kept, marked, removing, short, text_names, written
 from tests.libdnsapi.testing.setups import STRONG, memory_of
 

@@ -6,7 +6,7 @@ from libdnsapi.api.dns.fields.adoptable import OtherType
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.testing.items import DOMAIN, a, cname, item, txt
-from tests.libdnsapi.engine.zone.active_passive_clusters import Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import Cluster, Site
 from tests.route53_controller.members import alias_to
 
 IPV6 = item("www", "AAAA", claim="ipv6", ttl=60, aaaa={"addresses": ["2001:db8::1"]})

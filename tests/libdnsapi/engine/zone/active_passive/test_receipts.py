@@ -10,7 +10,7 @@ from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.zone.plan.zone.active_passive import pages
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, UNIT, a, cname, item, leaving, txt
-from tests.libdnsapi.engine.zone.active_passive_clusters import (
+from tests.libdnsapi.engine.zone.active_passive.clusters import (
     BLUE,
     EDITED,
     GREEN,
@@ -20,7 +20,7 @@ from tests.libdnsapi.engine.zone.active_passive_clusters import (
     Site,
     fail,
 )
-from tests.libdnsapi.engine.zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
+from tests.libdnsapi.engine.zone.active_passive.rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
 
 BY_HAND = "203.0.113.9"
 IPV6 = item("www", "AAAA", claim="www6", ttl=300, aaaa={"addresses": ["2001:db8::1"]})

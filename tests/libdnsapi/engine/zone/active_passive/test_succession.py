@@ -9,8 +9,8 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.ledger.restores import as_restored
 from libdnsapi.testing.items import UNIT, a, leaving
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, Cluster, Site
-from tests.libdnsapi.engine.zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
 
 OTHER = ObjectKey(UNIT.namespace, "other")
 

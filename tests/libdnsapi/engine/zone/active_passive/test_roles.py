@@ -5,7 +5,7 @@ from itertools import pairwise
 import pytest
 
 from libdnsapi.testing.items import DOMAIN, a, leaving, txt
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, RECORD, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, EDITED, GREEN, MAIL, PROVIDERS, RECORD, Site
 
 PUBLISHED = {"mail": "Programmed", "www": "Programmed"}
 COMPARED = {"mail": "PassiveEqual", "www": "PassiveDiffering"}

@@ -4,7 +4,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.items import DOMAIN, UNIT
-from tests.libdnsapi.engine.zone.active_passive_clusters import Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import Cluster, Site
 
 AUTOMATIC = {"group": "prod", "activation": "Automatic"}
 SETTLED = 200

@@ -11,8 +11,8 @@ from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.items import CLASS, UNIT, a
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, GREEN, Cluster, Site
-from tests.libdnsapi.engine.zone.active_passive_rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, GREEN, Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.rebuilds import AUTOMATIC, SETTLED, RebuiltSite, apply
 
 WHOLE, OWN = "dns.appthrust.io/replaced", f"replaced.dns.appthrust.io/{UNIT.namespace}"
 SUCCESSOR = "v=1 ledger=0123456789abcdef turn=2 name=lab"

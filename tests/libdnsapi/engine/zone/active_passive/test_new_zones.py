@@ -5,7 +5,7 @@ from itertools import permutations
 import pytest
 
 from libdnsapi.testing.items import DOMAIN, a
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, GREEN, MAIL, Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, GREEN, MAIL, Cluster, Site
 
 FAILING = "False ProviderConflict"
 

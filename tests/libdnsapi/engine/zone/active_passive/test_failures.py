@@ -6,7 +6,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import UNIT, a, leaving
-from tests.libdnsapi.engine.zone.active_passive_clusters import (
+from tests.libdnsapi.engine.zone.active_passive.clusters import (
     BLUE,
     EDITED,
     GREEN,

@@ -10,7 +10,7 @@ from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.testing.items import DOMAIN, a, item, leaving
 from tests.libdnsapi.engine.budget.account import Account
 from tests.libdnsapi.engine.budget.callers import NEW, publish, records
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, RECORD, Calls, Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, EDITED, GREEN, MAIL, RECORD, Calls, Cluster, Site
 from tests.libdnsapi.engine.zone.private import ALLOWED, ONE, TWO
 from tests.route53_controller.members import alias_to
 

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.testing.items import a, item, leaving, txt
-from tests.libdnsapi.engine.zone.active_passive_clusters import (
+from tests.libdnsapi.engine.zone.active_passive.clusters import (
     BLUE,
     EDITED,
     GREEN,

@@ -11,7 +11,7 @@ from itertools import product
 import pytest
 
 from libdnsapi.testing.items import a
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, EDITED, GREEN, MAIL, RECORD, Cluster, Site
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, EDITED, GREEN, MAIL, RECORD, Cluster, Site
 
 ADDRESSES = {"blue": BLUE, "green": GREEN, "red": EDITED}
 COMPARISON = timedelta(seconds=700)

@@ -9,8 +9,8 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone.plan.zone.active_passive import pages as active_passive_pages
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, UNIT, a
-from tests.libdnsapi.engine.zone.active_passive_clusters import BLUE, GREEN, PROVIDERS, RECORD, Cluster, fail
-from tests.libdnsapi.engine.zone.active_passive_rebuilds import SETTLED, RebuiltSite
+from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, GREEN, PROVIDERS, RECORD, Cluster, fail
+from tests.libdnsapi.engine.zone.active_passive.rebuilds import SETTLED, RebuiltSite
 
 
 async def delete_and_retain(cluster: Cluster, seconds: float = 5) -> None:
