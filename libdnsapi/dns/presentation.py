@@ -1,7 +1,7 @@
 """Writes the values of record sets as zone files do (RFC 1035, section 5), and reads their meaning. Pure."""
 
 import ipaddress
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from functools import partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, cast
@@ -12,8 +12,10 @@ from dns.rdataclass import IN
 from dns.rdatatype import RdataType
 
 from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import generic, quoting
-from libdnsapi.dns.rdata import TYPES, Converters, body_field, is_generic
+from libdnsapi.dns.rdata import TYPES, Converters, Field, body_field, is_generic
+from libdnsapi.dns.rdata import reader as rdata_reader
 from libdnsapi.dns.rdata import writer as rdata_writer
 
 if TYPE_CHECKING:
@@ -42,6 +44,33 @@ def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[st
         invalid = any(generic.problem(type_, text) for text in body.values)
         return () if invalid else tuple(generic.canonical(type_, text) for text in body.values)
     return TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
+
+
+def _without_final_dot(name: str) -> str:
+    return name.removesuffix(".")
+
+
+def read(
+    type_: str,
+    values: Collection[str],
+    *,
+    name: Spelling = _without_final_dot,
+    strings: Spelling = quoting.from_zone,
+    whole: Spelling = str,
+) -> JsonObject:
+    """Undo `write`: return the body with these values as a field of a spec. Empty if a value cannot be read.
+
+    A provider with its own escapes passes its readers: `name` for names, `strings` for quoted strings, and `whole`
+    for a value of `rdata`. They raise ValueError.
+    """
+    row = TYPES.get(type_)
+    if row is None or not values:
+        return {}
+    converters = {**rdata_reader(name=name, unquote=strings), Field.RDATA: whole}
+    try:
+        return {body_field(type_): row.body(row.read(value, converters) for value in values)}
+    except ValueError:
+        return {}
 
 
 def _writer(name: Spelling | None = None) -> Converters:
@@ -87,11 +116,11 @@ def meaning(type_: str, values: Iterable[str], own: Mapping[str, Spelling] | Non
     `own` has a provider's readers for the types that it spells differently. Stored digests contain the results, so
     equal content must always give the same text.
     """
-    read = (own or {}).get(type_) or _READERS.get(type_)
-    if read is None:
+    read_value = (own or {}).get(type_) or _READERS.get(type_)
+    if read_value is None:
         return None
     try:
-        return frozenset(map(read, values))
+        return frozenset(map(read_value, values))
     except ValueError, dns.exception.DNSException:
         return None
 

@@ -22,9 +22,7 @@ from libdnsapi.engine.adapter import (
     UnwritableError,
     ZonePolicy,
 )
-from libdnsapi.engine.zone.model.spec_fields import plain_fields
 
-CNAME = "CNAME"
 DIGEST_LENGTH = 16
 
 
@@ -41,10 +39,6 @@ class ZoneFileDialect(Dialect):
         if item.ttl is None or not values:
             raise UnwritableError("a record set needs a TTL and at least one value")
         return RecordSet(RecordKey(sys.intern(fqdn(item.name, domain)), item.type.value), item.ttl, values)
-
-    def spec_fields(self, record_set: RecordSet) -> JsonObject:
-        """Undo `desired` for the history: return the TTL, body and options that ask for this record set."""
-        return plain_fields(record_set)
 
     def matches(self, desired: RecordSet, observed: RecordSet) -> bool:
         """Return True if both record sets mean the same, however they are spelled. Always False for a foreign one."""

@@ -17,7 +17,6 @@ from libdnsapi.engine.adapter import (
     Service,
 )
 from libdnsapi.engine.dnssec import Signing
-from libdnsapi.engine.txt_reads import read_txt
 
 Hook = Callable[[str], Awaitable[None]]
 """A function that gets the name of a call, such as submit. If it raises a ServiceError, the engine gets that."""
@@ -96,7 +95,7 @@ class Interceptor(Service):
 
     async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:
         """Forward the call to the wrapped service. It counts as a `look_up`."""
-        return await self._pass("look_up", lambda: read_txt(self.inner, zone_id, name, priority))
+        return await self._pass("look_up", lambda: self.inner.read_txt(zone_id, name, priority))
 
     async def submit(self, zone_id: str, batch: Sequence[NameChange]) -> str:
         """Forward the batch, unless `check_batch` refuses it."""

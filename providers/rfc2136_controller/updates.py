@@ -17,10 +17,10 @@ import dns.update
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns.presentation import meaning, parse_rdata
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
-from libdnsapi.engine.dialect import CNAME
 from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
 from rfc2136_controller.sizes import OTHER_TYPES
 
+CNAME = "CNAME"
 NEIGHBOURS = ("DNAME", *(type_.value for type_ in RecordType if type_ != CNAME))
 """The types that must be absent when a CNAME is added to a name that has other records."""
 assert len(NEIGHBOURS) <= OTHER_TYPES  # noqa: S101 — sizes count on it

@@ -27,11 +27,11 @@ def serves_all(_: Identity | None) -> str:
 
 
 def scope_of(adapter: Scoped) -> Unserved:
-    """Return the adapter's scope. An earlier adapter that does not inherit from IdentityAdapter serves all."""
+    """Return the adapter's scope."""
 
     def unserved(identity: Identity | None) -> str:
         if identity is None or adapter.serves(identity):
             return ""
         return f"is not served by the controller that the ZoneClass names. It serves only {adapter.served(identity)}"
 
-    return unserved if hasattr(adapter, "serves") else serves_all
+    return unserved

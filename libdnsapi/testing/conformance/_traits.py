@@ -12,7 +12,6 @@ import pytest
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Guard, NameChange, Priority, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.txt_reads import read_txt
 from libdnsapi.engine.zone.model.record_sets import fits
 from libdnsapi.testing.conformance._markers import texts
 from libdnsapi.testing.conformance.provider import ProviderSetup, TestedZone
@@ -50,10 +49,10 @@ class TestTraits:
         name = f"www.{world.domain}"
         await world.stranger_puts(a("www"))
         await world.stranger_puts(texts("x.www", "below"))
-        assert await read_txt(provider.service, world.zone_id, name, Priority.USER) == ()
+        assert await provider.service.read_txt(world.zone_id, name, Priority.USER) == ()
         for value in ("turn=1", "turn=2"):
             await world.stranger_puts(item := texts("www", value))
-            found = await read_txt(provider.service, world.zone_id, name, Priority.USER)
+            found = await provider.service.read_txt(world.zone_id, name, Priority.USER)
             assert found == ((await world.standing())[world.written(item).key],)
 
     async def test_the_guard_refuses_a_creation_where_a_record_set_exists(self, provider: ProviderSetup) -> None:

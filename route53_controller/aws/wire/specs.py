@@ -1,9 +1,8 @@
 """Turns a record set in Route 53's form back into the fields of a RecordSet's spec."""
 
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns import rdata
+from libdnsapi.dns import presentation
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.spec_fields import plain_fields
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.wire import generic, strings
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire
@@ -17,9 +16,6 @@ def _unquoted(value: str) -> str:
     return "".join(found)
 
 
-_READER = {**rdata.reader(name=name_from_wire, unquote=_unquoted), rdata.Field.RDATA: generic.from_wire}
-
-
 def spec_fields(record_set: RecordSet) -> JsonObject:
     """Return TTL and body, and the options for an alias and for routing."""
     routing = routing_of(record_set)
@@ -30,7 +26,10 @@ def spec_fields(record_set: RecordSet) -> JsonObject:
             "hostedZoneID": id_from_wire(alias.hosted_zone_id),
             "evaluateTargetHealth": alias.evaluate_target_health,
         }
-    fields = plain_fields(record_set, _READER)
+    fields: JsonObject = {} if record_set.ttl is None else {"ttl": record_set.ttl}
+    fields |= presentation.read(
+        record_set.key.type, record_set.values, name=name_from_wire, strings=_unquoted, whole=generic.from_wire
+    )
     return {**fields, "options": options} if options else fields
 
 

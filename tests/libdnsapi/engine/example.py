@@ -11,7 +11,7 @@ from libdnsapi.api.meta import ObjectKey, ResourceType, WireModel
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import ready, refused
 from libdnsapi.engine.adapter import Service
-from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
 
 
 class ExampleSpec(WireModel):
@@ -59,7 +59,7 @@ def answer() -> CheckedCredentials:
 
 
 @dataclass
-class ExampleAdapter:
+class ExampleAdapter(IdentityAdapter[ExampleIdentity]):
     """Refuses the user `nobody`; each check calls `answers`."""
 
     answers: Callable[[], CheckedCredentials] = answer

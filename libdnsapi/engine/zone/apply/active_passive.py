@@ -5,7 +5,6 @@ from collections.abc import Awaitable, Callable
 from libdnsapi.engine.adapter import NameChange, Priority, Service
 from libdnsapi.engine.budget.pacing_limits import IMMINENT
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.txt_reads import read_txt
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
 from libdnsapi.engine.zone.model.actions import ChangeActiveRecord, ChangeReceiptPages
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
@@ -23,7 +22,7 @@ async def confirm_role(memory: ZoneMemory, service: Service, clock: Clock, setti
         return True
     if known.found is None:
         return False
-    found = await read_txt(service, memory.zone_id, known.name, Priority.USER)
+    found = await service.read_txt(memory.zone_id, known.name, Priority.USER)
     if clock.now() - began > settings.unconfirmed_wait:  # the process may have been suspended since the answer
         raise ServiceError(Failure.UNAVAILABLE, f"reading {known.name} took too long")
     if found != known.found:

@@ -9,7 +9,6 @@ from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.dnssec import Switch
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.failures import Recovery, consequence
-from libdnsapi.engine.txt_reads import read_txt
 from libdnsapi.engine.zone.model.dnssec import ObservedSigning, SigningCall
 from libdnsapi.engine.zone.model.observation import ObservedZone
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -101,7 +100,7 @@ async def _send(call: SigningCall, service: Service) -> str:
     if not signed and call.has_tags and ObservedZone(tags=await service.tags(call.zone_id)).is_shared:
         raise ServiceError(Failure.INVALID_REQUEST, "Several clusters share the zone now", advice="it stays signed")
     name, content = call.active_record
-    if name and await read_txt(service, call.zone_id, name, Priority.USER) != content:
+    if name and await service.read_txt(call.zone_id, name, Priority.USER) != content:
         raise ServiceError(Failure.UNAVAILABLE, "Another cluster may have become active")
     if call.only_withdraws:
         await service.withdraw_ds(call.zone_id)
@@ -110,8 +109,6 @@ async def _send(call: SigningCall, service: Service) -> str:
 
 
 async def _read(observed: ObservedSigning, service: Service) -> ObservedSigning:
-    if not hasattr(service, "signing"):  # a provider need not inherit from Service
-        return observed
     zone_id = observed.call.zone_id
     try:
         if observed.change_id and await service.is_over(zone_id, observed.change_id, priority=Priority.VERIFY):

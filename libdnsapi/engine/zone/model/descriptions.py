@@ -3,7 +3,7 @@
 from dataclasses import replace
 from itertools import takewhile
 
-from libdnsapi.engine.adapter import Annotating, Dialect, RecordSet
+from libdnsapi.engine.adapter import Dialect, RecordSet
 
 SHOWN = 60
 """The maximum length of the values that a message shows."""
@@ -34,8 +34,8 @@ def difference(record_set: RecordSet, other: RecordSet, dialect: Dialect, length
 
 def same_answers(desired: RecordSet, observed: RecordSet, dialect: Dialect) -> bool:
     """Return True if two record sets differ at most in their TTL and in notes such as comments."""
-    if isinstance(dialect, Annotating):
-        desired, observed = dialect.without_notes(desired), dialect.without_notes(observed)
+    desired = dialect.without_notes(desired)
+    observed = dialect.without_notes(observed)
     return dialect.matches(desired, replace(observed, ttl=desired.ttl))
 
 

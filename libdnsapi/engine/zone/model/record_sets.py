@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
-from typing import cast
 
 from libdnsapi.engine.adapter import Clashing, Dialect, HasStandbys, Proxying, RecordSet
 from libdnsapi.engine.zone.model.items import Item
@@ -10,11 +9,11 @@ from libdnsapi.engine.zone.model.items import Item
 Seen = tuple[RecordSet, ...]
 
 
-def is_flattened(cname: RecordSet, domain: str, dialect: Dialect) -> bool:
+def is_flattened(cname: RecordSet, domain: str, dialect: Proxying) -> bool:
     """Return True if name servers answer with a CNAME's addresses: at the apex, or behind the provider's proxy."""
     if cname.key.name == domain:
         return True
-    return isinstance(dialect, Proxying) and dialect.is_proxied(cname)
+    return dialect.is_proxied(cname)
 
 
 def same_set(item: Item, seen: Iterable[RecordSet]) -> RecordSet | None:
@@ -43,25 +42,21 @@ def blocked_by(desired: RecordSet, remaining: Iterable[RecordSet], dialect: Dial
     return next((other for other in remaining if clash(desired, other, dialect)), None)
 
 
-def clash(one: RecordSet, other: RecordSet, dialect: Dialect) -> str:
+def clash(one: RecordSet, other: RecordSet, dialect: Clashing) -> str:
     """Return why two record sets of one name cannot both exist, or "". Equal keys are one record set."""
     if one.key == other.key:
         return ""
-    if hasattr(dialect, "clash"):
-        return cast("Clashing", dialect).clash(one, other)
-    if one.key.type != other.key.type:
-        return "their types exclude each other" if dialect.excludes(other.key.type, one.key.type) else ""
-    return "only one has a routing policy" if one.key.set_key.conflicts_with(other.key.set_key) else ""
+    return dialect.clash(one, other)
 
 
-def standby_advice(type_: str, record_sets: Iterable[RecordSet], dialect: Dialect) -> str:
+def standby_advice(type_: str, record_sets: Iterable[RecordSet], dialect: HasStandbys) -> str:
     """Return a warning if the members of this type among a name's record sets are all standbys, otherwise ""."""
     members = [
         record_set for record_set in record_sets if record_set.key.type == type_ and record_set.key.set_identifier
     ]
-    if not members or not hasattr(dialect, "only_standbys"):
+    if not members:
         return ""
-    return cast("HasStandbys", dialect).only_standbys(members)
+    return dialect.only_standbys(members)
 
 
 def fits(load: Iterable[int], dialect: Dialect) -> bool:

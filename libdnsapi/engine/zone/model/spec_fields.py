@@ -1,7 +1,5 @@
 """Turns a provider's record set back into the fields of a RecordSet's spec. Pure."""
 
-from contextlib import suppress
-
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.domains import relative_name
 from libdnsapi.api.meta import JsonObject
@@ -9,23 +7,11 @@ from libdnsapi.dns import quoting, rdata
 from libdnsapi.engine.adapter import Dialect, RecordSet, UnwritableError
 
 LONGEST_TEXT = 16_000
-ZONE_FILE = rdata.reader(name=lambda name: name.removesuffix("."), unquote=quoting.from_zone)
-
-
-def plain_fields(record_set: RecordSet, converters: rdata.Converters = ZONE_FILE) -> JsonObject:
-    """Return the TTL and the body. A body that cannot be read is left out."""
-    fields: JsonObject = {} if record_set.ttl is None else {"ttl": record_set.ttl}
-    row = rdata.TYPES.get(record_set.key.type)
-    if row is not None and record_set.values:
-        with suppress(ValueError):
-            values = (row.read(value, converters) for value in record_set.values)
-            fields[rdata.body_field(record_set.key.type)] = row.body(values)
-    return fields
 
 
 def content_of(record_set: RecordSet, domain: str, dialect: Dialect) -> JsonObject:
     """Return the spec fields for a record set. If they would publish anything else, `text` describes the record set."""
-    fields: JsonObject = getattr(dialect, "spec_fields", plain_fields)(record_set)
+    fields = dialect.spec_fields(record_set)
     if _publishes(fields, record_set, domain, dialect):
         return fields
     return {**fields, "text": dialect.shown(record_set)[:LONGEST_TEXT]}

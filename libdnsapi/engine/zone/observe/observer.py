@@ -17,7 +17,6 @@ from libdnsapi.engine.budget._callers import FIRST_READ, DeferredError, current_
 from libdnsapi.engine.budget.pacing_limits import BACKLOG, CHANGES_PER_READ
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import Records
-from libdnsapi.engine.txt_reads import read_txt
 from libdnsapi.engine.zone.memory.listing import RecordListing
 from libdnsapi.engine.zone.memory.rechecks import RECHECK_INTERVAL, RECHECK_PAUSE
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
@@ -239,11 +238,11 @@ async def _see_active_record(snapshot: ZoneSnapshot, memory: ZoneMemory, service
         return
     if known.found is None:
         with current_caller().insisting(), current_caller().step(Priority.USER):
-            known.note_read(await read_txt(service, memory.zone_id, known.name, Priority.USER), snapshot.now)
+            known.note_read(await service.read_txt(memory.zone_id, known.name, Priority.USER), snapshot.now)
     elif known.read_at and known.read_at <= snapshot.now and not (content.deferred or content.stale_names):
         priority = Priority.USER if known.awaited_until else Priority.DRIFT
         with _unless_deferred(memory), current_caller().step(priority):
-            known.note_read(await read_txt(service, memory.zone_id, known.name, priority), snapshot.now)
+            known.note_read(await service.read_txt(memory.zone_id, known.name, priority), snapshot.now)
 
 
 async def _read_on(snapshot: ZoneSnapshot, memory: ZoneMemory, service: Service, priority: Priority) -> None:

@@ -12,7 +12,7 @@ from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import COMPARED_REASONS, Reason, WarningReason
 from libdnsapi.dns.wildcards import ancestors
-from libdnsapi.engine.adapter import Advising, RecordSet
+from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.zone.model.descriptions import shown
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.observation import Observation
@@ -87,7 +87,7 @@ def _collect_warnings(
     # A record that resolvers do not see takes no host from a wildcard.
     warnings = _warn_if_hidden(item, snapshot, context) or wildcard_warnings(item, snapshot, observation)
     warnings += cname_warnings(item, snapshot, context)
-    if isinstance(snapshot.dialect, Advising) and item.desired is not None:
+    if item.desired is not None:
         for text in snapshot.dialect.advice(item.desired):
             warnings += (StatusWarning(reason=WarningReason.LIKELY_MISTAKE, message=text),)
     warnings += _warn_of_left_alias(item, result, snapshot, context)

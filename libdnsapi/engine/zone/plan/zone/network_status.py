@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import Authorizing, Network, NetworkAction
+from libdnsapi.engine.adapter import Network, NetworkAction
 from libdnsapi.engine.failures import consequence, failure_message
 from libdnsapi.engine.zone.model.actions import ChangeNetwork
 from libdnsapi.engine.zone.model.items import ConditionValue
@@ -71,7 +71,7 @@ def _problems(snapshot: ZoneSnapshot, observed: ObservedNetworks, found: Differe
 def _awaited(snapshot: ZoneSnapshot, networks: Sequence[Network]) -> str:
     dialect = snapshot.dialect
     text = f"Waiting for another {dialect.words.account} to associate {named(snapshot, networks)}."
-    if not isinstance(dialect, Authorizing):
-        return text
     command = dialect.association_command(snapshot.state.zone_id, networks[0])
+    if not command:
+        return text
     return f"{text} {'Its owner runs' if len(networks) == 1 else 'Each owner runs a command like'}: {command}"

@@ -7,6 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.names import SHARED_TAG
+from libdnsapi.engine.adapter import Service
 from libdnsapi.testing.items import DOMAIN, a, item, leaving
 from tests.libdnsapi.engine.budget.account import Account
 from tests.libdnsapi.engine.budget.callers import NEW, publish, records
@@ -121,17 +122,8 @@ async def test_with_a_short_budget_all_roles_are_read_and_an_edit_goes_first() -
     assert 20 < reconcile.call_count < 20 * 15
 
 
-class WithoutReadTxt:
-    """A service from before `read_txt` that does not inherit from `Service`."""
-
-    def __init__(self, inner: object) -> None:
-        for name in dir(inner):
-            if name != "read_txt" and not name.startswith("_"):
-                setattr(self, name, getattr(inner, name))
-
-
 async def test_a_provider_without_read_txt_can_switch(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Calls, "service", lambda calls, *_, **__: WithoutReadTxt(calls))
+    monkeypatch.setattr(Calls, "read_txt", Service.read_txt)
     site = Site()
     blue, green = await site.add_both()
     await green.activate()
