@@ -7,14 +7,19 @@ changed Secret or spec takes effect with the next call. An old connection closes
 import random as system_random
 from functools import partial
 
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.route53.identity import Route53Identity
-from libdnsapi.engine.budget.account import AccountLimits, Budgets
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
-from libdnsapi.runtime.backoff import Random
+from libdnsapi.provider import (
+    AccountLimits,
+    AdapterContext,
+    Budgets,
+    CheckedCredentials,
+    Failure,
+    IdentityAdapter,
+    ObjectKey,
+    Random,
+    ServiceError,
+    Verdict,
+)
 from route53_controller.aws.client import AccountAccess, AwsClient
 from route53_controller.aws.connection import Connections
 from route53_controller.aws.credentials import CredentialSource, StaticKeys, credential_source

@@ -4,22 +4,23 @@ from collections.abc import Collection, Iterable, Sequence
 
 from pydantic import ValidationError
 
-from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.route53.payloads import ClassVpc, RecordSetAdoption, ZoneAdoption, ZoneClassParameters
 from libdnsapi.api.providers.route53.rules import NEVER_FAILS_OVER
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
     Adoption,
     Guard,
     InvalidPayloadError,
+    JsonObject,
     Network,
     ProviderZone,
     RecordSet,
+    RecordSetItem,
     Terms,
     Traits,
+    ZoneFileDialect,
     ZonePolicy,
+    parsed,
 )
-from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.wire.routing import is_primary_without_check, only_standbys

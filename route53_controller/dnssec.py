@@ -3,8 +3,7 @@
 Source: Amazon Route 53 API Reference, DNSSECStatus and KeySigningKey.
 """
 
-from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError, Signing, Switch
 from route53_controller.aws.api import Dnssec, DnssecAction, DnssecChange
 
 OUR_KEY = "dnsapi"

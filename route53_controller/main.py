@@ -4,11 +4,7 @@ import logging
 from collections.abc import Sequence
 
 from libdnsapi.api.providers.route53.identity import ROUTE53_GROUP, ROUTE53_IDENTITY_KIND
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import AdapterContext, ControllerNames, ProviderController, run, run_with
 from route53_controller.accounts import ACCESS_KEY_ID, SECRET_ACCESS_KEY, SESSION_TOKEN, AwsAccounts
 from route53_controller.aws.dates import use_date
 from route53_controller.dialect import ROUTE53

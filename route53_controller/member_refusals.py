@@ -6,8 +6,7 @@ Route 53 repeats a set identifier in its sentences without escaping it, and tena
 import re
 from collections.abc import Collection, Sequence
 
-from libdnsapi.engine.adapter import NameChange, RecordKey
-from libdnsapi.engine.errors import Cause, Refusal
+from libdnsapi.provider import Cause, NameChange, RecordKey, Refusal
 from route53_controller.aws.codes import masked
 from route53_controller.aws.wire.routing import routing_of
 

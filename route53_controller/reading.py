@@ -10,8 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
-from libdnsapi.engine.records import Records, by_name
+from libdnsapi.provider import Priority, RecordKey, Records, RecordSet, by_name
 from route53_controller.aws import wire
 from route53_controller.aws.api import RecordPage, Route53
 

@@ -7,8 +7,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from functools import cached_property
 
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
-from libdnsapi.engine.errors import Cause, Refusal
+from libdnsapi.provider import Cause, NameChange, RecordKey, RecordSet, Refusal
 from route53_controller.aws import wire
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.codes import masked

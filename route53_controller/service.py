@@ -4,9 +4,10 @@ from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol
 
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
     Allowance,
     CreatedZone,
+    Failure,
     NameChange,
     Network,
     NetworkAction,
@@ -16,9 +17,9 @@ from libdnsapi.engine.adapter import (
     RecordKey,
     RecordSet,
     Service,
+    ServiceError,
+    Signing,
 )
-from libdnsapi.engine.dnssec import Signing
-from libdnsapi.engine.errors import Failure, ServiceError
 from route53_controller.aws.api import ChangeAction, ChangeStatus, HostedZone, RecordSetChange, Route53, Sts
 from route53_controller.aws.codes import DS_IN_PARENT, NO_SUCH_HEALTH_CHECK
 from route53_controller.aws.errors import RefusedBatchError

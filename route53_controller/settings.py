@@ -8,11 +8,16 @@ from pydantic import AfterValidator, Field
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_GROUP
-from libdnsapi.engine.budget.account import AccountLimits
-from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone.settings import ZoneUnitSettings
-from libdnsapi.runtime.settings import Duration
+from libdnsapi.provider import (
+    AccountLimits,
+    ControllerName,
+    Duration,
+    EngineSettings,
+    NameList,
+    ProviderName,
+    RateLimit,
+    ZoneUnitSettings,
+)
 from route53_controller.aws.session import Timeouts
 from route53_controller.identity.acceptance import IdentityPolicy
 
@@ -26,7 +31,7 @@ def _all_if_empty(values: tuple[str, ...]) -> tuple[str, ...]:
     return values or ("*",)
 
 
-Patterns = Annotated[Names, AfterValidator(_all_if_empty)]
+Patterns = Annotated[NameList, AfterValidator(_all_if_empty)]
 """Shell-style patterns, comma-separated on the command line; none means all."""
 
 
@@ -57,19 +62,19 @@ class Route53Settings(EngineSettings):
     aws_read_timeout: Duration = Field(timedelta(seconds=15), gt=timedelta())
     """Timeout for each read of a response from AWS."""
 
-    runtime_identity_namespaces: Names = ("*",)
+    runtime_identity_namespaces: NameList = ("*",)
     """Namespaces whose identities may use the controller's own credentials (credentials.runtime)."""
     allowed_role_arns: Patterns = ("*",)
     """Role ARNs that identities may assume."""
-    secret_namespaces: Names = ()
+    secret_namespaces: NameList = ()
     """Namespaces from which Secrets with access keys are read. The controller needs the right to read them."""
 
     @property
     def account_limits(self) -> AccountLimits:
         """The budgets of one account."""
         is_limited = "request_burst" in self.model_fields_set or self.requests_per_second < _RATE
-        requests = Limits(self.requests_per_second, self.request_burst, spare=0 if is_limited else _SPARE)
-        return AccountLimits(requests, Limits(self.changes_per_second, self.change_burst))
+        requests = RateLimit(self.requests_per_second, self.request_burst, spare=0 if is_limited else _SPARE)
+        return AccountLimits(requests, RateLimit(self.changes_per_second, self.change_burst))
 
     @property
     def timeouts(self) -> Timeouts:

@@ -6,12 +6,8 @@ value to 256); AWS General Reference, tag naming limits (50 tags a resource, the
 
 from collections.abc import Mapping
 
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.api.providers.route53.rules import tag_limit_problem
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import refused
-from libdnsapi.engine.adapter import ZonePolicy
+from libdnsapi.provider import RESERVED_TAG_KEYS, Reason, Verdict, ZonePolicy, refused
 
 MAX_TAGS = 50
 

@@ -10,7 +10,7 @@ from libdnsapi.dns.dnssec import fits
 from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet, Service
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 
 PAUSES = (0, 0, 0.1, 0.2, 0.5, 1, 2, 5, *[10] * 60)
 """Seconds before each try."""
@@ -51,7 +51,7 @@ async def _switch(service: Service, zone_id: str, key: str, wanted: Switch) -> S
                 return seen
             await _wait(service, zone_id, await service.set_signing(zone_id, key, signed=wanted is Switch.ON))
         except ServiceError as error:
-            if consequence(error).mends is not Recovery.SOON:
+            if consequence_of(error).mends is not Recovery.SOON:
                 raise
             last = error
     raise last

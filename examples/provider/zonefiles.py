@@ -16,32 +16,42 @@ import dns.zone
 from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
-from libdnsapi.api.dns.identity import Identity, IdentityKind, IdentityStatus
-from libdnsapi.api.meta import JsonObject, ResourceType, WireModel
-from libdnsapi.api.verdicts import ready
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
+    AdapterContext,
+    Cause,
+    CheckedCredentials,
+    ControllerName,
+    ControllerNames,
     CreatedZone,
+    EngineSettings,
+    Failure,
     Guard,
+    Identity,
+    IdentityAdapter,
+    IdentityKind,
+    IdentityStatus,
+    JsonObject,
     NameChange,
     Page,
     Priority,
+    ProviderController,
+    ProviderName,
     ProviderZone,
     RecordKey,
     RecordSet,
+    Refusal,
+    ResourceType,
     Service,
+    ServiceError,
     Terms,
     Traits,
+    WireModel,
+    ZoneFileDialect,
     ZonePolicy,
+    ready,
+    run,
+    run_with,
 )
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.dialect import ZoneFileDialect
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.engine.settings import ControllerName, EngineSettings, ProviderName
-from libdnsapi.runtime.options import run_with
 
 GROUP = "zonefiles.example.com"
 NEW_ZONE = "@ 3600 IN SOA {server}. hostmaster.{domain}. 1 3600 600 86400 300\n@ 3600 IN NS {server}.\n"

@@ -6,7 +6,7 @@ from textwrap import shorten
 
 import msgspec
 
-HIDDEN = "…"
+HIDDEN_TEXT = "…"
 _LONGEST, _LONGEST_READ = 240, 4000
 _PIECE = re.compile(r"""(?:(?<!\w)'(?:[^']|'(?=\w))*'|"[^"]*"|\S)+""")
 _WORD = re.compile(r"\(?(?:[A-Za-z]{1,24}(?:'[st])?|[0-9]{1,5})\)?[.,:;]?")
@@ -21,15 +21,15 @@ class UnexpectedAnswerError(ValueError):
     """An answer does not have the documented form. The text has nothing of its content."""
 
 
-def decoded[ResultT](content: bytes, kind: type[ResultT]) -> ResultT:
+def decode_answer[ResultT](content: bytes, kind: type[ResultT]) -> ResultT:
     """Read JSON of this kind. Raises UnexpectedAnswerError."""
     try:
         return msgspec.json.decode(content, type=kind)
     except (msgspec.MsgspecError, ValueError, RecursionError) as error:
-        raise UnexpectedAnswerError(misfit(error)) from None
+        raise UnexpectedAnswerError(explain_unreadable(error)) from None
 
 
-def misfit(error: Exception) -> str:
+def explain_unreadable(error: Exception) -> str:
     """Say why an answer could not be read. Only the names of our own fields are taken from a library's error."""
     if isinstance(error, UnexpectedAnswerError):
         return str(error)
@@ -52,9 +52,9 @@ def plain_words(message: str, permission: re.Pattern[str], account: str = "") ->
         bare = piece.strip("'\"().,:;")
         is_name = _BEFORE_A_NAME.fullmatch(before) or (account and account.lower() in piece.lower())
         is_safe = permission.fullmatch(bare) or (_WORD.fullmatch(piece) and not is_name)
-        shown.append(piece if is_safe else HIDDEN)
+        shown.append(piece if is_safe else HIDDEN_TEXT)
     text = " ".join(piece for piece, _ in groupby(shown))
-    return "" if text == HIDDEN else shorten(text, _LONGEST, placeholder=f" {HIDDEN}").rstrip(".")
+    return "" if text == HIDDEN_TEXT else shorten(text, _LONGEST, placeholder=f" {HIDDEN_TEXT}").rstrip(".")
 
 
 def point_to_log(advice: str) -> str:

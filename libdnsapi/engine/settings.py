@@ -17,7 +17,7 @@ def _without_blanks(values: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(value.strip() for value in values if value.strip())
 
 
-Names = Annotated[tuple[str, ...], AfterValidator(_without_blanks)]
+NameList = Annotated[tuple[str, ...], AfterValidator(_without_blanks)]
 """Names, comma-separated on the command line."""
 ControllerName = Annotated[
     str,
@@ -69,7 +69,7 @@ class EngineSettings(RuntimeSettings):
 
     cluster_name: str = Field("", pattern=f"^{CLUSTER_NAME}$")
     """This cluster's name in Zones with spec.activePassive. It is public. A rebuilt cluster needs the same name."""
-    secret_namespaces: Names = ()
+    secret_namespaces: NameList = ()
     """Namespaces from which Secrets with credentials are read. The controller needs the right to read them."""
     credential_check_interval: Duration = Field(timedelta(minutes=10), ge=timedelta(seconds=10))
     """How often working credentials are checked again."""

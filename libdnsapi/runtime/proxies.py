@@ -18,12 +18,12 @@ def proxy_for(url: str) -> str | None:
     """Return the URL of the proxy that HTTPS_PROXY or HTTP_PROXY names, or None for a direct connection."""
     scheme = urlsplit(url).scheme
     proxy = _variable(f"{scheme}_proxy")
-    if not proxy or is_exempt(url):
+    if not proxy or is_exempt_from_proxy(url):
         return None
     return proxy if "://" in proxy else f"http://{proxy}"
 
 
-def is_exempt(url: str) -> bool:
+def is_exempt_from_proxy(url: str) -> bool:
     """Return True if the URL's host is this machine, or if NO_PROXY has an entry for it."""
     parts = urlsplit(url)
     host, port = parts.hostname or "", str(parts.port or _PORTS.get(parts.scheme))
@@ -34,7 +34,7 @@ def is_exempt(url: str) -> bool:
     return any(_matches(entry, address or host, port) for entry in entries)
 
 
-def through(proxy: str | None) -> str:
+def describe_proxy(proxy: str | None) -> str:
     """Return the end of a message about a failed connection: it names the proxy, without its credentials."""
     if not proxy:
         return ""

@@ -11,12 +11,17 @@ import msgspec
 from azure_controller.budgets import Budgets, Operation
 from azure_controller.refusals import Problem, call_error, problem
 from libdnsapi.api.providers.azure.resources import ZoneScope
-from libdnsapi.dns.names import relative_name
-from libdnsapi.engine.adapter import Priority, RecordKey
-from libdnsapi.engine.answers import decoded
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.budget import TokenBudget
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import (
+    ApiRequest,
+    Failure,
+    Priority,
+    RecordKey,
+    RestClient,
+    ServiceError,
+    TokenBudget,
+    decode_answer,
+    relative_name,
+)
 
 PUBLIC_VERSION, PRIVATE_VERSION = "2018-05-01", "2024-06-01"
 SIGNING_VERSION = "2023-07-01-preview"
@@ -111,4 +116,4 @@ class AzureApi:
 def _decoded[ResultT](request: ApiRequest, kind: type[ResultT], status: int, content: bytes) -> ResultT:
     if status >= HTTPStatus.MULTIPLE_CHOICES:
         raise call_error(problem(status, content), writes=request.writes)
-    return decoded(content, kind)
+    return decode_answer(content, kind)

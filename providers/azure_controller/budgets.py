@@ -4,10 +4,7 @@ from dataclasses import dataclass
 from enum import Enum
 from math import ceil
 
-from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.budget.metrics import BudgetGauges
-from libdnsapi.engine.rest.budget import SHARE, TokenBudget
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.provider import RATE_LIMIT_SHARE, BudgetGauges, Clock, RateLimit, TokenBudget
 
 REST = 10.0
 """Seconds without requests after a 429 that has no Retry-After."""
@@ -22,18 +19,18 @@ class Operation(Enum):
     READ = (2000, 200)
     LIST = (60, 100)
 
-    def limits(self, share: float, *, private: bool) -> Limits:
+    def limits(self, share: float, *, private: bool) -> RateLimit:
         """Return rate and burst for a share of Azure's limit. The burst adds less than 25% to a minute's calls."""
         each_minute = share * self.value[private]
-        return Limits(each_minute / 60, max(1, round(each_minute / 4) - 1))
+        return RateLimit(each_minute / 60, max(1, round(each_minute / 4) - 1))
 
 
 @dataclass(frozen=True, slots=True)
 class Rates:
     """The limits of a subscription, and the share of each zone's limits that is used."""
 
-    subscription: Limits
-    zone_share: float = SHARE
+    subscription: RateLimit
+    zone_share: float = RATE_LIMIT_SHARE
 
 
 @dataclass(frozen=True, slots=True)

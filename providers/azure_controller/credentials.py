@@ -17,10 +17,7 @@ from azure.identity.aio import ClientSecretCredential, ManagedIdentityCredential
 
 from azure_controller.callers import name_caller
 from azure_controller.settings import Cloud
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.sessions import open_session
-from libdnsapi.engine.rest.tokens import AccessToken
-from libdnsapi.runtime.proxies import proxy_for, through
+from libdnsapi.provider import AccessToken, Failure, ServiceError, describe_proxy, open_session, proxy_for
 
 for _library in ("azure", "msal"):
     logging.getLogger(_library).setLevel(logging.CRITICAL)  # Their lines quote tenant and client ids.
@@ -98,7 +95,7 @@ def _failure(error: AzureError, url: str) -> ServiceError:
     status = error.status_code if isinstance(error, HttpResponseError) else None
     if status not in {HTTPStatus.BAD_REQUEST, HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
         return ServiceError(
-            Failure.UNAVAILABLE, f"Microsoft Entra ID did not answer with a token{through(proxy_for(url))}"
+            Failure.UNAVAILABLE, f"Microsoft Entra ID did not answer with a token{describe_proxy(proxy_for(url))}"
         )
     code = found[0] if (found := _CODE.search(str(error))) else f"status {status}"
     cause, advice = _CAUSES.get(code, ("Microsoft Entra ID refuses the credentials", "check the identity in Azure"))

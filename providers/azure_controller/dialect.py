@@ -7,23 +7,24 @@ from dataclasses import replace
 
 from azure_controller.payloads import ClassParameters, RecordSetOptions, ZoneAdoption
 from azure_controller.records import FIELDS, MOST_VALUES, alias_of
-from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.azure.resources import dns_resource, shown_alias
-from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import txt_octets
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
     Guard,
     InvalidPayloadError,
+    JsonObject,
     ProviderZone,
     RecordKey,
     RecordSet,
+    RecordSetItem,
     Terms,
     Traits,
     UnwritableError,
+    ZoneFileDialect,
     ZonePolicy,
+    fqdn,
+    parsed,
 )
-from libdnsapi.engine.dialect import ZoneFileDialect, parsed
 
 ALIAS_TYPES = frozenset({"A", "AAAA", "CNAME"})
 LONGEST_TEXT = 4096

@@ -10,18 +10,24 @@ from azure_controller.refusals import OF_ONE_SCOPE
 from azure_controller.service import AzureService
 from azure_controller.settings import AzureSettings
 from azure_controller.zones import ApiZone, provider_zone
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.azure.identity import AzureIdentity, AzureIdentityStatus, DiscoveredAzureZone
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, refused, unready
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.rest.identities import RestIdentities
+from libdnsapi.provider import (
+    MAX_DISCOVERED,
+    AdapterContext,
+    ApiRequest,
+    CheckedCredentials,
+    Failure,
+    ObjectKey,
+    Priority,
+    Reason,
+    RestIdentities,
+    ServiceError,
+    Verdict,
+    ZoneDiscovery,
+    ready,
+    refused,
+    unready,
+)
 
 _LIST_ZONES = ApiRequest("ListZones", "GET", "", priority=Priority.VERIFY)
 

@@ -8,10 +8,7 @@ from azure_controller.identity import AzureIdentities
 from azure_controller.settings import AzureSettings
 from libdnsapi.api.providers.azure.identity import AZURE_IDENTITY_KIND
 from libdnsapi.api.providers.azure.resources import AZURE_GROUP
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 
 CONTROLLER = ProviderController(
     ControllerNames("dnsapi-azure", AZURE_GROUP, "azure"), AZURE_IDENTITY_KIND, DIALECT, AzureIdentities

@@ -9,10 +9,7 @@ from azure_controller.api import AzureApi, domain_of
 from azure_controller.budgets import Operation
 from azure_controller.records import FIELDS, PRIVATE_TYPES, ApiRecordSet, ListedSet, read
 from azure_controller.refusals import ABSENT
-from libdnsapi.engine.adapter import Priority, RecordKey
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.runtime.workers import worker_released
+from libdnsapi.provider import ApiRequest, Failure, Priority, RecordKey, ServiceError, worker_released
 
 LARGEST_PAGE, DEFAULT_PAGE = 1000, 100
 

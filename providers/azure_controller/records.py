@@ -7,10 +7,8 @@ from typing import Any
 
 import msgspec
 
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.dns.names import fqdn
 from libdnsapi.dns.presentation import STRING_OCTETS, caa_parts, quote, txt_octets
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.provider import JsonObject, RecordKey, RecordSet, fqdn
 
 FIELDS = {
     "A": ("ipv4Address",),

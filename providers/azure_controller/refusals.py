@@ -6,10 +6,7 @@ from http import HTTPStatus
 
 import msgspec
 
-from libdnsapi.api.printable import printable
-from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.answers import plain_words, point_to_log
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.provider import Cause, Failure, RecordKey, Refusal, ServiceError, plain_words, point_to_log, printable
 
 ABSENT = "NotFound"
 """The code for one record set that does not exist."""

@@ -1,7 +1,6 @@
 """When to repeat a call in the middle of a change. The name may be empty, so it cannot wait for the engine. Pure."""
 
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.provider import Failure, ServiceError, consequence_of
 
 NOT_NOW = frozenset({Failure.THROTTLED, Failure.PRIOR_REQUEST_NOT_COMPLETE})
 UNCLEAR_TRIES = 4
@@ -16,6 +15,6 @@ def pause_after(error: ServiceError, tries: int, *, creates: bool) -> float | No
 
     Without an answer only a creation is repeated: its condition refuses a second record set.
     """
-    is_unclear = error.code == "Conflict" or (creates and consequence(error).maybe_applied)
+    is_unclear = error.code == "Conflict" or (creates and consequence_of(error).maybe_applied)
     goes_on = error.failure in NOT_NOW or (is_unclear and tries < UNCLEAR_TRIES)
     return min(FIRST_PAUSE * 2.0 ** (tries - 1), LONGEST_PAUSE) if goes_on else None

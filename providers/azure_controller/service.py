@@ -13,19 +13,20 @@ from azure_controller.refusals import NO_ZONE_CODES, call_error
 from azure_controller.writing import ZoneWriter
 from azure_controller.zones import ApiZone, new_zone, provider_zone
 from libdnsapi.api.providers.azure.resources import ZoneScope
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
     Allowance,
+    ApiRequest,
     CreatedZone,
+    Failure,
     NameChange,
     Page,
     Priority,
     ProviderZone,
     RecordKey,
     RecordSet,
+    RestService,
+    ServiceError,
 )
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.rest.service import RestService
 
 DELETION = "delete"
 """The change id for the deletion of a zone, which is the only asynchronous change at Azure."""

@@ -9,11 +9,7 @@ from pydantic_settings import SettingsConfigDict
 from azure_controller.budgets import Rates
 from libdnsapi.api.providers.azure.identity import CloudName
 from libdnsapi.api.providers.azure.resources import AZURE_GROUP
-from libdnsapi.engine.budget.bucket import Limits
-from libdnsapi.engine.rest.runtime_credentials import CloudSettings
-from libdnsapi.engine.rest.settings import ApiUrl
-from libdnsapi.engine.settings import ControllerName, ProviderName
-from libdnsapi.engine.zone.settings import ZoneUnitSettings
+from libdnsapi.provider import ApiUrl, CloudSettings, ControllerName, ProviderName, RateLimit, ZoneUnitSettings
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +58,7 @@ class AzureSettings(CloudSettings):
     @property
     def rates(self) -> Rates:
         """The rates of the budgets."""
-        return Rates(Limits(self.requests_per_second, self.request_burst), self.zone_limit_percent / 100)
+        return Rates(RateLimit(self.requests_per_second, self.request_burst), self.zone_limit_percent / 100)
 
     @property
     def zone_units(self) -> ZoneUnitSettings:

@@ -12,11 +12,17 @@ from azure_controller.reading import KnownZone
 from azure_controller.records import MOST_VALUES, PRIVATE_TYPES, ListedSet, alias_of, body
 from azure_controller.refusals import CHANGED, Problem, refused, write_error
 from azure_controller.retries import LONGEST_WAIT, pause_after
-from libdnsapi.dns.exclusions import dns_excludes
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
-from libdnsapi.engine.errors import Cause, Failure, ServiceError
-from libdnsapi.engine.failures import consequence
-from libdnsapi.engine.rest.client import ApiRequest
+from libdnsapi.provider import (
+    ApiRequest,
+    Cause,
+    Failure,
+    NameChange,
+    RecordKey,
+    RecordSet,
+    ServiceError,
+    consequence_of,
+    dns_excludes,
+)
 
 
 @dataclass(slots=True)
@@ -109,7 +115,7 @@ class ZoneWriter:
                 return await self.api.write(request, refuse)
             except ServiceError as error:
                 tries += 1
-                if consequence(error).maybe_applied:
+                if consequence_of(error).maybe_applied:
                     self._unanswered = error
                 pause = pause_after(error, tries, creates="If-None-Match" in request.headers)
                 wait = max(pause or 0, *(budget.stop for budget in budgets))

@@ -2,9 +2,8 @@
 
 import msgspec
 
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.azure.resources import ZoneScope
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.provider import JsonObject, ProviderZone
 
 TOKEN_TAG = "dnsapi_token"  # noqa: S105 — the name of a tag
 """The tag that stores a zone's creation token. Azure forbids the slash that our other tags have."""

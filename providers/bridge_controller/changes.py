@@ -10,10 +10,8 @@ from bridge_controller.filters import DomainFilter
 from bridge_controller.values import target_of
 from bridge_controller.zones import CHOOSE_TXT, ZoneView
 from libdnsapi.api.providers.bridge.identity import DEFAULT_TYPES
-from libdnsapi.dns.exclusions import dns_excludes
 from libdnsapi.dns.presentation import meaning
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
-from libdnsapi.engine.errors import Cause, Refusal
+from libdnsapi.provider import Cause, NameChange, RecordKey, RecordSet, Refusal, dns_excludes
 
 Batch = Sequence[NameChange]
 Body = dict[str, list[Entry]]

@@ -3,10 +3,17 @@
 from dataclasses import replace
 
 from bridge_controller.values import is_plain_text
-from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Adoption, Guard, RecordSet, Terms, Traits, UnwritableError
-from libdnsapi.engine.dialect import ZoneFileDialect
+from libdnsapi.provider import (
+    Adoption,
+    Guard,
+    JsonObject,
+    RecordSet,
+    RecordSetItem,
+    Terms,
+    Traits,
+    UnwritableError,
+    ZoneFileDialect,
+)
 
 
 class BridgeDialect(ZoneFileDialect):

@@ -7,8 +7,7 @@ import msgspec
 from bridge_controller.values import canonical_name, value_of
 from libdnsapi.api.providers.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import meaning
-from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.answers import UnexpectedAnswerError
+from libdnsapi.provider import RecordKey, RecordSet, UnexpectedAnswerError
 
 
 class Entry(msgspec.Struct, frozen=True, rename="camel", omit_defaults=True):

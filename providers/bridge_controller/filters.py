@@ -6,7 +6,7 @@ import msgspec
 import re2
 
 from bridge_controller.values import canonical_name
-from libdnsapi.dns.names import is_subdomain
+from libdnsapi.provider import is_subdomain
 
 
 class DomainFilter(msgspec.Struct, frozen=True, rename="camel"):

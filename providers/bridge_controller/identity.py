@@ -10,15 +10,20 @@ from bridge_controller.settings import BridgeSettings
 from bridge_controller.transport import HttpTransport, Transport
 from bridge_controller.webhook import Webhook
 from bridge_controller.zones import CHOOSE_TXT, ZoneView
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.identity import IdentityStatus
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.bridge.identity import BridgeIdentity
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, refused
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
+from libdnsapi.provider import (
+    AdapterContext,
+    CheckedCredentials,
+    Failure,
+    IdentityAdapter,
+    IdentityStatus,
+    ObjectKey,
+    Reason,
+    ServiceError,
+    Verdict,
+    ready,
+    refused,
+)
 
 
 class BridgeIdentities(IdentityAdapter[BridgeIdentity]):

@@ -8,10 +8,7 @@ from bridge_controller.identity import BridgeIdentities
 from bridge_controller.settings import BridgeSettings
 from libdnsapi.api.providers.bridge.identity import BRIDGE_IDENTITY_KIND
 from libdnsapi.api.providers.bridge.names import BRIDGE_GROUP
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 
 CONTROLLER = ProviderController(
     ControllerNames("dnsapi-bridge", BRIDGE_GROUP, "bridge"), BRIDGE_IDENTITY_KIND, DIALECT, BridgeIdentities

@@ -2,7 +2,7 @@
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from libdnsapi.engine.calls import CallMetrics
+from libdnsapi.provider import CallMetrics
 
 
 class BridgeMetrics(CallMetrics):

@@ -6,7 +6,7 @@ from bridge_controller.changes import Body, Replacement, as_written, displaces, 
 from bridge_controller.entries import Entries, Entry, record_set_of
 from bridge_controller.zones import ZoneView
 from libdnsapi.dns.presentation import meaning
-from libdnsapi.engine.adapter import RecordKey
+from libdnsapi.provider import RecordKey
 
 
 def put_back(change: Replacement, view: ZoneView, *, failed: bool) -> list[Body]:

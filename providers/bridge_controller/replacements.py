@@ -10,9 +10,7 @@ from bridge_controller.entries import Entries
 from bridge_controller.put_backs import put_back
 from bridge_controller.webhook import Changes, Webhook
 from bridge_controller.zones import ZoneView
-from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.provider import Cause, Failure, RecordKey, Refusal, ServiceError, consequence_of
 
 _IGNORED = (
     "it accepted the record set but does not list it. The name may have a record of a type that it does not list, or "
@@ -79,7 +77,7 @@ class Writer:
             try:
                 await self.webhook.apply(self.caller, body)
             except ServiceError as error:
-                if consequence(error).maybe_applied:
+                if consequence_of(error).maybe_applied:
                     self._unanswered = self._unanswered or error
                 return replace(error, wrote_nothing=error.wrote_nothing and not self._has_written)
             self._has_written = True

@@ -10,9 +10,17 @@ from bridge_controller.replacements import Writer
 from bridge_controller.webhook import Webhook
 from bridge_controller.zones import ZoneView
 from libdnsapi.api.providers.bridge.identity import BridgeIdentitySpec, BridgeZone
-from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, Service
-from libdnsapi.engine.errors import Failure, Refusal, ServiceError
-from libdnsapi.engine.unlisted import UnlistedZoneError
+from libdnsapi.provider import (
+    Failure,
+    NameChange,
+    Page,
+    Priority,
+    ProviderZone,
+    Refusal,
+    Service,
+    ServiceError,
+    UnlistedZoneError,
+)
 
 INSTANCE_DIGITS = 12
 

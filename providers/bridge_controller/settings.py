@@ -11,9 +11,7 @@ from pydantic import Field, field_validator, model_validator
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.bridge import names
-from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone.settings import ZoneUnitSettings
-from libdnsapi.runtime.settings import Duration
+from libdnsapi.provider import ControllerName, Duration, EngineSettings, NameList, ProviderName, ZoneUnitSettings
 
 _UNNAMED = "controller"
 
@@ -43,7 +41,7 @@ class BridgeSettings(EngineSettings):
     """Serve the identities with this spec.instance. The defaults of the controller name and the lease end with it."""
     webhook_url: str = "http://127.0.0.1:8888"
     """Where the provider's container listens. It must be a loopback address."""
-    identity_namespaces: Names = ()
+    identity_namespaces: NameList = ()
     """Namespaces whose identities may use this instance, and so the provider's credentials. Empty: none."""
     api_timeout: Duration = Field(timedelta(minutes=1), ge=timedelta(seconds=1))
     """Longest wait for an answer of the provider."""

@@ -10,8 +10,7 @@ from msgspec.structs import replace
 
 from bridge_controller.changes import Replacement, quoted, replacement
 from bridge_controller.entries import Entries
-from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.errors import Cause, Refusal
+from libdnsapi.provider import Cause, RecordKey, Refusal
 
 _PROBLEM = "it splits TXT values that have no quotes; set spec.txt of the BridgeIdentity to QuotedWrites"
 _BREAK = re.compile(r"[ ;()]")

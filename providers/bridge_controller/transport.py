@@ -6,7 +6,7 @@ from typing import Protocol
 
 import aiohttp
 
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError
 
 MEDIA_TYPE = "application/external.dns.webhook+json;version=1"
 SEE_LOG = "see the log of the provider's container"

@@ -11,11 +11,7 @@ import msgspec
 from bridge_controller.entries import Entries, Entry, read_entries
 from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
-from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.answers import misfit
-from libdnsapi.engine.calls import CallMetrics, log_unexpected
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.provider import CallMetrics, Clock, Failure, Reason, ServiceError, explain_unreadable, log_unexpected
 
 Changes = Mapping[str, Sequence[Entry]]
 """The lists `create`, `updateOld`, `updateNew` and `delete`."""
@@ -105,9 +101,9 @@ class Webhook:
             try:
                 return read(content)
             except (ValueError, RecursionError, msgspec.MsgspecError) as error:
-                log_unexpected(call.action, misfit(error))
+                log_unexpected(call.action, explain_unreadable(error))
                 message = f"the answer to {call.method} {call.path} does not follow ExternalDNS's webhook protocol"
-                message += f": {misfit(error)}"
+                message += f": {explain_unreadable(error)}"
                 raise ServiceError(Failure.UNAVAILABLE, message, advice=_WRONG_SERVER, wrote_nothing=True) from None
 
     async def _send(self, call: _Call, body: bytes | None) -> bytes:

@@ -7,8 +7,7 @@ from bridge_controller.entries import Entries, record_set_of
 from bridge_controller.filters import DomainFilter
 from bridge_controller.values import is_quoted
 from libdnsapi.api.providers.bridge.identity import BridgeIdentitySpec, BridgeZone, TxtForm
-from libdnsapi.dns.names import is_subdomain
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.provider import RecordKey, RecordSet, is_subdomain
 
 WITNESS = "it is the witness of the BridgeIdentity"
 CHOOSE_TXT = (

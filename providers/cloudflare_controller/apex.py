@@ -8,8 +8,7 @@ import msgspec
 from cloudflare_controller.api import call
 from cloudflare_controller.batches import SMALL_BATCH, send
 from cloudflare_controller.dnssec import LARGEST_TTL
-from libdnsapi.engine.adapter import NameChange, ProviderZone, RecordKey, RecordSet
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import ApiRequest, NameChange, ProviderZone, RecordKey, RecordSet, RestClient
 
 
 class _Settings(msgspec.Struct, frozen=True):

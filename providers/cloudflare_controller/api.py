@@ -9,9 +9,7 @@ from itertools import count
 import msgspec
 
 from cloudflare_controller.refusals import ApiProblem, call_error
-from libdnsapi.engine.answers import UnexpectedAnswerError, decoded
-from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import ApiRequest, RestClient, ServiceError, UnexpectedAnswerError, decode_answer
 
 ErrorReader = Callable[[int, tuple[ApiProblem, ...]], ServiceError]
 
@@ -66,7 +64,7 @@ async def pages[ResultT](
 def _read[ResultT](kind: type[ResultT], read_error: ErrorReader, status: int, content: bytes) -> ApiAnswer[ResultT]:
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
         try:
-            return _successful(decoded(content, ApiAnswer[kind]))  # type: ignore[valid-type]
+            return _successful(decode_answer(content, ApiAnswer[kind]))  # type: ignore[valid-type]
         except UnexpectedAnswerError:
             if not _problems(content):
                 raise

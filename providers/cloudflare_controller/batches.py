@@ -10,11 +10,20 @@ from cloudflare_controller.api import call
 from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.records import ApiRecord, bodies, record_sets
 from cloudflare_controller.refusals import OF_RECORDS, batch_error
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Completed, NameChange, RecordKey
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.records import RecordChange, RecordOperation, in_calls, send_in_order
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import (
+    ApiRequest,
+    Completed,
+    Failure,
+    JsonObject,
+    NameChange,
+    RecordChange,
+    RecordKey,
+    RecordOperation,
+    RestClient,
+    ServiceError,
+    in_calls,
+    send_in_order,
+)
 
 SMALL_BATCH = 200
 """The maximum number of records in one call on the free plan."""

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from pydantic import JsonValue
 
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns.presentation import quote, unquote
+from libdnsapi.provider import JsonObject
 
 ROOT = "."
 _WORD = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"|\S+')

@@ -5,10 +5,8 @@ from collections.abc import Container
 from cloudflare_controller.api import pages
 from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.zones import ApiZone, provider_zone
-from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
 from libdnsapi.api.providers.cloudflare.identity import DiscoveredZone
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import MAX_DISCOVERED, ApiRequest, Priority, RestClient, ZoneDiscovery
 
 
 async def discover(

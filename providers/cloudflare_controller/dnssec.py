@@ -8,11 +8,7 @@ import msgspec
 
 from cloudflare_controller.api import call
 from cloudflare_controller.refusals import ApiProblem, call_error
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import ApiRequest, Failure, JsonObject, Priority, RestClient, ServiceError, Signing, Switch
 
 LARGEST_TTL = 86_400
 """The usual TTL of the apex NS, and Cloudflare's limit. So it also covers the SOA, automatic TTLs and mixed ones."""

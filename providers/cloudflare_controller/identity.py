@@ -11,21 +11,26 @@ from cloudflare_controller.discovery import discover
 from cloudflare_controller.service import CloudflareService, KnownZone
 from cloudflare_controller.settings import CloudflareSettings
 from cloudflare_controller.zones import Account, ApiZone
-from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.providers.cloudflare.identity import (
     AccessTokenStatus,
     CloudflareAccount,
     CloudflareIdentity,
     CloudflareIdentityStatus,
 )
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, unready
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
-from libdnsapi.engine.rest.identities import RestIdentities
+from libdnsapi.provider import (
+    AdapterContext,
+    ApiRequest,
+    CheckedCredentials,
+    Failure,
+    Priority,
+    Reason,
+    RestClient,
+    RestIdentities,
+    ServiceError,
+    Verdict,
+    ready,
+    unready,
+)
 
 ACTIVE = "active"
 _REFUSALS = frozenset({Failure.ACCESS_DENIED, Failure.INVALID_REQUEST})

@@ -7,10 +7,7 @@ from cloudflare_controller.dialect import DIALECT
 from cloudflare_controller.identity import CloudflareIdentities
 from cloudflare_controller.settings import CloudflareSettings
 from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_GROUP, CLOUDFLARE_IDENTITY_KIND
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 
 CONTROLLER = ProviderController(
     ControllerNames("dnsapi-cloudflare", CLOUDFLARE_GROUP, "cloudflare"),

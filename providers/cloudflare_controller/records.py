@@ -14,10 +14,9 @@ import msgspec
 
 from cloudflare_controller.data import FIELDS, data_of, value_of, with_dot, without_dot
 from cloudflare_controller.tags import distinct, in_digest
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.cloudflare.payloads import CloudflareRecordSetOptions
 from libdnsapi.dns.presentation import caa_parts, caa_text, split_tag
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.provider import JsonObject, RecordKey, RecordSet
 
 AUTOMATIC = 1
 """The TTL value that means "automatic"."""

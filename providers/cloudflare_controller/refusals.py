@@ -11,9 +11,7 @@ from http import HTTPStatus
 
 import msgspec
 
-from libdnsapi.api.printable import printable
-from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.provider import Cause, Failure, RecordKey, Refusal, ServiceError, printable
 
 MESSAGE_LIMIT = 200
 PROBLEMS_SHOWN = 3

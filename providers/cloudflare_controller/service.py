@@ -14,11 +14,20 @@ from cloudflare_controller.dnssec import disable_signing, read_signing, switch_s
 from cloudflare_controller.idn import to_unicode
 from cloudflare_controller.records import ApiRecord, record_sets
 from cloudflare_controller.zones import ApiZone, new_zone, provider_zone
-from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
-from libdnsapi.engine.dnssec import Signing
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.rest.service import RestService
+from libdnsapi.provider import (
+    ApiRequest,
+    CreatedZone,
+    Failure,
+    NameChange,
+    Page,
+    Priority,
+    ProviderZone,
+    RecordKey,
+    RecordSet,
+    RestService,
+    ServiceError,
+    Signing,
+)
 
 PER_PAGE = 5000
 """The requested page size. A response may contain fewer records."""

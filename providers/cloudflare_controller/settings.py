@@ -6,8 +6,7 @@ from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.cloudflare.identity import CLOUDFLARE_CONTROLLER, CLOUDFLARE_GROUP
-from libdnsapi.engine.rest.settings import ApiUrl, RestSettings
-from libdnsapi.engine.settings import ControllerName, ProviderName
+from libdnsapi.provider import ApiUrl, ControllerName, ProviderName, RestSettings
 
 API_URL = "https://api.cloudflare.com/client/v4"
 

@@ -5,8 +5,7 @@ from dataclasses import dataclass
 import msgspec
 
 from cloudflare_controller.idn import to_ascii
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.provider import JsonObject, ProviderZone
 
 
 class Account(msgspec.Struct, frozen=True):

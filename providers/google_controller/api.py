@@ -12,8 +12,7 @@ from google_controller.problems import problems_of
 from google_controller.records import ApiRecordSet, Change
 from google_controller.refusals import call_error, is_throttled
 from google_controller.zones import ApiZone
-from libdnsapi.engine.answers import decoded
-from libdnsapi.engine.rest.client import ApiRequest, RestClient
+from libdnsapi.provider import ApiRequest, RestClient, decode_answer
 
 
 class ApiChange(msgspec.Struct, frozen=True):
@@ -56,7 +55,7 @@ def _read[ResultT](
 ) -> ResultT:
     """Decode a response of Cloud DNS. Raises ValueError if it does not say whether the call was carried out."""
     if HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES:
-        return decoded(content or b"null", kind)
+        return decode_answer(content or b"null", kind)
     problems = problems_of(content, with_details=status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN})
     is_unclear = status >= HTTPStatus.INTERNAL_SERVER_ERROR or status == HTTPStatus.REQUEST_TIMEOUT
     if is_unclear or not (problems or is_throttled(status, ())):  # a proxy's 404 says nothing about a zone

@@ -5,7 +5,7 @@ Source: IAM documentation, "Types of service accounts".
 
 import re
 
-from libdnsapi.engine.answers import HIDDEN
+from libdnsapi.provider import HIDDEN_TEXT
 
 _OWN_ACCOUNT = re.compile(r"(?P<name>[a-z0-9-]{1,63})@(?P<project>[a-z0-9.-]+)\.iam\.gserviceaccount\.com")
 _PROJECT_NUMBER = re.compile(r"\d{6,}")
@@ -16,8 +16,8 @@ def name_caller(address: str | None) -> str:
     if not address:
         return "the federated principal"
     if account := _OWN_ACCOUNT.fullmatch(address):
-        name = account["name"].replace(account["project"], HIDDEN)
-        return f"serviceAccount/{_PROJECT_NUMBER.sub(HIDDEN, name)}"
+        name = account["name"].replace(account["project"], HIDDEN_TEXT)
+        return f"serviceAccount/{_PROJECT_NUMBER.sub(HIDDEN_TEXT, name)}"
     # Without a linked service account, GKE's metadata server gives the name of the cluster's pool.
     if address.endswith(".svc.id.goog"):
         return "the pod's Kubernetes service account"

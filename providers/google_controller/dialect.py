@@ -3,9 +3,18 @@
 from collections.abc import Iterable
 
 from google_controller.payloads import ClassParameters, ZoneAdoption
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import Guard, InvalidPayloadError, ProviderZone, RecordSet, Terms, Traits, ZonePolicy
-from libdnsapi.engine.dialect import ZoneFileDialect, parsed
+from libdnsapi.provider import (
+    Guard,
+    InvalidPayloadError,
+    JsonObject,
+    ProviderZone,
+    RecordSet,
+    Terms,
+    Traits,
+    ZoneFileDialect,
+    ZonePolicy,
+    parsed,
+)
 
 _LIKE_ALIAS = frozenset({"A", "AAAA"})
 

@@ -4,8 +4,7 @@ from collections.abc import Sequence
 
 import msgspec
 
-from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError, Signing, Switch
 
 _ALGORITHMS = {"rsasha1": 5, "rsasha256": 8, "rsasha512": 10, "ecdsap256sha256": 13, "ecdsap384sha384": 14}
 _DIGESTS = {"sha1": 1, "sha256": 2, "sha384": 4}

@@ -9,17 +9,22 @@ from google_controller.refusals import is_throttled
 from google_controller.service import GoogleService
 from google_controller.settings import GoogleSettings
 from google_controller.tokens import Login, read_key
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.identity import MAX_DISCOVERED, ZoneDiscovery
 from libdnsapi.api.providers.google.identity import DiscoveredManagedZone, GoogleIdentity, GoogleIdentityStatus
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, refused
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.rest.identities import RestIdentities
+from libdnsapi.provider import (
+    MAX_DISCOVERED,
+    AdapterContext,
+    ApiRequest,
+    CheckedCredentials,
+    Failure,
+    Priority,
+    Reason,
+    RestIdentities,
+    ServiceError,
+    Verdict,
+    ZoneDiscovery,
+    ready,
+    refused,
+)
 
 
 class GoogleIdentities(RestIdentities[GoogleIdentity]):

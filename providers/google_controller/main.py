@@ -8,10 +8,7 @@ from google_controller.identity import GoogleIdentities
 from google_controller.settings import GoogleSettings
 from google_controller.tokens import use_date
 from libdnsapi.api.providers.google.identity import GOOGLE_GROUP, GOOGLE_IDENTITY_KIND
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 
 CONTROLLER = ProviderController(
     ControllerNames("dnsapi-google", GOOGLE_GROUP, "google"),

@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from libdnsapi.api.meta import ClosedModel
+from libdnsapi.provider import ClosedModel
 
 
 class ClassParameters(ClosedModel):

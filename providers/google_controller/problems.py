@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import msgspec
 
-from libdnsapi.engine.answers import plain_words
+from libdnsapi.provider import plain_words
 
 _PERMISSION = re.compile(r"(dns|iam|serviceusage)\.[A-Za-z]+\.[A-Za-z]+")
 _IN_WORDS = {

@@ -7,8 +7,7 @@ from typing import Self
 
 import msgspec
 
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
+from libdnsapi.provider import JsonObject, NameChange, RecordKey, RecordSet
 
 
 class ApiRecordSet(msgspec.Struct, frozen=True, rename="camel"):

@@ -6,9 +6,7 @@ from http import HTTPStatus
 
 from google_controller.problems import Problem, with_cause
 from google_controller.records import Change, canonical
-from libdnsapi.engine.adapter import RecordKey
-from libdnsapi.engine.answers import point_to_log
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.provider import Cause, Failure, RecordKey, Refusal, ServiceError, point_to_log
 
 _THROTTLED = frozenset({"rateLimitExceeded", "userRateLimitExceeded", "RATE_LIMIT_EXCEEDED"})
 _DISABLED = (Failure.ACCESS_DENIED, "the Cloud DNS API is not enabled", "enable dns.googleapis.com in the project")

@@ -7,11 +7,21 @@ from google_controller.api import ApiChange, Listed, call, pages
 from google_controller.dnssec import signing_of
 from google_controller.records import Change
 from google_controller.zones import ApiZone, new_zone
-from libdnsapi.engine.adapter import CreatedZone, NameChange, Page, Priority, ProviderZone, RecordKey, RecordSet
-from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.client import ApiRequest
-from libdnsapi.engine.rest.service import RestService
+from libdnsapi.provider import (
+    ApiRequest,
+    CreatedZone,
+    Failure,
+    NameChange,
+    Page,
+    Priority,
+    ProviderZone,
+    RecordKey,
+    RecordSet,
+    RestService,
+    ServiceError,
+    Signing,
+    Switch,
+)
 
 PER_PAGE = 1000
 """Record sets that are asked for at once. An answer may have fewer."""

@@ -6,9 +6,7 @@ from pydantic import Field
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.google.identity import GOOGLE_GROUP
-from libdnsapi.engine.rest.runtime_credentials import CloudSettings
-from libdnsapi.engine.rest.settings import ApiUrl
-from libdnsapi.engine.settings import ControllerName, ProviderName
+from libdnsapi.provider import ApiUrl, CloudSettings, ControllerName, ProviderName
 
 
 class GoogleSettings(CloudSettings):

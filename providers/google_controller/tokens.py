@@ -23,11 +23,16 @@ from urllib3.util import create_urllib3_context
 from google_controller.callers import name_caller
 from google_controller.problems import Problem, token_problems, with_cause
 from google_controller.settings import GoogleSettings
-from libdnsapi.engine.answers import point_to_log
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.rest.tokens import AccessToken
-from libdnsapi.runtime.proxies import proxy_for, through
-from libdnsapi.runtime.trust import add_private_cas, verify_as_go
+from libdnsapi.provider import (
+    AccessToken,
+    Failure,
+    ServiceError,
+    add_private_cas,
+    describe_proxy,
+    point_to_log,
+    proxy_for,
+    verify_as_go,
+)
 
 DNS_SCOPE = "https://www.googleapis.com/auth/ndev.clouddns.readwrite"
 PLATFORM_SCOPE = "https://www.googleapis.com/auth/cloud-platform"
@@ -149,7 +154,7 @@ class Login:
             return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "the token file for federation cannot be read")
         is_impersonation = transport.url.endswith(":generateAccessToken")
         uses_metadata = not (is_impersonation or self.key or settings.federation_file)
-        proxy = through(proxy_for(transport.url))
+        proxy = describe_proxy(proxy_for(transport.url))
         if status is None and uses_metadata:
             advice = "enable Workload Identity for the node pool, or set --federation-file outside GKE"
             return ServiceError(

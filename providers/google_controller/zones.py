@@ -6,8 +6,7 @@ from hashlib import sha256
 import msgspec
 
 from google_controller.records import canonical
-from libdnsapi.api.meta import JsonObject
-from libdnsapi.engine.adapter import ProviderZone
+from libdnsapi.provider import JsonObject, ProviderZone
 
 TOKEN_LABEL = "dnsapi_token"  # noqa: S105 — no password
 

@@ -11,7 +11,7 @@ import dns.rdataset
 import dns.rdatatype
 from dns.rdtypes.ANY.SOA import SOA
 
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.provider import RecordKey, RecordSet
 from rfc2136_controller import computed
 
 _SIGNING_AT_APEX = frozenset({"NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})

@@ -2,19 +2,21 @@
 
 from collections.abc import Iterable
 
-from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.rfc2136.payloads import Rfc2136RecordSetAdoption, Rfc2136ZoneClassParameters
-from libdnsapi.engine.adapter import (
+from libdnsapi.provider import (
     Adoption,
     Guard,
+    JsonObject,
     RecordSet,
+    RecordSetItem,
     Terms,
     Traits,
     UnwritableError,
+    ZoneFileDialect,
     ZonePolicy,
+    compact_digest,
+    parsed,
 )
-from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
 from rfc2136_controller.computed import competes
 from rfc2136_controller.limits import value_problem
 from rfc2136_controller.sizes import MAX_MESSAGE, MAX_OWN, guarded_octets, octets

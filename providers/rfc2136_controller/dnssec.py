@@ -7,7 +7,7 @@ from dns.rdtypes.ANY.RRSIG import RRSIG
 from dns.rdtypes.dnskeybase import Flag
 from dns.serial import Serial
 
-from libdnsapi.engine.dnssec import Signing, Switch
+from libdnsapi.provider import Signing, Switch
 
 _EXPIRED = "The signatures of the DNS server have expired. Ask its administrator to sign the zone again."
 _EARLY = "The signatures of the DNS server are not valid yet. Ask its administrator to check its clock."

@@ -16,8 +16,7 @@ import dns.rcode
 import dns.tsig
 from dns.rcode import Rcode
 
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.workers import worker_released
+from libdnsapi.provider import Failure, ServiceError, worker_released
 from rfc2136_controller.network import Network
 
 ANSWER_SECONDS = 30.0

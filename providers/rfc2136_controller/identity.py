@@ -12,15 +12,20 @@ import dns.tsig
 from dns.rcode import Rcode
 from dns.rdatatype import RdataType
 
-from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.identity import IdentityStatus
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.rfc2136.identity import Rfc2136Identity, address
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, refused
-from libdnsapi.engine.context import AdapterContext
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
+from libdnsapi.provider import (
+    AdapterContext,
+    CheckedCredentials,
+    Failure,
+    IdentityAdapter,
+    IdentityStatus,
+    ObjectKey,
+    Reason,
+    ServiceError,
+    Verdict,
+    ready,
+    refused,
+)
 from rfc2136_controller.allowed import AllowedServers
 from rfc2136_controller.exchange import KeyRefusedError, RefusedError, Server, ask
 from rfc2136_controller.metrics import Rfc2136Metrics

@@ -11,7 +11,7 @@ from dns.rdtypes.ANY.LOC import LOC
 from dns.rdtypes.svcbbase import ALPNParam, ParamKey, SVCBBase
 
 from libdnsapi.dns.presentation import parse_rdata
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.provider import RecordSet
 
 _LIMITED_TYPES = frozenset({"CERT", "HTTPS", "LOC", "SVCB"})
 _UNREADABLE = frozenset(b'";()')

@@ -4,10 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from libdnsapi.api.providers.rfc2136.identity import RFC2136_GROUP, RFC2136_IDENTITY_KIND
-from libdnsapi.engine.assembly import run
-from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.names import ControllerNames
-from libdnsapi.runtime.options import run_with
+from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 from rfc2136_controller.dates import use_date
 from rfc2136_controller.dialect import Rfc2136Dialect
 from rfc2136_controller.identity import Accounts

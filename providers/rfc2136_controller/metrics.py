@@ -8,7 +8,7 @@ from contextlib import contextmanager
 
 from prometheus_client import CollectorRegistry
 
-from libdnsapi.engine.calls import CallMetrics
+from libdnsapi.provider import CallMetrics
 from rfc2136_controller.exchange import RefusedError
 
 _DENIALS = frozenset({"REFUSED", "NOTAUTH"})

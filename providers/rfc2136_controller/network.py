@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from weakref import WeakValueDictionary
 
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError
 from rfc2136_controller.allowed import AllowedServers, as_address
 
 CONNECT_SECONDS = 5.0

@@ -7,9 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from dns.rcode import Rcode
 
-from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import NameChange, RecordSet
-from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
+from libdnsapi.provider import Cause, Failure, NameChange, Reason, RecordSet, Refusal, ServiceError
 
 CHANGED = "the record has changed since it was read"
 NOT_AS_TRANSFERRED = (

@@ -14,9 +14,17 @@ from dns.rcode import Rcode
 from dns.rdatatype import RdataType
 from dns.serial import Serial
 
-from libdnsapi.engine.adapter import NameChange, Page, Priority, ProviderZone, RecordSet, Service
-from libdnsapi.engine.dnssec import Signing
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import (
+    Failure,
+    NameChange,
+    Page,
+    Priority,
+    ProviderZone,
+    RecordSet,
+    Service,
+    ServiceError,
+    Signing,
+)
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.dates import DATE
 from rfc2136_controller.dnssec import Answer, signing_of

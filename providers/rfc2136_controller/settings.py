@@ -8,9 +8,7 @@ from pydantic import Field, field_validator
 from pydantic_settings import SettingsConfigDict
 
 from libdnsapi.api.providers.rfc2136.identity import RFC2136_CONTROLLER, RFC2136_GROUP
-from libdnsapi.engine.settings import ControllerName, EngineSettings, Names, ProviderName
-from libdnsapi.engine.zone.settings import ZoneUnitSettings
-from libdnsapi.runtime.settings import Duration
+from libdnsapi.provider import ControllerName, Duration, EngineSettings, NameList, ProviderName, ZoneUnitSettings
 from rfc2136_controller.allowed import AllowedServers
 from rfc2136_controller.transfers import TransferLimits
 
@@ -30,7 +28,7 @@ class Rfc2136Settings(EngineSettings):
 
     Not used for ZoneClasses with sharedWith: Nobody.
     """
-    allowed_servers: Names = ()
+    allowed_servers: NameList = ()
     """Servers that identities may name, such as ns1.example.net, *.example.net or 10.0.0.0/8:5353. Default: all."""
     transfer_timeout: Duration = Field(_LIMITS.time, ge=timedelta(seconds=1))
     """Timeout for one zone transfer."""

@@ -6,9 +6,8 @@ Source: RFC 1035, 4.2.2 (a message over TCP has at most 65,535 octets) and 3.2.1
 from contextlib import suppress
 from functools import lru_cache
 
-from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordType
 from libdnsapi.dns.presentation import parse_rdata
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.provider import RDATA_TYPES, RecordSet, RecordType
 from rfc2136_controller.computed import ADDRESSES, GUARDED
 
 MAX_MESSAGE = 64_500

@@ -17,10 +17,7 @@ import dns.zone
 from dns.rcode import Rcode
 from dns.rdatatype import RdataType
 
-from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.options import duration_text
-from libdnsapi.runtime.workers import worker_released
+from libdnsapi.provider import Failure, Reason, ServiceError, duration_text, worker_released
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
 

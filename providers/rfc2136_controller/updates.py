@@ -14,9 +14,8 @@ import dns.rdata
 import dns.tsig
 import dns.update
 
-from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.dns.presentation import meaning, parse_rdata
-from libdnsapi.engine.adapter import NameChange, RecordKey, RecordSet
+from libdnsapi.provider import NameChange, RecordKey, RecordSet, RecordType
 from rfc2136_controller.computed import ADDRESSES, GUARDED, stored_type
 from rfc2136_controller.sizes import OTHER_TYPES
 

@@ -12,8 +12,7 @@ import dns.tsig
 import dns.update
 from dns.rcode import Rcode
 
-from libdnsapi.engine.adapter import NameChange, RecordKey
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, NameChange, RecordKey, ServiceError
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.refusals import NOT_AS_TRANSFERRED, read_again, refused
 from rfc2136_controller.updates import EXACT, Terms, becomes_cname, message, probe, signature_probe, stale

@@ -11,7 +11,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
 
-from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
+from libdnsapi.provider import Allowance, Network, NetworkAction, Priority, RecordKey, RecordSet
 
 ACCOUNT_WIDE = "*"
 """A placeholder hosted zone for account-wide calls, so that they take turns with the real hosted zones."""

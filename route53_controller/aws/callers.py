@@ -5,7 +5,7 @@ Source: IAM User Guide, "IAM identifiers".
 
 import re
 
-from libdnsapi.engine.answers import HIDDEN
+from libdnsapi.provider import HIDDEN_TEXT
 
 _PRINCIPAL = re.compile(r"arn:[a-z-]+:(?:iam|sts)::\d{12}:(?P<kind>[a-z-]+)(?:/(?P<path>\S+))?")
 _NAME = re.compile(r"[\w+=,.@-]{1,64}", re.ASCII)
@@ -28,4 +28,4 @@ def name_caller(arn: str) -> str:
     else:
         name = parts[-1]
     # Tools such as the CDK put the account into the names of roles.
-    return f"{kind}/{_ACCOUNT.sub(HIDDEN, name)}" if _NAME.fullmatch(name) else ""
+    return f"{kind}/{_ACCOUNT.sub(HIDDEN_TEXT, name)}" if _NAME.fullmatch(name) else ""

@@ -11,11 +11,18 @@ from functools import partial
 from itertools import zip_longest
 from typing import TYPE_CHECKING
 
-from libdnsapi.engine.adapter import Allowance, Network, NetworkAction, Priority, RecordKey
-from libdnsapi.engine.budget.account import Budgets
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.backoff import Random
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.provider import (
+    Allowance,
+    Budgets,
+    Clock,
+    Failure,
+    Network,
+    NetworkAction,
+    Priority,
+    Random,
+    RecordKey,
+    ServiceError,
+)
 from route53_controller.aws import dnssec, retries, shapes, vpcs, wire
 from route53_controller.aws.api import (
     ACCOUNT_WIDE,

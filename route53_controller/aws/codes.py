@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Container, Iterable, Mapping
 from http import HTTPStatus
 
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError
 from route53_controller.aws.denials import FORBIDDEN_CODES, denial
 from route53_controller.aws.errors import RefusedBatchError
 

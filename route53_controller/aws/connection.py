@@ -13,8 +13,7 @@ from xml.etree import ElementTree as ET
 
 from aiobotocore.credentials import AioCredentials
 
-from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ObjectKey, ServiceError
 from route53_controller.aws.callers import name_caller
 from route53_controller.aws.credentials import CredentialSource
 from route53_controller.aws.metrics import AwsMetrics

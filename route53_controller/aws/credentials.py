@@ -6,8 +6,8 @@ Identities with equal sources share one session and its clients.
 import re
 from dataclasses import dataclass, field
 
-from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.providers.route53.identity import Route53Identity
+from libdnsapi.provider import ObjectKey
 
 SESSION_NAME_LIMIT = 64
 _ILLEGAL_IN_SESSION_NAME = re.compile(r"[^A-Za-z0-9_+=,.@-]")

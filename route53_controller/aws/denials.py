@@ -5,8 +5,7 @@ Source: IAM User Guide, "Troubleshoot access denied error messages".
 
 import re
 
-from libdnsapi.engine.answers import point_to_log
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import Failure, ServiceError, point_to_log
 from route53_controller.aws.callers import name_caller
 
 FORBIDDEN_CODES = ("AccessDenied", "AccessDeniedException", "NotAuthorized", "UnauthorizedOperation")

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from libdnsapi.engine.errors import ServiceError
+from libdnsapi.provider import ServiceError
 
 
 @dataclass(unsafe_hash=True)

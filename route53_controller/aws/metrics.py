@@ -9,9 +9,7 @@ from dataclasses import dataclass
 
 from prometheus_client import CollectorRegistry, Gauge
 
-from libdnsapi.engine.budget.metrics import AccountMetrics
-from libdnsapi.engine.calls import CallMetrics, CountedCall
-from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.provider import AccountMetrics, CallMetrics, CountedCall, Failure, ServiceError
 
 LIMITED = ("CreateHostedZone", "ChangeResourceRecordSets")
 """Calls that may exceed a quota of the account."""

@@ -8,8 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from libdnsapi.engine.errors import Failure
-from libdnsapi.runtime.backoff import Backoff, Random
+from libdnsapi.provider import Backoff, Failure, Random
 
 PAUSES = Backoff(first=timedelta(milliseconds=250), limit=timedelta(seconds=8), jitter=0.5)
 

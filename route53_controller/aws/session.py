@@ -17,9 +17,7 @@ from aiobotocore.session import AioSession
 from botocore import utils as sdk_utils
 from botocore.exceptions import UnknownRegionError
 
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.proxies import is_exempt
-from libdnsapi.runtime.trust import add_private_cas, verify_as_go
+from libdnsapi.provider import Failure, ServiceError, add_private_cas, is_exempt_from_proxy, verify_as_go
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
 from route53_controller.aws.sdk_data import CompactFileLoader
 from route53_controller.aws.translation import translated
@@ -31,7 +29,7 @@ if TYPE_CHECKING:
 USER_AGENT = "dnsapi-route53"
 
 # The SDK knows no address ranges in NO_PROXY, and no option reaches its client that asks the node for credentials.
-sdk_utils.should_bypass_proxies = is_exempt
+sdk_utils.should_bypass_proxies = is_exempt_from_proxy
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from libdnsapi.engine.adapter import RecordKey, RecordSet
+from libdnsapi.provider import RecordKey, RecordSet
 from route53_controller.aws import wire
 from route53_controller.aws.api import (
     AliasRecord,

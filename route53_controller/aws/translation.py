@@ -8,9 +8,7 @@ from socket import gaierror
 import aiohttp
 from botocore import exceptions as sdk
 
-from libdnsapi.engine.calls import log_unexpected
-from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.runtime.proxies import proxy_for, through
+from libdnsapi.provider import Failure, ServiceError, describe_proxy, log_unexpected, proxy_for
 from route53_controller.aws.codes import error_from_response
 
 _FIELD = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z]{1,23}")
@@ -88,7 +86,7 @@ def _from_sdk(error: sdk.BotoCoreError, operation: str) -> ServiceError:
             return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "no AWS credentials could be found")
         case _ if _was_not_sent(error):
             return ServiceError(
-                Failure.UNAVAILABLE, f"AWS could not be reached for {operation}{through(_proxy(error))}"
+                Failure.UNAVAILABLE, f"AWS could not be reached for {operation}{describe_proxy(_proxy(error))}"
             )
         case _ if isinstance(error, _NO_REGION):
             return ServiceError(Failure.INVALID_REQUEST, "the region is not known to AWS", "InvalidRegion")

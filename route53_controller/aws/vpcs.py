@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import TYPE_CHECKING
 
-from libdnsapi.engine.adapter import Network, NetworkAction
+from libdnsapi.provider import Network, NetworkAction
 
 if TYPE_CHECKING:
     from types_aiobotocore_route53 import Route53Client as SdkClient

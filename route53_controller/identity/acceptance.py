@@ -5,10 +5,8 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
-from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.providers.route53.identity import REGION_PATTERN, ROLE_ARN_PATTERN, AssumeRole, Route53IdentitySpec
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import refused
+from libdnsapi.provider import Reason, Verdict, refused
 
 
 @dataclass(frozen=True, slots=True)

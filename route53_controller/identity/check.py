@@ -3,18 +3,13 @@
 from collections.abc import Callable
 from typing import Protocol
 
-from libdnsapi.api.dns.identity import MAX_DISCOVERED
 from libdnsapi.api.providers.route53.identity import (
     DiscoveredHostedZone,
     HostedZoneDiscovery,
     Route53Identity,
     Route53IdentityStatus,
 )
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.verdicts import ready, unready
-from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.identity.adapter import CheckedCredentials
+from libdnsapi.provider import MAX_DISCOVERED, CheckedCredentials, Priority, Reason, ServiceError, ready, unready
 from route53_controller.aws.api import HostedZone
 
 _LONGEST_NAME = 255

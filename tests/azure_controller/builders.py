@@ -17,7 +17,7 @@ from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.azure.resources import ZoneScope
 from libdnsapi.engine.adapter import NameChange, RecordSet
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.identities import RestMetrics
@@ -27,7 +27,7 @@ from libdnsapi.testing.items import DOMAIN, item
 
 PROVIDERS = f"/subscriptions/{SUBSCRIPTION}/resourceGroups/{GROUP}/providers/Microsoft.Network"
 PROFILE = f"{PROVIDERS}/trafficManagerProfiles/Shop"
-LIMITS = Limits(8, 160)
+LIMITS = RateLimit(8, 160)
 
 
 def alias(name: str, target: str = PROFILE, type_: str = "A") -> JsonObject:

@@ -17,7 +17,7 @@ from e2e.emulators.cloudflare.records import Record
 from e2e.emulators.cloudflare.world import PLANS, World, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.engine.adapter import NameChange, RecordSet
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
 from libdnsapi.engine.rest.identities import RestMetrics
@@ -51,7 +51,7 @@ def metrics() -> RestMetrics:
 def token_budget(clock: FakeClock, rate: float = 3, burst: float = 10) -> TokenBudget:
     return TokenBudget(
         "Cloudflare",
-        Limits(rate, burst),
+        RateLimit(rate, burst),
         clock,
         metrics().budgets.of("platform/main"),
         rest=WINDOW,

@@ -7,7 +7,7 @@ from e2e.emulators.cloudflare.errors import CloudflareError
 from e2e.emulators.dns_port import answering
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.rest.client import ApiRequest
 from tests.cloudflare_controller.builders import DOMAIN, Cloudflare, DirectClient, without_sockets
 from tests.harness.dnssec_answers import ask, validated
@@ -60,7 +60,7 @@ async def test_a_zone_stays_signed_while_cloudflare_sees_its_ds_and_can_return(h
     before = await switch(here, signed=True)
     with pytest.raises(ServiceError, match="DS is gone") as caught:
         await switch(here, signed=False)
-    assert consequence(caught.value).mends is Recovery.SOON
+    assert consequence_of(caught.value).mends is Recovery.SOON
     assert caught.value.parent_has_ds
     seen = await here.service.signing(here.zone.id)
     assert (seen.switch, seen.keys, seen.ds, seen.deletes_ds) == (Switch.HALFWAY, before.keys, (), True)

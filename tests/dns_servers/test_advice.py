@@ -9,7 +9,7 @@ from e2e.nameservers.bind import Bind, BindSecondary
 from e2e.nameservers.rfc2136_service import service
 from e2e.nameservers.server import NameServer, running
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.testing.items import a, item
 from tests.dns_servers.client import zone_id, zone_on
 from tests.rfc2136_controller.records import create, record_set
@@ -64,7 +64,7 @@ async def test_a_secondary_that_cannot_pass_an_update_on(tmp_path: Path) -> None
         secondary.forwards = True
         secondary.restart()
         primary.stop()
-        assert consequence(await refusal(secondary)).maybe_applied
+        assert consequence_of(await refusal(secondary)).maybe_applied
 
 
 async def test_a_wrong_clock_is_named(server: NameServer, monkeypatch: pytest.MonkeyPatch) -> None:

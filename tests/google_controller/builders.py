@@ -24,7 +24,7 @@ from google_controller.settings import GoogleSettings
 from libdnsapi.api.meta import SECRETS, ObjectKey
 from libdnsapi.api.providers.google.identity import GoogleIdentity
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, secret_trim
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.runtime.informer import Informer
@@ -93,7 +93,7 @@ async def google(key: str = "", tls: SSLContext | None = None, **settings: objec
     async with serving(world) as url, serving(world, tls=tls) as secure:
         options = controller_options(url) | {"impersonation_url": controller_options(secure)["impersonation_url"]}
         adapter = GoogleIdentities(GoogleSettings(**(options | settings)), context)
-        adapter.budget(f"{PROJECT} platform", "platform/account", Limits(PLENTY, PLENTY))
+        adapter.budget(f"{PROJECT} platform", "platform/account", RateLimit(PLENTY, PLENTY))
         found = Google(world, url, clock, adapter, doubted)
         try:
             yield found

@@ -11,7 +11,7 @@ import dns.tsig
 import pytest
 
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from rfc2136_controller.exchange import Server, ServerConnection, connected
 from rfc2136_controller.transfers import TransferLimits, ZoneCopy
 from tests.rfc2136_controller.accounts import SECRET, accounts, identity, listening
@@ -46,7 +46,7 @@ async def test_a_transfer_that_never_ends_is_stopped_at_its_size(setting: str, l
         with pytest.raises(ServiceError) as caught:
             await service.page(service.zone_id(DOMAIN))
     assert words in failure_message(caught.value)
-    assert consequence(caught.value).reason == "ProviderUnavailable"
+    assert consequence_of(caught.value).reason == "ProviderUnavailable"
 
 
 async def test_a_transfer_that_never_ends_is_stopped_at_its_time() -> None:

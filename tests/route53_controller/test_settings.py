@@ -4,7 +4,7 @@ import pytest
 from pydantic import ValidationError
 
 from libdnsapi.engine.budget.account import AccountLimits
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from route53_controller.settings import Route53Settings
 
 
@@ -17,7 +17,7 @@ def test_the_defaults_are_the_documented_ones() -> None:
     found = settings()
     assert found.controller_name == "route53.dns.appthrust.io/controller"
     assert (found.provider_name, found.provider_version) == ("route53.dns.appthrust.io", "v1alpha1")
-    assert found.account_limits == AccountLimits(Limits(5, 10, spare=30), Limits(90, 1350))
+    assert found.account_limits == AccountLimits(RateLimit(5, 10, spare=30), RateLimit(90, 1350))
     assert found.drift_interval == timedelta(minutes=10)
     assert (found.max_delete_count, found.max_delete_percent) == (100, 50)
     assert (found.check_intervals.recheck, found.check_intervals.retry) == (

@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Allowance, Priority
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.changes import ChangeBudget
 from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
@@ -36,8 +36,8 @@ UNUSED = 60.0
 class AccountLimits:
     """The limits of one account."""
 
-    requests: Limits
-    changes: Limits
+    requests: RateLimit
+    changes: RateLimit
 
 
 @dataclass(frozen=True, slots=True)

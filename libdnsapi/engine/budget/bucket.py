@@ -10,7 +10,7 @@ _ROUNDING = 1e-9
 
 
 @dataclass(frozen=True, slots=True)
-class Limits:
+class RateLimit:
     """A rate limit: an average rate per second, and a burst size."""
 
     rate: float
@@ -22,7 +22,7 @@ class Limits:
 class Bucket:
     """Tokens that refill over time, and more slowly after refusals. Times are monotonic seconds."""
 
-    def __init__(self, limits: Limits, now: float, *, slowest: float = SLOWEST, speed_up: float = SPEED_UP) -> None:
+    def __init__(self, limits: RateLimit, now: float, *, slowest: float = SLOWEST, speed_up: float = SPEED_UP) -> None:
         """Start with a full bucket.
 
         `slowest` is the smallest part of the rate. After a success, the rate is multiplied by `speed_up`.

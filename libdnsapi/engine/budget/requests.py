@@ -22,7 +22,7 @@ from math import ceil
 
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import FIRST_READ, Caller, DeferredError, Place, current_caller
-from libdnsapi.engine.budget.bucket import Bucket, Limits
+from libdnsapi.engine.budget.bucket import Bucket, RateLimit
 from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.engine.budget.pacing_limits import COLLECTING_END
 from libdnsapi.engine.budget.queue import FairQueue, Waiter
@@ -44,13 +44,13 @@ _BEGUN, _IN_TURN, _RESUMED, _DEFERRED = range(-1, 3)
 class RequestBudget:
     """The request budget of one account. Use it from one event loop."""
 
-    def __init__(self, limits: Limits, clock: Clock, gauges: BudgetGauges) -> None:
+    def __init__(self, limits: RateLimit, clock: Clock, gauges: BudgetGauges) -> None:
         """Start with a full budget at the full rate."""
         now = clock.monotonic()
         self._clock = clock
         self._gauges = gauges
         self._all = Bucket(limits, now)
-        self._drift = Bucket(Limits(limits.rate * DRIFT_SHARE, max(1.0, limits.burst * DRIFT_SHARE)), now)
+        self._drift = Bucket(RateLimit(limits.rate * DRIFT_SHARE, max(1.0, limits.burst * DRIFT_SHARE)), now)
         self._burst = limits.burst
         self._lines: dict[float, FairQueue] = {line: FairQueue() for line in sorted((*Priority, FIRST_READ))}
         self._overtaken = dict.fromkeys(self._lines, 0)

@@ -11,13 +11,13 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime.clock import Clock
 
-SHARE = 0.8
+RATE_LIMIT_SHARE = 0.8
 """The share of the provider's remaining rate limit that dnsapi uses. The rest is left for other tools."""
 WINDOW = 300.0
 """How many seconds to send nothing after throttling, if the response does not say."""
@@ -32,7 +32,7 @@ class TokenBudget(RequestBudget):
     def __init__(
         self,
         provider: str,
-        limits: Limits,
+        limits: RateLimit,
         clock: Clock,
         gauges: BudgetGauges,
         *,
@@ -85,7 +85,7 @@ class TokenBudget(RequestBudget):
             return
         self.speed_up()
         if "r" in limit and "t" in limit:
-            self.set_quota(SHARE * limit["r"], limit["t"])
+            self.set_quota(RATE_LIMIT_SHARE * limit["r"], limit["t"])
 
     def _stop_for(self, seconds: float) -> None:
         if seconds <= self.stop:

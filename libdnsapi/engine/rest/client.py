@@ -9,12 +9,12 @@ import aiohttp
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.answers import misfit
+from libdnsapi.engine.answers import explain_unreadable
 from libdnsapi.engine.calls import CallMetrics, log_unexpected
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.rest.budget import TokenBudget
 from libdnsapi.engine.rest.tokens import TokenSource
-from libdnsapi.runtime.proxies import proxy_for, through
+from libdnsapi.runtime.proxies import describe_proxy, proxy_for
 
 TOKEN_REPLACED = "TokenReplaced"  # noqa: S105 — no password
 """The outcome in metrics of a request that was repeated with a new token. It causes no alert."""
@@ -148,13 +148,13 @@ class RestClient:
 
     @property
     def _unreachable(self) -> str:
-        return f"{self.provider} could not be reached{through(proxy_for(self.url))}"
+        return f"{self.provider} could not be reached{describe_proxy(proxy_for(self.url))}"
 
     def _unexpected(self, request: ApiRequest, status: int, error: ValueError) -> ServiceError:
         if status >= HTTPStatus.MULTIPLE_CHOICES:
             return self._lost(request, f"has the unexpected status {status}")
-        log_unexpected(request.action, misfit(error))
-        return self._lost(request, f"is unexpected: {misfit(error)}")
+        log_unexpected(request.action, explain_unreadable(error))
+        return self._lost(request, f"is unexpected: {explain_unreadable(error)}")
 
     def _lost(self, request: ApiRequest, problem: str) -> ServiceError:
         failure = Failure.UNKNOWN_OUTCOME if request.writes else Failure.UNAVAILABLE

@@ -11,7 +11,7 @@ from prometheus_client import CollectorRegistry, Gauge
 
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import BudgetMetrics
 from libdnsapi.engine.calls import CallMetrics
 from libdnsapi.engine.context import AdapterContext
@@ -67,7 +67,7 @@ class RestIdentities[IdentityT: Identity](IdentityAdapter[IdentityT]):
             self._tokens[identity.key] = (credentials, tokens)
         return self._client(identity, tokens, self.budget(budget_key, str(identity.key)), url)
 
-    def budget(self, key: str, label: str, limits: Limits | None = None, scope: str = "of this user") -> TokenBudget:
+    def budget(self, key: str, label: str, limits: RateLimit | None = None, scope: str = "of this user") -> TokenBudget:
         """Return the request budget for `key`, and create it on first use. The key is never shown.
 
         `label` names it in metrics. `limits` replaces those of the settings. `TokenBudget` explains `scope`.
@@ -78,7 +78,7 @@ class RestIdentities[IdentityT: Identity](IdentityAdapter[IdentityT]):
             self._budget_series[name] = gauges.series
             self._budgets[name] = TokenBudget(
                 settings.title,
-                limits or Limits(settings.requests_per_second, settings.request_burst),
+                limits or RateLimit(settings.requests_per_second, settings.request_burst),
                 self._context.clock,
                 gauges,
                 rest=self.rest_seconds,

@@ -6,7 +6,7 @@ from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.verdicts import refused
 from libdnsapi.engine.rest.settings import RestSettings
-from libdnsapi.engine.settings import Names
+from libdnsapi.engine.settings import NameList
 
 _OWN_PRINCIPAL = "self"
 """In `allowed_principals`, this stands for an identity that names no principal."""
@@ -15,9 +15,9 @@ _OWN_PRINCIPAL = "self"
 class CloudSettings(RestSettings):
     """Run the controller of a provider whose identities can have `credentials.runtime`."""
 
-    runtime_identity_namespaces: Names = ()
+    runtime_identity_namespaces: NameList = ()
     """Namespaces whose identities may use the controller's own credentials (credentials.runtime); * is any text."""
-    allowed_principals: Names = ()
+    allowed_principals: NameList = ()
     """Whom credentials.runtime may act as; * matches any text, self is the pod's own principal. Empty: anyone."""
 
     def runtime_refusal(self, namespace: str, principal: str | None) -> Verdict | None:

@@ -5,7 +5,7 @@ Reading a listed value never raises an error. A value that cannot be read equals
 domain name format", "Supported DNS record types", "Quotas".
 """
 
-from libdnsapi.engine.adapter import UnwritableError
+from libdnsapi.provider import UnwritableError
 from route53_controller.aws.wire.names import id_from_wire, is_plain, name_from_wire, name_to_wire, sort_key
 from route53_controller.aws.wire.record_sets import desired_record_set, digest, matches
 from route53_controller.aws.wire.routing import Policy, Routing, clash, routing_of

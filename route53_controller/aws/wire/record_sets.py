@@ -7,11 +7,8 @@ from hashlib import sha256
 
 from pydantic import ValidationError
 
-from libdnsapi.api.dns.zoneunit import RecordSetItem
-from libdnsapi.api.meta import unfit_fields
 from libdnsapi.api.providers.route53.payloads import RecordSetOptions
-from libdnsapi.dns.names import fqdn
-from libdnsapi.engine.adapter import RecordKey, RecordSet, UnwritableError
+from libdnsapi.provider import RecordKey, RecordSet, RecordSetItem, UnwritableError, fqdn, unfit_fields
 from route53_controller.aws.api import AliasRecord, alias_of
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire
 from route53_controller.aws.wire.routing import desired_routing, routing_of

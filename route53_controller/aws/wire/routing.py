@@ -8,8 +8,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from libdnsapi.api.providers.route53.payloads import RecordSetOptions
-from libdnsapi.dns.exclusions import dns_excludes
-from libdnsapi.engine.adapter import RecordSet, UnwritableError
+from libdnsapi.provider import RecordSet, UnwritableError, dns_excludes
 
 
 class Policy(StrEnum):

@@ -5,7 +5,7 @@ Source: developer guide, "Quotas". A request has at most 1,000 ResourceRecord el
 reference, "ResourceRecord").
 """
 
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.provider import RecordSet
 
 MAX_ELEMENTS = 1000
 MAX_CHARACTERS = 32_000

@@ -1,8 +1,7 @@
 """Turns a record set in Route 53's form back into the fields of a RecordSet's spec."""
 
-from libdnsapi.api.meta import JsonObject
 from libdnsapi.dns import presentation
-from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.provider import JsonObject, RecordSet
 from route53_controller.aws.api import alias_of
 from route53_controller.aws.wire import generic, strings
 from route53_controller.aws.wire.names import id_from_wire, name_from_wire

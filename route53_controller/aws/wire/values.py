@@ -5,8 +5,8 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from types import MappingProxyType
 
-from libdnsapi.api.dns.bodies import RDATA_TYPES, RecordContent, RecordType
 from libdnsapi.dns.presentation import spell
+from libdnsapi.provider import RDATA_TYPES, RecordContent, RecordType
 from route53_controller.aws.wire import generic, strings
 from route53_controller.aws.wire.names import name_from_wire, name_to_wire
 

@@ -6,7 +6,7 @@ from typing import Literal
 import msgspec
 import pytest
 
-from libdnsapi.engine.answers import UnexpectedAnswerError, decoded, plain_words
+from libdnsapi.engine.answers import UnexpectedAnswerError, decode_answer, plain_words
 
 
 class Listed(msgspec.Struct):
@@ -26,7 +26,7 @@ class Listed(msgspec.Struct):
 )
 def test_an_unexpected_answer_is_named_by_its_field_and_never_by_its_content(content: bytes, said: str) -> None:
     with pytest.raises(UnexpectedAnswerError) as raised:
-        decoded(content, list[Listed])
+        decode_answer(content, list[Listed])
     assert str(raised.value) == said
 
 

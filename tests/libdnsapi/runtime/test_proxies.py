@@ -2,7 +2,7 @@
 
 import pytest
 
-from libdnsapi.runtime.proxies import proxy_for, through
+from libdnsapi.runtime.proxies import describe_proxy, proxy_for
 from tests.proxies import only
 
 PROXY = "http://proxy.example:3128"
@@ -66,4 +66,4 @@ def test_the_variable_of_the_scheme_counts(monkeypatch: pytest.MonkeyPatch, vari
 
 @pytest.mark.parametrize("proxy", [PROXY, "http://user:p@ss://word@proxy.example:3128/", "proxy.example:3128"])
 def test_a_message_names_only_the_address_of_a_proxy(proxy: str) -> None:
-    assert through(proxy) == " through the proxy proxy.example:3128"
+    assert describe_proxy(proxy) == " through the proxy proxy.example:3128"

@@ -10,7 +10,7 @@ from e2e.emulators.route53.remote import Remote
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.budget.account import AccountLimits, Budgets
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.runtime.clock import SystemClock
 from route53_controller.aws.api import ChangeAction, RecordSetChange
@@ -26,7 +26,7 @@ KEYS = StaticKeys("AKIAIOSFODNN7EXAMPLE", "secret")
 PATIENT = Timeouts(timedelta(seconds=60), timedelta(seconds=60), timedelta(seconds=60))
 """What nothing meets that an emulator answers, however busy the machine is."""
 IMPATIENT = Timeouts(timedelta(seconds=60), timedelta(seconds=3), timedelta(seconds=60))
-GENEROUS = AccountLimits(Limits(1000, 1000), Limits(100_000, 100_000))
+GENEROUS = AccountLimits(RateLimit(1000, 1000), RateLimit(100_000, 100_000))
 
 
 class HastyClock(SystemClock):

@@ -1,7 +1,7 @@
 import pytest
 
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.failures import CONSEQUENCES, Recovery, consequence, failure_message
+from libdnsapi.engine.failures import CONSEQUENCES, Recovery, consequence_of, failure_message
 from route53_controller.aws.codes import error_from_response, sanitised, split_messages
 from tests.route53_controller.aws.world import answer
 
@@ -194,7 +194,7 @@ def test_every_failure_has_a_consequence() -> None:
 )
 def test_an_error_code_ends_as_the_reason_that_the_user_reads(code: str, reason: str, mends: Recovery) -> None:
     error = error_from_response(answer(code, "the domain name is bad"), "route53:CreateHostedZone")
-    assert (consequence(error).reason, consequence(error).mends) == (reason, mends)
+    assert (consequence_of(error).reason, consequence_of(error).mends) == (reason, mends)
     assert failure_message(error)[0].isupper()
 
 
@@ -274,7 +274,7 @@ def test_what_aws_says_in_the_field_ends_as_a_reason_and_words_that_say_what_to_
     report: str, operation: str, said: tuple[str, str], reason: str, told: str
 ) -> None:
     error = error_from_response(answer(*said), f"route53:{operation}")
-    assert consequence(error).reason == reason, report
+    assert consequence_of(error).reason == reason, report
     assert told in failure_message(error)
     assert "111122223333" not in failure_message(error)
 

@@ -9,7 +9,7 @@ from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.adapter import InvalidPayloadError, RecordKey, RecordSet
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.apply.dnssec import SigningCalls
 from libdnsapi.engine.zone.model.dnssec import SigningCall
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -114,7 +114,7 @@ async def test_a_ds_that_route_53_still_sees_is_waited_for(zone: SigningZone, re
     await zone.service.aws.change_record_sets(parent.id, create(*delegation))
     assert (await ask(remote.dns_port, DOMAIN, "DS")).answer
     error = await failure(zone.switch(signed=False))
-    assert (consequence(error).mends, error.parent_has_ds) == (Recovery.SOON, True)
+    assert (consequence_of(error).mends, error.parent_has_ds) == (Recovery.SOON, True)
     assert remote.calls()["DisableHostedZoneDNSSEC"] == 1
 
 

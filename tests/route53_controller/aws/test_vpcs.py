@@ -4,7 +4,7 @@ import pytest
 
 from e2e.emulators.route53.remote import Remote
 from libdnsapi.engine.adapter import Network, NetworkAction
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from route53_controller.aws import shapes
 from route53_controller.aws.api import Route53
 from route53_controller.aws.codes import error_from_response
@@ -74,7 +74,7 @@ async def test_authorizations_are_read_across_pages(adapter: Adapter, remote: Re
 def test_a_failure_says_what_to_do_and_names_no_account(code: str, reason: str, words: str) -> None:
     text = "Account 123456789012 is not authorized to perform: ec2:DescribeVpcs"
     error = error_from_response({"Error": {"Code": code, "Message": text}}, "route53:AssociateVPCWithHostedZone")
-    assert consequence(error).reason == reason
+    assert consequence_of(error).reason == reason
     assert words in failure_message(error)
     assert "123456789012" not in failure_message(error)
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from libdnsapi.engine.adapter import Priority, RecordKey, RecordSet
 from libdnsapi.engine.budget.account import Budgets
-from libdnsapi.engine.budget.bucket import Bucket, Limits
+from libdnsapi.engine.budget.bucket import Bucket, RateLimit
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.testing.clock import FakeClock
 from route53_controller.aws.api import ChangeAction, RecordSetChange
@@ -34,8 +34,8 @@ class Amazon:
     caller: str = "role/dnsapi"
 
     def __post_init__(self) -> None:
-        self.requests = Bucket(Limits(10, 50), 0)
-        self.changes = Bucket(Limits(100, 1500), 0)
+        self.requests = Bucket(RateLimit(10, 50), 0)
+        self.changes = Bucket(RateLimit(100, 1500), 0)
         self.route53 = self
 
     @asynccontextmanager

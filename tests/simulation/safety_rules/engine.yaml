@@ -110,7 +110,7 @@
 - rule: An intent stays after a call without an answer
   seed: 10
   function: engine.apply.submission:Submission._failed
-  old: 'if batch and consequence(error).maybe_applied:'
+  old: 'if batch and consequence_of(error).maybe_applied:'
   new: 'if False:'
   provider: rfc2136
 - rule: A call without an answer gets 30 seconds
@@ -878,7 +878,7 @@
 - rule: A call without an answer is in the history
   story: test_a_call_without_an_answer_is_an_unconfirmed_entry
   function: engine.apply.submission:Submission._send
-  old: consequence(error).maybe_applied or
+  old: consequence_of(error).maybe_applied or
   new: ''
   provider: route53
 

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget._callers import DeferredError, current_caller
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.requests import RequestBudget
 from tests.simulation.world.clock import VirtualClock
 
@@ -19,7 +19,7 @@ class ReadBudget:
 
     def limit(self, reads: int, seconds: float) -> None:
         """Spread this many reads over the next seconds."""
-        self._budget = self._budget or RequestBudget(Limits(100, 1), self._clock, Mock())
+        self._budget = self._budget or RequestBudget(RateLimit(100, 1), self._clock, Mock())
         self._clock.loop.call_soon(self._budget.set_quota, reads, seconds)
 
     async def acquire(self) -> None:

@@ -8,7 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Priority, Service
 from libdnsapi.engine.dnssec import Switch
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.model.dnssec import ObservedSigning, SigningCall
 from libdnsapi.engine.zone.model.observation import ObservedZone
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -66,7 +66,7 @@ class SigningCalls:
             return observed  # only the planner decides whether it is safe to switch
 
         error = observed.read_error or observed.switch_error
-        is_brief = error is None or consequence(error).mends is Recovery.SOON
+        is_brief = error is None or consequence_of(error).mends is Recovery.SOON
         first_pause = self.settings.retry_first if is_brief else self.settings.later_first
         attempts = observed.attempts + 1
         pause = doubled(first_pause, attempts, self.settings.drift_interval)

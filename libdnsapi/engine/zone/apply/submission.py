@@ -14,7 +14,7 @@ from itertools import chain
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Completed, Dialect, Service
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.apply.active_passive import confirm_role
 from libdnsapi.engine.zone.apply.last_read import select_unchanged
 from libdnsapi.engine.zone.apply.rejections import after_put_backs, note_refused_change
@@ -190,7 +190,7 @@ class Submission:
         try:
             change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
         except ServiceError as error:
-            if consequence(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
+            if consequence_of(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
                 self.calls.append(Call(began, batch, confirmed=False))
             return not self._note_full_zone(batch, error, state) and self._failed(batch, error, queue)
         self.calls.append(Call(began, batch, confirmed=True))
@@ -211,7 +211,7 @@ class Submission:
         traits = self.dialect.traits
         is_refusal = error.failure in _REFUSALS and not is_denied(error)
         has_begun = traits.bulk or error.wrote_a_part
-        return not traits.atomic and (is_refusal or (has_begun and not consequence(error).maybe_applied))
+        return not traits.atomic and (is_refusal or (has_begun and not consequence_of(error).maybe_applied))
 
     def _accepted(self, batch: Batch, change_id: str) -> None:
         if isinstance(change_id, Completed):
@@ -253,7 +253,7 @@ class Submission:
         if error.failure is Failure.NO_SUCH_ZONE:
             self.memory.lookup.zone_in_doubt()
             return False
-        if batch and consequence(error).maybe_applied:
+        if batch and consequence_of(error).maybe_applied:
             self.sent.append(intent(batch, self.now))
         self.memory.backoffs.writing.note(error, self.now, self.settings)
         return False
@@ -263,7 +263,7 @@ class Submission:
         now, names = self.clock.now(), {group.name for group in batch}
         if not error.wrote_nothing:
             self._note_partly(batch, error)
-        if consequence(error).maybe_applied:  # slow lists may have made the call much later than its intent
+        if consequence_of(error).maybe_applied:  # slow lists may have made the call much later than its intent
             self.memory.polling.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
         named = [refusal for refusal in error.refusals if refusal.name in names]
         if named and (isolation := isolate(batch, named, self.dialect)).offences:

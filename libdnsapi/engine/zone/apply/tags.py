@@ -5,7 +5,7 @@ from dataclasses import replace
 from libdnsapi.api.names import RESERVED_TAG_KEYS
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.apply.active_passive import RoleCheck
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
 from libdnsapi.engine.zone.model.actions import ChangeTags, Notice
@@ -85,7 +85,7 @@ def _failed(error: ServiceError, snapshot: ZoneSnapshot, memory: ZoneMemory) -> 
         memory.lookup.zone_in_doubt()
     elif memory.content.is_shared:  # Its tags are never written again, so no condition will report this.
         note = f"{failure_message(error)}. The {snapshot.dialect.words.zone} is shared now, so set these tags by hand."
-        return [Notice("Zone", snapshot.zone_key, consequence(error).reason, note, "ChangeTags", "Warning")]
+        return [Notice("Zone", snapshot.zone_key, consequence_of(error).reason, note, "ChangeTags", "Warning")]
     else:
         memory.backoffs.tagging.note(error, snapshot.now, snapshot.settings)
     return []

@@ -5,7 +5,7 @@ from dataclasses import replace
 from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.engine.adapter import NameChange, Network, NetworkAction, Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.apply.active_passive import RoleCheck
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
 from libdnsapi.engine.zone.model.actions import (
@@ -89,7 +89,7 @@ async def change_apex(
         change_id = await service.submit(change.zone_id, [NameChange(name, (change.before,), (change.after,), beside)])
     except ServiceError as error:
         memory.content.apex.write_failed(error, snapshot)
-        return state if consequence(error).maybe_applied else unsent, []
+        return state if consequence_of(error).maybe_applied else unsent, []
     servers, words = server_names(change.after.values), snapshot.dialect.words
     memory.content.apex.accepted(change_id, servers, snapshot)
     note = f"{named(change_id)} of the apex NS was submitted: {', '.join(sorted(servers))}."
@@ -126,7 +126,7 @@ async def create_zone(
 
 def _without_reservation(state: UnitState, error: ServiceError) -> UnitState:
     """Return the state after a failed creation. If no zone can exist, the state no longer names an account."""
-    means = consequence(error)
+    means = consequence_of(error)
     if means.maybe_applied or means.mends is Recovery.SOON:
         return state
     return state.model_copy(update={"account": ""})
@@ -149,7 +149,7 @@ async def delete_zone(
         if error.failure is not Failure.NO_SUCH_ZONE:
             memory.backoffs.writing.note(error, snapshot.now, snapshot.settings)
         # After a lost answer, the zone may be deleted already.
-        if error.failure is Failure.NO_SUCH_ZONE or consequence(error).maybe_applied:
+        if error.failure is Failure.NO_SUCH_ZONE or consequence_of(error).maybe_applied:
             memory.lookup.zone_in_doubt()
         return state, []
     memory.polling.zone_change_accepted(snapshot.now, snapshot.settings)

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.memory.retries import RetryState
 from libdnsapi.engine.zone.model.observation import ObservedActiveRecord
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -56,7 +56,7 @@ class ActiveRecordMemory:
     def note_write(self, error: ServiceError | None, now: datetime, settings: ZoneUnitSettings) -> None:
         """Schedule the read that shows what became of a write."""
         self.replaced, self.found = self.found, None
-        if error is None or consequence(error).maybe_applied:
+        if error is None or consequence_of(error).maybe_applied:
             self.written_at, self.awaited_until = now, now + settings.unconfirmed_wait
         if error is not None:
             self.writing.note(error, now, settings)

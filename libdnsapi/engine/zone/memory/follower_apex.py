@@ -7,7 +7,7 @@ from datetime import datetime
 
 from libdnsapi.api.dns.fields.child_report import server_names
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.memory.retries import RetryState
 from libdnsapi.engine.zone.model.observation import ApexRead, ObservedApex
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
@@ -79,7 +79,7 @@ class ApexMemory:
         """Note a change that has failed, or whose result is unknown."""
         self.read = None
         self.writing.note(error, snapshot.now, snapshot.settings)
-        if consequence(error).maybe_applied:
+        if consequence_of(error).maybe_applied:
             self._open(snapshot)
 
     def take(self, read: ApexRead, snapshot: ZoneSnapshot) -> None:

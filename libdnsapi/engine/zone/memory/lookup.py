@@ -5,7 +5,7 @@ from datetime import datetime
 
 from libdnsapi.engine.adapter import ProviderZone
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.memory.retries import AT_ONCE
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
@@ -99,7 +99,7 @@ class ZoneLookup:
     def creation_failed(self, token: str, error: ServiceError, now: datetime) -> None:
         """Note that the call to create a zone failed. The zone may still have been created."""
         self.same_name = None
-        if consequence(error).maybe_applied:
+        if consequence_of(error).maybe_applied:
             self.tried_at = now
         if error.failure is Failure.ZONE_TOKEN_USED:
             self.used_tokens.setdefault(token, now)

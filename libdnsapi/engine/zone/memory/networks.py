@@ -8,7 +8,7 @@ from datetime import datetime
 
 from libdnsapi.engine.adapter import Network
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.memory.retries import RetryState
 from libdnsapi.engine.zone.model.observation import ObservedNetworks
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -79,7 +79,7 @@ class NetworkMemory:
         """Note a failed call. It may have been applied, or have failed because our data was old."""
         self.changing.setdefault(network, RetryState()).note(error, now, settings)
         self.in_doubt = True
-        if consequence(error).maybe_applied:
+        if consequence_of(error).maybe_applied:
             self.unanswered_until = now + settings.unconfirmed_wait
 
     def sight(self) -> ObservedNetworks:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.model.observation import RetryAfter
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import doubled
@@ -23,7 +23,7 @@ class RetryState:
     def note(self, error: ServiceError, now: datetime, settings: ZoneUnitSettings) -> None:
         """Count a failure and double the wait. It starts at a few seconds for temporary failures, else at a minute."""
         self.failures += 1
-        soon = consequence(error).mends is Recovery.SOON
+        soon = consequence_of(error).mends is Recovery.SOON
         first, limit = (
             (settings.retry_first, settings.retry_limit) if soon else (settings.later_first, settings.drift_interval)
         )

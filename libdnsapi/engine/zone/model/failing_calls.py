@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.model.observation import LASTING, Observation
 from libdnsapi.engine.zone.model.problems import QUOTA_REACHED, Problem, find_rejections
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
@@ -25,7 +25,7 @@ def find_failures(snapshot: ZoneSnapshot, observation: Observation, found: Mappi
 
     for error, attempts in _last_errors(snapshot, observation):
         # A busy account is throttled now and then, and the next try succeeds.
-        may_pass_soon = consequence(error).mends is Recovery.SOON and attempts < LASTING
+        may_pass_soon = consequence_of(error).mends is Recovery.SOON and attempts < LASTING
         if not may_pass_soon:
             failures.add(error.failure)
 

@@ -12,7 +12,7 @@ from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.waits import GIVE_UP_MESSAGE, WAITS, WaitCause
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.items import ConditionValue, Item, Mark
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 
@@ -84,7 +84,7 @@ def unprogrammed(item: Item, reason: Reason | str, message: str) -> ConditionVal
 
 def failed(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False after a failed call."""
-    reason, message = consequence(error).reason, failure_message(error)
+    reason, message = consequence_of(error).reason, failure_message(error)
     if error.failure is Failure.LEDGER_FULL:
         return wait_condition(item, WaitCause.LEDGER_SPACE, message)
     if item.leaving and error.advice and reason != Reason.PROVIDER_CHANGE_PENDING:  # it lasts until a person acts
@@ -124,7 +124,7 @@ def under_way(item: Item) -> RecordOutcome:
 
 def unseen(item: Item, error: ServiceError) -> ConditionValue:
     """Return Programmed=False if the state of a pending change cannot be read."""
-    return unprogrammed(item, consequence(error).reason, f"{UNSEEN_PREFIX}: {failure_message(error)}")
+    return unprogrammed(item, consequence_of(error).reason, f"{UNSEEN_PREFIX}: {failure_message(error)}")
 
 
 def while_unaccepted(item: Item) -> ConditionValue | None:

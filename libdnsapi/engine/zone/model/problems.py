@@ -8,7 +8,7 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.status.waits import WaitCause
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.model.actions import Plan
 from libdnsapi.engine.zone.model.attempts import Rejection
 from libdnsapi.engine.zone.model.capacity import find_waiting_for_room
@@ -85,7 +85,7 @@ def _zone_reason(snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -
         and programmed.reason != Reason.PROVIDER_CHANGE_PENDING
     ):
         return programmed.reason
-    return consequence(observation.reading.error).reason if observation.reading is not None else ""
+    return consequence_of(observation.reading.error).reason if observation.reading is not None else ""
 
 
 def _is_lost(snapshot: ZoneSnapshot, reason: str) -> bool:

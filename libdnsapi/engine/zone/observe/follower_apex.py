@@ -2,7 +2,7 @@
 
 from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.memory.follower_apex import ApexMemory
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
 from libdnsapi.engine.zone.model.observation import ApexRead
@@ -55,6 +55,6 @@ async def _read_signing(zone_id: str, known: ApexMemory, service: Service, *, is
         with known.skip_if_denied("signing", is_required=is_required):
             return await service.is_signed(zone_id)
     except ServiceError as error:
-        if is_required or consequence(error).mends is Recovery.SOON:
+        if is_required or consequence_of(error).mends is Recovery.SOON:
             raise
         return None

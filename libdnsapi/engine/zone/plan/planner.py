@@ -10,7 +10,7 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.fields.child_report import ChildReport
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import NetworkAction, ProviderZone
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine.zone.model.dnssec import Chain
 from libdnsapi.engine.zone.model.items import ConditionValue
@@ -299,7 +299,7 @@ def _report_failed_tags(
     if failure is None or observation.zone.is_shared:
         return None
     message = f"The tags of {snapshot.dialect.words.zone} {zone.id} could not be set: {failure_message(failure.error)}"
-    return zone_unprogrammed(snapshot, consequence(failure.error).reason, message)
+    return zone_unprogrammed(snapshot, consequence_of(failure.error).reason, message)
 
 
 def _cannot_store(snapshot: ZoneSnapshot, observation: Observation) -> ConditionValue | None:

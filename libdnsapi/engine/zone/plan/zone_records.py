@@ -8,7 +8,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.model.actions import ReadAgain
 from libdnsapi.engine.zone.model.attempts import Attempt, Rejection
 from libdnsapi.engine.zone.model.items import Item
@@ -272,7 +272,7 @@ def _rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[Object
 
 def _denied(reading: RetryAfter | None) -> ServiceError | None:
     """Return the error if the credentials do not allow reading. It ends only when somebody grants the permission."""
-    if reading is None or consequence(reading.error).reason != Reason.PROVIDER_ACCESS_DENIED:
+    if reading is None or consequence_of(reading.error).reason != Reason.PROVIDER_ACCESS_DENIED:
         return None
     return reading.error
 

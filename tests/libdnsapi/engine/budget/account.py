@@ -15,7 +15,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget.account import Budgets
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.rest.budget import WINDOW, TokenBudget
 from libdnsapi.engine.rest.client import ApiRequest, RestClient
@@ -87,7 +87,7 @@ class Account(World):
         metrics = AccountMetrics(CollectorRegistry(), "test")
         budgets = Budgets(Route53Settings().account_limits, self.clock, metrics, "account")
         token = TokenBudget(
-            "Test", Limits(5, 10), self.clock, metrics.requests.of("token"), rest=WINDOW, scope="of this user"
+            "Test", RateLimit(5, 10), self.clock, metrics.requests.of("token"), rest=WINDOW, scope="of this user"
         )
         client = RestClient("Test", "", Mock(), "", "", token, Mock(), Mock())
 

@@ -7,7 +7,7 @@ from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import BudgetMetrics
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.testing.clock import FakeClock, settle
@@ -38,7 +38,7 @@ class Clients:
     def __init__(self, rate: float = 5, burst: float = 10) -> None:
         self.clock = FakeClock()
         self.metrics = BudgetMetrics(CollectorRegistry(), "test")
-        self.budget = RequestBudget(Limits(rate, burst), self.clock, self.metrics.of("platform/main"))
+        self.budget = RequestBudget(RateLimit(rate, burst), self.clock, self.metrics.of("platform/main"))
         self.served: list[str] = []
         self.tasks: list[asyncio.Task[None]] = []
 

@@ -7,12 +7,12 @@ from prometheus_client import CollectorRegistry
 
 from libdnsapi.engine.adapter import Priority
 from libdnsapi.engine.budget.account import AccountLimits, Budgets
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import AccountMetrics
 from libdnsapi.engine.errors import Failure
 from libdnsapi.testing.clock import FakeClock
 
-LIMITS = AccountLimits(Limits(5, 10), Limits(90, 1350))
+LIMITS = AccountLimits(RateLimit(5, 10), RateLimit(90, 1350))
 
 
 def budgets(clock: FakeClock) -> Budgets:
@@ -72,7 +72,7 @@ async def test_a_large_batch_that_is_refused_after_a_read_was_one_request_too_ma
 
 async def test_a_batch_larger_than_the_budget_goes_once_it_is_full() -> None:
     found = Budgets(
-        AccountLimits(LIMITS.requests, Limits(1, 100)),
+        AccountLimits(LIMITS.requests, RateLimit(1, 100)),
         FakeClock(),
         AccountMetrics(CollectorRegistry(), "test"),
         "platform/main",

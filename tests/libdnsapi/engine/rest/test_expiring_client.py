@@ -9,7 +9,7 @@ from aiohttp import test_utils, web
 from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import Failure, ServiceError
@@ -113,7 +113,7 @@ async def test_the_provider_says_what_throttling_is_and_only_the_narrow_budget_r
     shop: Shop, status: int, body: str, headers: dict[str, str], stop: int
 ) -> None:
     shop.answer = web.Response(status=status, text=body, headers=headers)
-    account, zone = shop.client().budget, shop.identities.budget("zone", "zones", Limits(1, 5))
+    account, zone = shop.client().budget, shop.identities.budget("zone", "zones", RateLimit(1, 5))
     full = account.tokens()
     await replace(shop.client(), budget=zone, wider_budgets=(account,)).call(WRITE, read)
     assert (zone.stop, account.stop, account.tokens()) == (stop, 0, full - 1)

@@ -25,7 +25,7 @@ from libdnsapi.engine.adapter import (
     Terms,
     Traits,
 )
-from libdnsapi.engine.budget.bucket import Limits
+from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.dialect import ZoneFileDialect
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import RecordChange, RecordOperation, record_changes, send_in_order
@@ -111,7 +111,7 @@ async def provider() -> AsyncIterator[ProviderSetup]:
     metrics = RestMetrics(CollectorRegistry(), "shop", "Shop")
     budget = TokenBudget(
         "Shop",
-        Limits(10_000, 10_000),
+        RateLimit(10_000, 10_000),
         FakeClock(),
         metrics.budgets.of("platform/main"),
         rest=WINDOW,

@@ -11,7 +11,7 @@ from libdnsapi.api.status import dnssec
 from libdnsapi.api.status.dnssec import SIGNED, SigningCause, SigningState
 from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
-from libdnsapi.engine.failures import Recovery, consequence
+from libdnsapi.engine.failures import Recovery, consequence_of
 from libdnsapi.engine.zone.model.actions import Plan
 from libdnsapi.engine.zone.model.dnssec import ObservedSigning, SigningCall, effective_ttl, ledger_basis
 from libdnsapi.engine.zone.model.observation import LASTING, Observation
@@ -173,7 +173,7 @@ def must_unsign(snapshot: ZoneSnapshot, observation: Observation) -> bool:
         is_guarded = snapshot.dialect.traits.keeps_signed_zones
         if not is_guarded:
             return True
-        if consequence(last_read.read_error).mends is Recovery.SOON:
+        if consequence_of(last_read.read_error).mends is Recovery.SOON:
             return True  # a throttled read must not count as proof that the zone is unsigned
 
     if last_read.signing is None:

@@ -4,7 +4,7 @@ from libdnsapi.api.dns.fields.dnssec import SigningReport
 from libdnsapi.api.status.dnssec import SigningCause as Cause
 from libdnsapi.api.status.dnssec import SigningState as State
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.plan.dnssec.facts import Facts, Step, with_state
 
 
@@ -23,5 +23,5 @@ def switch_signing(facts: Facts, report: SigningReport) -> Step:
 
 def error_wait(error: ServiceError) -> tuple[Cause, str]:
     """Return the cause and the text for a failed call."""
-    cause = Cause.PROVIDER if consequence(error).mends is Recovery.SOON else Cause.REPAIR
+    cause = Cause.PROVIDER if consequence_of(error).mends is Recovery.SOON else Cause.REPAIR
     return cause, f"{failure_message(error).removesuffix('.')}."

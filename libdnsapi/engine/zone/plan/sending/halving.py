@@ -13,7 +13,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.attempts import Rejection
 from libdnsapi.engine.zone.model.changes import ChangeGroup
 from libdnsapi.engine.zone.plan.sending.refused_batches import MESSAGE_LIMIT
@@ -50,7 +50,7 @@ def failed_alone(group: ChangeGroup, error: ServiceError, retry_at: datetime, fa
     """Return the rejections after a call with only this change has failed."""
     message = f"The change failed and is tried again from time to time. {failure_message(error)}"[:MESSAGE_LIMIT]
     is_open = error.failure is Failure.BATCH_REFUSED and failures < REFUSED_AFTER
-    reason = Reason.PROVIDER_UNAVAILABLE if is_open else consequence(error).reason
+    reason = Reason.PROVIDER_UNAVAILABLE if is_open else consequence_of(error).reason
     return {
         affected.key: Rejection(affected.digest, reason, message, retry_at, failures, batch_limit=1)
         for affected in group.affected

@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.engine.adapter import Dialect
 from libdnsapi.engine.errors import Cause, Failure, Refusal, ServiceError
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.changes import ChangeGroup
 from libdnsapi.engine.zone.model.descriptions import refused
 from libdnsapi.engine.zone.plan.sending.batches import targets_of
@@ -135,7 +135,7 @@ def is_denied(error: ServiceError) -> bool:
 
 def denied(isolation: Isolation, error: ServiceError) -> Isolation:
     """Return `isolation` with its refused changes marked as not permitted by the credentials."""
-    reason, message = consequence(error).reason, failure_message(error)
+    reason, message = consequence_of(error).reason, failure_message(error)
 
     def mark_denied(refused_change: RefusedChange) -> RefusedChange:
         cause = Cause.UNPROVEN if refused_change.cause is Cause.UNPROVEN else Cause.DENIED

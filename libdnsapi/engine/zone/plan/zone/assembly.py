@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.api.status.waits import UNREAD_CAUSES, WAITS, WaitCause
 from libdnsapi.engine.adapter import ProviderZone, ZonePolicy
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.unlisted import UnlistedZoneError
 from libdnsapi.engine.zone.model import outcomes
 from libdnsapi.engine.zone.model.actions import Plan, StatusPlan, ZoneOutcome
@@ -41,7 +41,7 @@ def zone_failed(snapshot: ZoneSnapshot, hold: RetryAfter) -> ConditionValue | No
     condition = zone_condition(snapshot, ConditionType.PROGRAMMED)
     message = failure_message(hold.error)
     if condition is None or not keeps_programmed(condition, hold, snapshot.zone_generation):
-        return zone_unprogrammed(snapshot, consequence(hold.error).reason, message)
+        return zone_unprogrammed(snapshot, consequence_of(hold.error).reason, message)
     cause = WaitCause.UNLISTED_ZONE if isinstance(hold.error, UnlistedZoneError) else WaitCause.COMPARISON
     unread = replace(condition, message=WAITS[cause].message.format(message), cause=cause)
     return unread if hold.failures >= LASTING else None

@@ -7,7 +7,7 @@ from libdnsapi.api.dns.fields.followers import MAX_SERVERS, ApexServers
 from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
 from libdnsapi.dns.names import fqdn
 from libdnsapi.engine.adapter import ProviderZone, RecordSet
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import ChangeApex
 from libdnsapi.engine.zone.model.dnssec import AUTOMATIC_TTL, cached_until
 from libdnsapi.engine.zone.model.observation import LASTING, ApexRead, Observation, ObservedApex, RetryAfter
@@ -143,7 +143,7 @@ def _edited(records: RecordSet, adds: frozenset[str], removes: set[str]) -> Reco
 
 
 def _lasting(failure: RetryAfter | None) -> str | None:
-    if failure is None or (consequence(failure.error).mends is Recovery.SOON and failure.failures < LASTING):
+    if failure is None or (consequence_of(failure.error).mends is Recovery.SOON and failure.failures < LASTING):
         return None
     error = failure.error
     details = (refusal.message for refusal in error.refusals[:1] if refusal.message not in error.message)

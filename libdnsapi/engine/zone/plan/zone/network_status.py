@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.adapter import Network, NetworkAction
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import ChangeNetwork
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import ObservedNetworks
@@ -56,10 +56,10 @@ def _problems(snapshot: ZoneSnapshot, observed: ObservedNetworks, found: Differe
         error = observed.failures[first.network].error
         text = f"The {named(snapshot, [first.network])} could not be {_DONE[first.action]}: {failure_message(error)}."
         also = f" Also failed: {named(snapshot, [change.network for change in others])}." if others else ""
-        yield consequence(error).reason, text + also
+        yield consequence_of(error).reason, text + also
     elif found.changes and observed.reading is not None:
         error = observed.reading.error
-        yield consequence(error).reason, f"The {word}s could not be read: {failure_message(error)}."
+        yield consequence_of(error).reason, f"The {word}s could not be read: {failure_message(error)}."
     elif found.changes:
         yield Reason.PROVIDER_CHANGE_PENDING, f"The {word}s of the {snapshot.dialect.words.zone} are being changed."
     if found.kept:

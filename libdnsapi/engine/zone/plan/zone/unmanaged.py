@@ -6,7 +6,7 @@ from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.waits import HELD_CAUSES, WAITS, WaitCause
-from libdnsapi.engine.failures import consequence
+from libdnsapi.engine.failures import consequence_of
 from libdnsapi.engine.zone.model import outcomes
 from libdnsapi.engine.zone.model.items import ConditionValue, Item
 from libdnsapi.engine.zone.model.observation import RetryAfter
@@ -145,5 +145,5 @@ def external_keys(snapshot: ZoneSnapshot) -> frozenset[ObjectKey]:
 
 def keeps_programmed(said: ConditionValue | None, hold: RetryAfter, generation: int) -> bool:
     """Return True if Programmed stays True after a failed read. A temporary failure changes nothing at the provider."""
-    transient = consequence(hold.error).reason in (Reason.PROVIDER_UNAVAILABLE, Reason.PROVIDER_CHANGE_PENDING)
+    transient = consequence_of(hold.error).reason in (Reason.PROVIDER_UNAVAILABLE, Reason.PROVIDER_CHANGE_PENDING)
     return said is not None and said.status == ConditionStatus.TRUE and said.generation == generation and transient

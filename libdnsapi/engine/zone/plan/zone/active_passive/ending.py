@@ -4,7 +4,7 @@ Pages that outlived their Zone would let the same manifests overwrite the record
 """
 
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import Notice, Plan, ZoneOutcome
 from libdnsapi.engine.zone.model.active_passive.receipts import name_pages
 from libdnsapi.engine.zone.model.items import ConditionValue
@@ -51,7 +51,7 @@ def _has_lost_credentials(snapshot: ZoneSnapshot, observation: Observation, acce
     if acceptance.service is Extent.NOTHING:
         return True
     failure = observation.reading or observation.receipts.failure
-    if failure is None or consequence(failure.error).mends is Recovery.SOON:
+    if failure is None or consequence_of(failure.error).mends is Recovery.SOON:
         return False
     return failure.failures >= LASTING
 
@@ -68,7 +68,7 @@ def _report_wait(snapshot: ZoneSnapshot, observation: Observation, acceptance: A
         return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, message)
     if failure := observation.reading or observation.receipts.failure:
         message = f"{waits} {failure_message(failure.error).removesuffix('.')}. {by_hand}"
-        return zone_unprogrammed(snapshot, consequence(failure.error).reason, message)
+        return zone_unprogrammed(snapshot, consequence_of(failure.error).reason, message)
     return zone_unprogrammed(snapshot, Reason.PROVIDER_CHANGE_PENDING, waits)
 
 

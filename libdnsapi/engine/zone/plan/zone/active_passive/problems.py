@@ -3,7 +3,7 @@
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.active_passive import Role
-from libdnsapi.engine.failures import consequence, failure_message
+from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.active_passive.roles import FIRST_TURN, ActiveLedger, StoredRole
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import Observation, ObservedActiveRecord
@@ -28,7 +28,7 @@ def report_role_problem(snapshot: ZoneSnapshot, observation: Observation) -> Con
         error = record.failure.error
         details = "".join(f": {refusal.message}" for refusal in error.refusals[:1])
         message = f"The TXT record {name}, which names the active cluster, cannot be written: {failure_message(error)}"
-        return zone_unprogrammed(snapshot, consequence(error).reason, message + details)
+        return zone_unprogrammed(snapshot, consequence_of(error).reason, message + details)
     if role is None:
         return None
 

@@ -4,7 +4,7 @@ from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus
 from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.failures import Recovery, consequence, failure_message
+from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.model.active_passive.receipts import MOST_RECEIPTS, ReceiptSurvey, name_pages
 from libdnsapi.engine.zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
@@ -73,5 +73,5 @@ def _report_unfit(snapshot: ZoneSnapshot) -> str | None:
 
 def _is_lasting(failure: RetryAfter) -> bool:
     """Return False for a first failure that the next try usually mends, such as a page that had changed."""
-    may_pass = consequence(failure.error).mends is Recovery.SOON or failure.error.failure is Failure.BATCH_REFUSED
+    may_pass = consequence_of(failure.error).mends is Recovery.SOON or failure.error.failure is Failure.BATCH_REFUSED
     return not may_pass or failure.failures >= _TRIES
