@@ -13,7 +13,7 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 from prometheus_client.metrics import MetricWrapperBase
 
 from core_controller.metrics import CoreMetrics
-from libdnsapi.engine.identity._metrics import IdentityMetrics
+from libdnsapi.engine.identity.metrics import IdentityMetrics
 from libdnsapi.engine.zone.metrics import ZoneMetrics
 from libdnsapi.runtime.metrics import Metrics
 from sources_controller.metrics import SourcesMetrics

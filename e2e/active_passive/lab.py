@@ -18,7 +18,7 @@ from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.sources import Implementer
 from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
-from libdnsapi.engine.zone.model.active_passive.receipts import name_pages
+from libdnsapi.engine.zone.model.active_passive_receipts import name_pages
 
 GROUP = "main"
 """`init` chooses it."""

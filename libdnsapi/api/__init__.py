@@ -1,5 +1,8 @@
-"""The models of all kinds, one kind per file, and the tables that belong to them.
+"""What the API's objects contain, and what their words mean. Pure data: CRDs and reference pages are generated from it.
 
-Pure data, without I/O, clock or random numbers. CRDs, chart schemas and the API reference are generated from these
-models.
+The kinds are in `dns`, `externaldns` and `providers`, one in each file. The vocabulary of their statuses is in
+`conditions`, `reasons` and `status`, and what a person should do about it is in `advice`. A rule that compares objects
+belongs in `libdnsapi.rules`.
+
+The plugin's help imports `names`, `printable` and `provider_table`, so these must not import a model.
 """

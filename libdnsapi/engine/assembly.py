@@ -19,9 +19,9 @@ from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, 
 from libdnsapi.engine.cluster.status import StatusWriter
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController
-from libdnsapi.engine.identity._metrics import IdentityMetrics
 from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.identity.gather import IdentityGatherer
+from libdnsapi.engine.identity.metrics import IdentityMetrics
 from libdnsapi.engine.identity.observe import CredentialObserver
 from libdnsapi.engine.identity.reconciler import IdentityReconciler
 from libdnsapi.engine.settings import EngineSettings

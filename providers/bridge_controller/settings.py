@@ -1,6 +1,5 @@
 """The settings of one instance of the bridge: options, or environment variables with DNSAPI_BRIDGE_."""
 
-import re
 from dataclasses import replace
 from datetime import timedelta
 from ipaddress import ip_address
@@ -58,7 +57,7 @@ class BridgeSettings(EngineSettings):
     @field_validator("instance")
     @classmethod
     def _is_a_name(cls, instance: str) -> str:
-        if not re.fullmatch(names.INSTANCE_PATTERN, instance):
+        if not names.is_instance_name(instance):
             raise ValueError(names.INSTANCE_WORDS)
         return instance
 

@@ -7,8 +7,8 @@ from datetime import timedelta
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.active_passive.receipts import is_page, read_page
-from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
+from libdnsapi.engine.zone.model.active_passive_receipts import is_page, read_page
+from libdnsapi.engine.zone.model.active_passive_roles import hash_ledger
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
 from libdnsapi.testing.items import UNIT, a
 

@@ -31,7 +31,7 @@ PACKAGES = {
     "contract": "libdnsapi.contract",
     "rfc2136": "rfc2136_controller",
     "api": "libdnsapi.api",
-    "dns": "libdnsapi.dns",
+    "rules": "libdnsapi.rules",
     "azure": "azure_controller",
     "cloudflare": "cloudflare_controller",
     "ledger": "libdnsapi.ledger",

@@ -3,7 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
+from libdnsapi.sources.objects.endpoint_entries import body_of
 from libdnsapi.sources.objects.targets import sort_targets
 from tests.sources_controller.services import ELB, endpoint, named, service
 from tests.sources_controller.world import (

@@ -9,12 +9,12 @@ import pytest
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.dns.hostnames import canonical
-from libdnsapi.sources.kinds.dnsendpoint.entries import digests
 from libdnsapi.sources.kinds.ingress import source as ingress_source
 from libdnsapi.sources.kinds.ingress.evaluation import Ingress, evaluate_ingress
 from libdnsapi.sources.objects import size_limits
 from libdnsapi.sources.objects.adapters import LARGE_BYTES
 from libdnsapi.sources.objects.claimant import Claimant, Rules
+from libdnsapi.sources.objects.endpoint_entries import digests
 from libdnsapi.sources.objects.endpoints import SourceEvaluation
 from sources_controller.objects import long_work
 from sources_controller.settings import SourcesSettings

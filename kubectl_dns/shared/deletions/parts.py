@@ -21,7 +21,7 @@ from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.deletions import chosen
 from libdnsapi.api.deletions.delay import ended_waits
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import END_DELAY_ANNOTATION
+from libdnsapi.api.names import CHOSEN_DELETIONS_ANNOTATION, END_DELAY_ANNOTATION
 from libdnsapi.ledger.lifecycle import ItemState, can_be_chosen, delay_in, state_of
 
 AT_ONCE = 5000
@@ -137,7 +137,7 @@ def advance_request(cluster: Cluster, key: ObjectKey, part: Part) -> int:
     zone = reading.get_object(cluster, Zone, key)
     is_unchanged = chosen.read_choices(zone.metadata.annotations) == old
     if is_unchanged and new != old:
-        release.annotate_unchanged(cluster, zone, chosen.CHOSEN_DELETIONS_ANNOTATION, chosen.write_choices(new))
+        release.annotate_unchanged(cluster, zone, CHOSEN_DELETIONS_ANNOTATION, chosen.write_choices(new))
     return len(to_confirm) + len(to_release)
 
 

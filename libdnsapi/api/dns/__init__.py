@@ -1,1 +1,4 @@
-"""The kinds of the group dns.appthrust.io."""
+"""The kinds of the group dns.appthrust.io, one in each file, and their annotations.
+
+`fields` has the parts that several kinds share, and `bodies` the values of each record type.
+"""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 
 from prometheus_client import CollectorRegistry, Gauge, Histogram
 
-from libdnsapi.engine.budget._series import BudgetSeries
+from libdnsapi.engine.budget.series import BudgetSeries
 
 WAIT_SECONDS = (0.01, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300)
 

@@ -21,8 +21,8 @@ from datetime import timedelta
 from math import ceil
 
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget._callers import FIRST_READ, Caller, DeferredError, Place, current_caller
 from libdnsapi.engine.budget.bucket import Bucket, RateLimit
+from libdnsapi.engine.budget.callers import FIRST_READ, Caller, DeferredError, Place, current_caller
 from libdnsapi.engine.budget.metrics import BudgetGauges
 from libdnsapi.engine.budget.pacing_limits import COLLECTING_END
 from libdnsapi.engine.budget.queue import FairQueue, Waiter

@@ -24,7 +24,7 @@ from libdnsapi.engine.rest.settings import RestSettings
 from libdnsapi.engine.rest.tokens import AccessToken, FetchToken
 
 if TYPE_CHECKING:
-    from libdnsapi.engine.budget._series import BudgetSeries
+    from libdnsapi.engine.budget.series import BudgetSeries
 
 CONNECT_SECONDS = 5
 

@@ -10,5 +10,5 @@ Guarantees, and the modules that keep them:
 - A record stays until its successor can be created [plan.names.successors].
 - A failed or partial list proves nothing [observe.observer, memory.listing].
 - A zone is created once, even after a crash [plan.zone.provider_zone].
-- A wrong record does not delay the others [plan.sending.isolation].
+- A wrong record does not delay the others [plan.sending.refused_batches].
 """

@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Dialect, Service, ServiceSource
-from libdnsapi.engine.budget._callers import Caller, DeferredError
+from libdnsapi.engine.budget.callers import Caller, DeferredError
 from libdnsapi.engine.cluster.parameters import ParametersSource
 from libdnsapi.engine.cluster.scope import Unserved, serves_all
 from libdnsapi.engine.cluster.status import Recorder

@@ -7,7 +7,7 @@ RE2 needs linear time, while Python's `re` takes seconds for `(a+)+b`. A search 
 from functools import lru_cache
 from typing import TYPE_CHECKING
 
-from libdnsapi.rules.access._re2 import PatternError, compile_pattern
+from libdnsapi.rules.access.regex import PatternError, compile_pattern
 
 if TYPE_CHECKING:
     import re2

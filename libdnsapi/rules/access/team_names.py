@@ -11,9 +11,9 @@ from typing import TYPE_CHECKING
 
 from libdnsapi.api.dns.zone import ZoneSpec
 from libdnsapi.api.dns.zoneunit import MAX_TEAM_PATTERNS
-from libdnsapi.rules.access._re2 import PatternError, compile_pattern
 from libdnsapi.rules.access.patterns import CACHED_PATTERNS, MAX_MEMORY, matches_fully
 from libdnsapi.rules.access.placeholders import find_parent_pattern, parse_pattern
+from libdnsapi.rules.access.regex import PatternError, compile_pattern
 
 if TYPE_CHECKING:
     import re2

@@ -1,1 +1,1 @@
-"""TODO."""
+"""How Zones relate: parents and children, leaders and followers, active and passive clusters, public and private."""

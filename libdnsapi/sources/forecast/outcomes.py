@@ -11,9 +11,9 @@ from libdnsapi.api.externaldns.open_endpoints import entry_path
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.source_metadata.names import ENTRIES_ANNOTATION, ORPHANED_LABEL
 from libdnsapi.sources.forecast.finding_index import FindingIndex
-from libdnsapi.sources.kinds.dnsendpoint.entries import family
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject, note_address_of_others
 from libdnsapi.sources.objects.concerned_entries import concerned_entries
+from libdnsapi.sources.objects.endpoint_entries import family
 from libdnsapi.sources.objects.endpoints import (
     ALREADY_REPORTED,
     INVALID_HOSTNAME,

@@ -2,8 +2,8 @@
 
 from collections.abc import Callable
 
-from libdnsapi.sources.kinds.dnsendpoint.entries import family
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
+from libdnsapi.sources.objects.endpoint_entries import family
 from libdnsapi.sources.objects.endpoints import NOT_SELECTED, SourceEvaluation
 
 

@@ -18,8 +18,8 @@ from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records.caa import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
-from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
 from libdnsapi.sources.objects.cloudflare import with_options
+from libdnsapi.sources.objects.endpoint_entries import body_of
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey
 from libdnsapi.sources.pipelines.model import Pipeline
 from libdnsapi.sources.pipelines.routing import ZonePlacement

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from libdnsapi.api.source_metadata.names import ENTRIES_ANNOTATION
-from libdnsapi.sources.kinds.dnsendpoint.entries import family
+from libdnsapi.sources.objects.endpoint_entries import family
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.records.merged import Content
 

@@ -15,7 +15,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import LIST_UNMANAGED_ANNOTATION
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.engine.zone.gather import gatherer
-from libdnsapi.engine.zone.model.active_passive.roles import GroupZones
+from libdnsapi.engine.zone.model.active_passive_roles import GroupZones
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.connection.rights import ADMIN, Right, make_team_rights
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress

@@ -7,7 +7,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.engine.zone.model.active_passive.receipts import Page, hash_record, make_receipt, name_pages
+from libdnsapi.engine.zone.model.active_passive_receipts import Page, hash_record, make_receipt, name_pages
 from tests.simulation.active_passive.publications import Publication
 from tests.simulation.active_passive.roles import is_page
 from tests.simulation.active_passive.world import Cluster, JudgedZone, Site

@@ -3,7 +3,7 @@
 from unittest.mock import patch
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
-from libdnsapi.engine.zone.plan.zone.active_passive import pages
+from libdnsapi.engine.zone.plan.active_passive import pages
 from tests.simulation.active_passive import results
 from tests.simulation.active_passive.actors import Clusters
 from tests.simulation.active_passive.ledgers import is_programmed

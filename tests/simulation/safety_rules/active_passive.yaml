@@ -27,13 +27,13 @@
   new: ItemFacts(mark=item.facts.mark)
   provider: activations
 - rule: "Roles: an activation's token works once"
-  function: engine.model.active_passive.roles:StoredRole.activation_token.fget
+  function: engine.model.active_passive_roles:StoredRole.activation_token.fget
   old: ", self.turn, self.changes, self.since.isoformat()"
   new: ""
   provider: route53
   story: test_an_earlier_list_takes_nothing_over_in_a_later_turn
 - rule: "Roles: a record that comes back revives no token"
-  function: engine.model.active_passive.roles:StoredRole.activation_token.fget
+  function: engine.model.active_passive_roles:StoredRole.activation_token.fget
   old: self.changes
   new: self.active
   provider: route53

@@ -1,5 +1,5 @@
 - rule: "Namesakes: a replaced cluster does not make itself active"
-  function: engine.plan.zone.active_passive.succession:_keeps_own_turn
+  function: engine.plan.active_passive.succession:_keeps_own_turn
   old: 'if snapshot.is_cluster_replaced:'
   new: 'if False:'
   provider: namesakes

@@ -4,8 +4,8 @@ from collections import Counter
 from unittest.mock import Mock
 
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget._callers import DeferredError, current_caller
 from libdnsapi.engine.budget.bucket import RateLimit
+from libdnsapi.engine.budget.callers import DeferredError, current_caller
 from libdnsapi.engine.budget.requests import RequestBudget
 from tests.simulation.world.clock import VirtualClock
 

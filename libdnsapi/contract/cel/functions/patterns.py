@@ -6,8 +6,8 @@ from typing import Protocol
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
 from libdnsapi.contract.cel.types import BOOL, INT, STRING, list_of
 from libdnsapi.contract.cel.values import CelError
-from libdnsapi.rules.access._re2 import PatternError, compile_pattern
 from libdnsapi.rules.access.patterns import MAX_MEMORY
+from libdnsapi.rules.access.regex import PatternError, compile_pattern
 
 
 class Match(Protocol):

@@ -5,8 +5,8 @@ import structlog
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.status.active_passive import Role
-from libdnsapi.engine.zone.model.active_passive.replacement import list_cleared_annotations, name_own_annotation
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_replacement import list_cleared_annotations, name_own_annotation
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.runtime.errors import ForbiddenError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes

@@ -18,8 +18,8 @@ from libdnsapi.engine.zone.gather.stores import (
     name_group,
     name_role,
 )
-from libdnsapi.engine.zone.model.active_passive.replacement import list_binding_annotations
-from libdnsapi.engine.zone.model.active_passive.roles import GroupZones, StoredRole
+from libdnsapi.engine.zone.model.active_passive_replacement import list_binding_annotations
+from libdnsapi.engine.zone.model.active_passive_roles import GroupZones, StoredRole
 from libdnsapi.engine.zone.model.ledger import unit_state
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.runtime.store import Store

@@ -20,7 +20,7 @@ from libdnsapi.engine.zone.gather.active_passive import find_cluster_role, find_
 from libdnsapi.engine.zone.gather.relatives import Relatives
 from libdnsapi.engine.zone.gather.stores import BY_DOMAIN, BY_PROVIDER_ZONE, BY_UNIT, Stores
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
-from libdnsapi.engine.zone.model.active_passive.items import apply_role
+from libdnsapi.engine.zone.model.active_passive_items import apply_role
 from libdnsapi.engine.zone.model.item_versions import item_versions, unchanged_items
 from libdnsapi.engine.zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine.zone.model.ledger import NOTHING_SEEN, LedgerReader, item_facts, merge, read_object, unit_state

@@ -16,8 +16,8 @@ from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.source_metadata.names import PIPELINE_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.dns.wildcards import ancestors
-from libdnsapi.engine.zone.model.active_passive.replacement import name_own_annotation, speaks_for_cluster
-from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
+from libdnsapi.engine.zone.model.active_passive_replacement import name_own_annotation, speaks_for_cluster
+from libdnsapi.engine.zone.model.active_passive_roles import hash_ledger
 from libdnsapi.engine.zone.model.ledger import unit_state
 from libdnsapi.runtime.indexer import Indexers
 from libdnsapi.runtime.store import Store

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 from libdnsapi.engine.adapter import NameChange
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.zone.memory.retries import RetryState
-from libdnsapi.engine.zone.model.active_passive.receipts import WRITE_INTERVAL, ReceiptSurvey
+from libdnsapi.engine.zone.model.active_passive_receipts import WRITE_INTERVAL, ReceiptSurvey
 from libdnsapi.engine.zone.model.observation import ObservedReceipts
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
 

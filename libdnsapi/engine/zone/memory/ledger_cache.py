@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zone.memory.acme_copy_requests import CopyRequests
 from libdnsapi.engine.zone.memory.member_edits import MemberEdits
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.items import LedgerObject
 from libdnsapi.engine.zone.model.state import UnitState
 

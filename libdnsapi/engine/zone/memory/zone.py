@@ -21,7 +21,7 @@ from libdnsapi.engine.zone.memory.lookup import ZoneLookup
 from libdnsapi.engine.zone.memory.polling import Polling
 from libdnsapi.engine.zone.memory.two_lists import TwoLists
 from libdnsapi.engine.zone.model.actions import Plan
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.changes import ChangeGroup
 from libdnsapi.engine.zone.model.items import LedgerObject
 from libdnsapi.engine.zone.model.observation import Observation, ObservedZone

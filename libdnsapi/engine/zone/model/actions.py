@@ -13,7 +13,7 @@ from libdnsapi.api.dns.fields.followers import ApexServers, UnmanagedRecords, Zo
 from libdnsapi.api.dns.fields.notices import HeldDeletions
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import NameChange, Network, NetworkAction, RecordSet
-from libdnsapi.engine.zone.model.active_passive.receipts import ReceiptSurvey
+from libdnsapi.engine.zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine.zone.model.changes import ChangeGroup
 from libdnsapi.engine.zone.model.dnssec import SigningCall
 from libdnsapi.engine.zone.model.items import ConditionValue

@@ -17,7 +17,7 @@ from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.record_set_key import RecordSetKey
 from libdnsapi.dns.targets import Target
 from libdnsapi.engine.adapter import RecordKey, RecordSet
-from libdnsapi.engine.zone.model.active_passive.receipts import hash_record, make_receipt
+from libdnsapi.engine.zone.model.active_passive_receipts import hash_record, make_receipt
 from libdnsapi.engine.zone.model.restored import Restored
 from libdnsapi.engine.zone.model.state import item_hash
 from libdnsapi.ledger.zone_size import record_hash

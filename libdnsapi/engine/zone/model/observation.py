@@ -10,7 +10,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.adapter import Network, ProviderZone, RecordSet
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.zone.model.active_passive.receipts import ReceiptSurvey
+from libdnsapi.engine.zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine.zone.model.attempts import Rejection, Repeat
 from libdnsapi.engine.zone.model.capacity import ZoneCapacity
 from libdnsapi.engine.zone.model.dnssec import ObservedSigning

@@ -20,7 +20,7 @@ from libdnsapi.api.names import (
 )
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine.adapter import Dialect, ZonePolicy
-from libdnsapi.engine.zone.model.active_passive.roles import FIRST_TURN, GroupZones, StoredRole, name_active_record
+from libdnsapi.engine.zone.model.active_passive_roles import FIRST_TURN, GroupZones, StoredRole, name_active_record
 from libdnsapi.engine.zone.model.dnssec import RelatedZone
 from libdnsapi.engine.zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine.zone.model.state import UnitState

@@ -16,7 +16,7 @@ from pydantic import Field, ValidationError, ValidationInfo, field_validator, mo
 
 from libdnsapi.api.dns.fields.active_passive import OtherActive
 from libdnsapi.api.meta import JsonObject, ObjectKey, WireModel
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole, hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole, hash_ledger
 from libdnsapi.engine.zone.model.replaced import ReplacedRecord
 from libdnsapi.ledger.zone_size import Creations, SizeHistory
 

@@ -14,7 +14,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.engine.adapter import RecordSet, ZonePolicy
 from libdnsapi.engine.zone.model.actions import Action, Notice, ReadAgain, Waiting
-from libdnsapi.engine.zone.model.active_passive.receipts import ReceiptSurvey
+from libdnsapi.engine.zone.model.active_passive_receipts import ReceiptSurvey
 from libdnsapi.engine.zone.model.dnssec import Chain
 from libdnsapi.engine.zone.model.items import ConditionValue, Item
 from libdnsapi.engine.zone.model.ledger import fact

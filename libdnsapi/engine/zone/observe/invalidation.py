@@ -2,7 +2,7 @@
 
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.engine.zone.memory.zone import ZoneMemory
-from libdnsapi.engine.zone.model.active_passive.roles import SECOND_COMPARISON
+from libdnsapi.engine.zone.model.active_passive_roles import SECOND_COMPARISON
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import circumstances_of
 from libdnsapi.engine.zone.observe.stale_reads import (

@@ -13,7 +13,7 @@ from contextlib import contextmanager, suppress
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Priority, Service
-from libdnsapi.engine.budget._callers import FIRST_READ, DeferredError, current_caller
+from libdnsapi.engine.budget.callers import FIRST_READ, DeferredError, current_caller
 from libdnsapi.engine.budget.pacing_limits import BACKLOG, CHANGES_PER_READ
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.records import Records

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from datetime import timedelta
 
 from libdnsapi.engine.adapter import Priority, Service
-from libdnsapi.engine.budget._callers import DeferredError, current_caller
+from libdnsapi.engine.budget.callers import DeferredError, current_caller
 from libdnsapi.engine.budget.pacing_limits import BACKLOG, LONGEST_HOLD
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone.memory.zone import ZoneMemory

@@ -33,13 +33,13 @@ from libdnsapi.engine.zone.model.work import (
     zone_condition,
     zone_notice,
 )
+from libdnsapi.engine.zone.plan.active_passive.ending import plan_end_of_pages
+from libdnsapi.engine.zone.plan.active_passive.leftovers import report_leftovers
+from libdnsapi.engine.zone.plan.active_passive.problems import report_role_problem
+from libdnsapi.engine.zone.plan.active_passive.roles import can_write_record, plan_role
 from libdnsapi.engine.zone.plan.dnssec.calls import must_unsign
 from libdnsapi.engine.zone.plan.zone import unmanaged
 from libdnsapi.engine.zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine.zone.plan.zone.active_passive.ending import plan_end_of_pages
-from libdnsapi.engine.zone.plan.zone.active_passive.leftovers import report_leftovers
-from libdnsapi.engine.zone.plan.zone.active_passive.problems import report_role_problem
-from libdnsapi.engine.zone.plan.zone.active_passive.roles import can_write_record, plan_role
 from libdnsapi.engine.zone.plan.zone.assembly import assemble, with_held, zone_fact, zone_failed, zone_unprogrammed
 from libdnsapi.engine.zone.plan.zone.follower_apex import work_on_apex
 from libdnsapi.engine.zone.plan.zone.provider_zone import (

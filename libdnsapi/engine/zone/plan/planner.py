@@ -26,16 +26,16 @@ from libdnsapi.engine.zone.model.work import (
     zone_condition,
     zone_notice,
 )
+from libdnsapi.engine.zone.plan.active_passive.problems import report_role_problem
+from libdnsapi.engine.zone.plan.active_passive.receipts import work_on_receipts
+from libdnsapi.engine.zone.plan.active_passive.roles import plan_role
+from libdnsapi.engine.zone.plan.active_passive.succession import note_new_ledger
 from libdnsapi.engine.zone.plan.cleanup import clean_up, deletes_now, deletes_zones, waits_for_claims
 from libdnsapi.engine.zone.plan.dnssec.calls import with_signing
 from libdnsapi.engine.zone.plan.sending.full_zone import report_full_zone
 from libdnsapi.engine.zone.plan.sending.holds import hold_without_provider
 from libdnsapi.engine.zone.plan.zone import unmanaged
 from libdnsapi.engine.zone.plan.zone.acceptance import Acceptance, Extent, accept, own_account
-from libdnsapi.engine.zone.plan.zone.active_passive.problems import report_role_problem
-from libdnsapi.engine.zone.plan.zone.active_passive.receipts import work_on_receipts
-from libdnsapi.engine.zone.plan.zone.active_passive.roles import plan_role
-from libdnsapi.engine.zone.plan.zone.active_passive.succession import note_new_ledger
 from libdnsapi.engine.zone.plan.zone.assembly import (
     assemble,
     is_unread_news,

@@ -19,6 +19,7 @@ from libdnsapi.engine.zone.model.outcomes import RecordOutcome, says_nothing_new
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone.model.unsettled import is_leaving
 from libdnsapi.engine.zone.model.work import ZoneWork, has_unclear_role, is_shared
+from libdnsapi.engine.zone.plan.active_passive.receipts import find_inheritance
 from libdnsapi.engine.zone.plan.evidence.context import AdoptionRules, ZoneContext
 from libdnsapi.engine.zone.plan.evidence.lost_answers import confirm_by_reads
 from libdnsapi.engine.zone.plan.evidence.markers import OwnMarkers, WrittenMarkers, note_own_markers, unread_markers
@@ -43,7 +44,6 @@ from libdnsapi.engine.zone.plan.sending.replaced import drop_replaced, usable_re
 from libdnsapi.engine.zone.plan.warnings.neighbours import note_neighbours
 from libdnsapi.engine.zone.plan.warnings.shared_names import find_shared_names
 from libdnsapi.engine.zone.plan.warnings.unmanaged_wildcards import note_ended_wildcards
-from libdnsapi.engine.zone.plan.zone.active_passive.receipts import find_inheritance
 from libdnsapi.engine.zone.plan.zone.unmanaged import unread
 from libdnsapi.engine.zone.plan.zone.unowned import find_unowned
 

@@ -9,7 +9,6 @@ from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
 from libdnsapi.api.externaldns.open_endpoints import MOST_ENTRIES, MOST_MISTAKES
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.dns.hostnames import canonical
-from libdnsapi.sources.kinds.dnsendpoint.entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
 from libdnsapi.sources.objects.annotations import (
     MOST_REPORTED,
     NOTE_MAX_LENGTH,
@@ -23,6 +22,7 @@ from libdnsapi.sources.objects.annotations import (
 )
 from libdnsapi.sources.objects.claimant import Claimant, Rules
 from libdnsapi.sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareOptions
+from libdnsapi.sources.objects.endpoint_entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
 from libdnsapi.sources.objects.endpoints import (
     ALIAS_TYPES,
     INVALID_HOSTNAME,

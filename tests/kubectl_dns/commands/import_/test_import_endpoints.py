@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.sources.kinds.dnsendpoint.entries import body_of
+from libdnsapi.sources.objects.endpoint_entries import body_of
 from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.import_.files import made, specs
 

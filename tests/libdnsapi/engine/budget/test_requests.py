@@ -1,7 +1,7 @@
 import pytest
 
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget._callers import Caller, DeferredError
+from libdnsapi.engine.budget.callers import Caller, DeferredError
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.testing.clock import settle
 from tests.libdnsapi.engine.budget.callers import Clients

@@ -6,7 +6,7 @@ from contextlib import suppress
 import pytest
 
 from libdnsapi.engine.adapter import Priority
-from libdnsapi.engine.budget._callers import Caller, DeferredError
+from libdnsapi.engine.budget.callers import Caller, DeferredError
 from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.runtime._time_slices import TimeSlices
 from libdnsapi.runtime.turns import CURRENT, Turn

@@ -16,7 +16,7 @@ from libdnsapi.engine.watches.caches import IDENTITY_INDEXES, ZONE_CLASS_INDEXES
 from libdnsapi.engine.watches.units import UnitCaches, UnitMappers
 from libdnsapi.engine.watches.uses import UseMappers
 from libdnsapi.engine.zone.gather.stores import SLICE_INDEXES, UNIT_INDEXES, Claim, claim_of
-from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import hash_ledger
 from libdnsapi.runtime.informer import Informer, SummaryInformer
 from libdnsapi.testing.kubernetes import FakeKubernetes
 from tests.libdnsapi.engine.zoneclass.builders import provider, zone_class

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.fields.active_passive import OtherActive
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.engine.errors import ServiceError
-from libdnsapi.engine.zone.model.active_passive.receipts import Inheritance
+from libdnsapi.engine.zone.model.active_passive_receipts import Inheritance
 from libdnsapi.engine.zone.model.attempts import Attempt
 from libdnsapi.engine.zone.model.dnssec import Chain
 from libdnsapi.engine.zone.model.items import Item

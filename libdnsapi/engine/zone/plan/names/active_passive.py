@@ -11,7 +11,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine.zone.model import outcomes
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.items import Item, ItemFacts
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome
 from libdnsapi.engine.zone.plan.evidence.context import ZoneContext

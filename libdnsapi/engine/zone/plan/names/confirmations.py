@@ -9,7 +9,7 @@ from hashlib import sha256
 from libdnsapi.api.dns.fields.adoptable import MOST_OWNERS, OWNER_LENGTH, Adoptable, adoption_token
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.engine.adapter import Dialect, RecordSet
-from libdnsapi.engine.zone.model.active_passive.receipts import hash_record, make_receipt
+from libdnsapi.engine.zone.model.active_passive_receipts import hash_record, make_receipt
 from libdnsapi.engine.zone.model.decisions import Keep, Put, Refuse, Wait
 from libdnsapi.engine.zone.model.descriptions import difference, in_full
 from libdnsapi.engine.zone.model.items import Item

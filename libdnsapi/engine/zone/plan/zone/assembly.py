@@ -14,13 +14,13 @@ from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.unlisted import UnlistedZoneError
 from libdnsapi.engine.zone.model import outcomes
 from libdnsapi.engine.zone.model.actions import Plan, StatusPlan, ZoneOutcome
-from libdnsapi.engine.zone.model.active_passive.roles import SECOND_COMPARISON
+from libdnsapi.engine.zone.model.active_passive_roles import SECOND_COMPARISON
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import LASTING, Observation, RetryAfter
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone.model.unsettled import is_served
 from libdnsapi.engine.zone.model.work import ZoneWork, is_shared, is_used_by_others, zone_condition
-from libdnsapi.engine.zone.plan.zone.active_passive.status import report_role
+from libdnsapi.engine.zone.plan.zone.active_passive_status import report_role
 from libdnsapi.engine.zone.plan.zone.aggregate import aggregate
 from libdnsapi.engine.zone.plan.zone.follower_apex import apex_report
 from libdnsapi.engine.zone.plan.zone.unmanaged import keeps_programmed

@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.engine.adapter import Guard, NameChange, Priority, RecordSet, Traits
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole, hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole, hash_ledger
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.interceptor import Hook, Interceptor
 from libdnsapi.testing.items import DOMAIN, UNIT, a, item, unit_document

@@ -6,7 +6,7 @@ from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import NAMESPACES
 from libdnsapi.api.names import SHARED_TAG
 from libdnsapi.engine.errors import Failure, ServiceError
-from libdnsapi.engine.zone.plan.zone.active_passive import pages as active_passive_pages
+from libdnsapi.engine.zone.plan.active_passive import pages as active_passive_pages
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, UNIT, a
 from tests.libdnsapi.engine.zone.active_passive.clusters import BLUE, GREEN, PROVIDERS, RECORD, Cluster, fail

@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.engine.errors import Failure
-from libdnsapi.engine.zone.plan.zone.active_passive import pages
+from libdnsapi.engine.zone.plan.active_passive import pages
 from libdnsapi.testing.interceptor import nothing
 from libdnsapi.testing.items import DOMAIN, UNIT, a, cname, item, leaving, txt
 from tests.libdnsapi.engine.zone.active_passive.clusters import (

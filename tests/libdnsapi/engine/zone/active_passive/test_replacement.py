@@ -7,7 +7,7 @@ import pytest
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import hash_ledger
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.testing.faults import Fault, refused
 from libdnsapi.testing.items import CLASS, UNIT, a

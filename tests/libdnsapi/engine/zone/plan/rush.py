@@ -16,7 +16,7 @@ from libdnsapi.engine.adapter import ZonePolicy
 from libdnsapi.engine.budget.account import Budgets
 from libdnsapi.engine.zone.model import outcomes
 from libdnsapi.engine.zone.model.actions import SubmitChanges, Waiting, ZoneOutcome
-from libdnsapi.engine.zone.model.active_passive.roles import GroupZones
+from libdnsapi.engine.zone.model.active_passive_roles import GroupZones
 from libdnsapi.engine.zone.model.changes import ChangeGroup
 from libdnsapi.engine.zone.model.items import ConditionValue, Item, ItemFacts
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot

@@ -6,14 +6,14 @@ Pages that outlived their Zone would let the same manifests overwrite the record
 from libdnsapi.api.reasons import Reason
 from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import Notice, Plan, ZoneOutcome
-from libdnsapi.engine.zone.model.active_passive.receipts import name_pages
+from libdnsapi.engine.zone.model.active_passive_receipts import name_pages
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import LASTING, Observation
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import ZoneWork, pause_message, paused
+from libdnsapi.engine.zone.plan.active_passive.receipts import may_have_pages, remove_pages
+from libdnsapi.engine.zone.plan.active_passive.roles import plan_role
 from libdnsapi.engine.zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine.zone.plan.zone.active_passive.receipts import may_have_pages, remove_pages
-from libdnsapi.engine.zone.plan.zone.active_passive.roles import plan_role
 from libdnsapi.engine.zone.plan.zone.assembly import assemble, zone_fact, zone_unprogrammed
 from libdnsapi.engine.zone.plan.zone.provider_zone import Managed, Refused, zone_step
 

@@ -3,8 +3,8 @@
 from libdnsapi.api.names import RESTORED_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.active_passive import Role
-from libdnsapi.engine.zone.model.active_passive.items import is_per_cluster, may_own
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_items import is_per_cluster, may_own
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import previewed

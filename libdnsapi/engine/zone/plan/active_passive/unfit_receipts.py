@@ -5,8 +5,8 @@ The next write of the pages removes them, so the ledger's state keeps their numb
 
 from datetime import timedelta
 
-from libdnsapi.engine.zone.model.active_passive.receipts import RECORD_BYTES, Inheritance, ReceiptSurvey, hash_record
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_receipts import RECORD_BYTES, Inheritance, ReceiptSurvey, hash_record
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.observation import Observation
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import ZoneWork

@@ -7,15 +7,15 @@ from libdnsapi.api.dns.fields.active_passive import ActivePassiveStatus, Displac
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.api.status.waits import WaitCause
-from libdnsapi.engine.zone.model.active_passive.receipts import ReceiptSurvey
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_receipts import ReceiptSurvey
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.observation import Observation
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.unsettled import summaries
-from libdnsapi.engine.zone.plan.zone.active_passive.rebuild_status import report_rebuild
-from libdnsapi.engine.zone.plan.zone.active_passive.without_field import list_active_records
+from libdnsapi.engine.zone.plan.zone.active_passive_rebuild_status import report_rebuild
+from libdnsapi.engine.zone.plan.zone.active_passive_without_field import list_active_records
 
 
 def report_role(

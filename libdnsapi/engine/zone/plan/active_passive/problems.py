@@ -4,12 +4,12 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine.failures import consequence_of, failure_message
-from libdnsapi.engine.zone.model.active_passive.roles import FIRST_TURN, ActiveLedger, StoredRole
+from libdnsapi.engine.zone.model.active_passive_roles import FIRST_TURN, ActiveLedger, StoredRole
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import Observation, ObservedActiveRecord
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import is_paused_by_owner, is_shared, pause_message
-from libdnsapi.engine.zone.plan.zone.active_passive.roles import find_wanted_turn
+from libdnsapi.engine.zone.plan.active_passive.roles import find_wanted_turn
 from libdnsapi.engine.zone.plan.zone.assembly import zone_unprogrammed
 
 _ACTIVATE = "Run `kubectl dns activate` in the cluster that should publish."

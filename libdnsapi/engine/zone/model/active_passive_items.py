@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.dns.names import APEX
-from libdnsapi.engine.zone.model.active_passive.receipts import is_page
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole, name_active_record
+from libdnsapi.engine.zone.model.active_passive_receipts import is_page
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole, name_active_record
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.rules.zones.active_passive import is_own_name
 

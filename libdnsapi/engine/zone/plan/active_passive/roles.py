@@ -9,8 +9,8 @@ from datetime import datetime
 from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, Role
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.engine.zone.model.actions import ChangeActiveRecord, Notice, Plan, ZoneOutcome
-from libdnsapi.engine.zone.model.active_passive.items import may_own
-from libdnsapi.engine.zone.model.active_passive.roles import (
+from libdnsapi.engine.zone.model.active_passive_items import may_own
+from libdnsapi.engine.zone.model.active_passive_roles import (
     FIRST_TURN,
     SECOND_COMPARISON,
     ActiveLedger,
@@ -21,21 +21,21 @@ from libdnsapi.engine.zone.model.observation import Observation
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.model.work import ZoneWork, build_text_record, is_paused_by_owner, is_shared, zone_notice
-from libdnsapi.engine.zone.plan.zone import unmanaged
-from libdnsapi.engine.zone.plan.zone.acceptance import Acceptance, Extent
-from libdnsapi.engine.zone.plan.zone.active_passive.first_role import (
+from libdnsapi.engine.zone.plan.active_passive.first_role import (
     has_published,
     may_create_record,
     must_follow_other_cluster,
 )
-from libdnsapi.engine.zone.plan.zone.active_passive.receipts import has_removable_pages
-from libdnsapi.engine.zone.plan.zone.active_passive.succession import (
+from libdnsapi.engine.zone.plan.active_passive.receipts import has_removable_pages
+from libdnsapi.engine.zone.plan.active_passive.succession import (
     answer_new_zones,
     find_own_turn,
     may_take_own_turn,
     update_own_turn,
 )
-from libdnsapi.engine.zone.plan.zone.active_passive.without_field import follow_active_records
+from libdnsapi.engine.zone.plan.zone import unmanaged
+from libdnsapi.engine.zone.plan.zone.acceptance import Acceptance, Extent
+from libdnsapi.engine.zone.plan.zone.active_passive_without_field import follow_active_records
 from libdnsapi.engine.zone.plan.zone.assembly import assemble, zone_fact, zone_failed
 
 Found = tuple[RecordSet, ...]

@@ -5,7 +5,7 @@ from libdnsapi.api.dns.fields.notices import WARNING_MAX_LENGTH
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine.errors import Failure
 from libdnsapi.engine.failures import Recovery, consequence_of, failure_message
-from libdnsapi.engine.zone.model.active_passive.receipts import MOST_RECEIPTS, ReceiptSurvey, name_pages
+from libdnsapi.engine.zone.model.active_passive_receipts import MOST_RECEIPTS, ReceiptSurvey, name_pages
 from libdnsapi.engine.zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 

@@ -10,8 +10,8 @@ from datetime import timedelta
 
 from libdnsapi.engine.adapter import Dialect, NameChange, RecordKey, RecordSet
 from libdnsapi.engine.zone.model.actions import ChangeReceiptPages
-from libdnsapi.engine.zone.model.active_passive.items import is_per_cluster
-from libdnsapi.engine.zone.model.active_passive.receipts import (
+from libdnsapi.engine.zone.model.active_passive_items import is_per_cluster
+from libdnsapi.engine.zone.model.active_passive_receipts import (
     RECORD_BYTES,
     SURVEY_INTERVAL,
     WRITE_INTERVAL,
@@ -23,14 +23,14 @@ from libdnsapi.engine.zone.model.active_passive.receipts import (
     is_plain_text,
     make_receipt,
 )
-from libdnsapi.engine.zone.model.active_passive.roles import StoredRole
+from libdnsapi.engine.zone.model.active_passive_roles import StoredRole
 from libdnsapi.engine.zone.model.observation import LASTING, Observation
 from libdnsapi.engine.zone.model.record_sets import fits, same_set
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone.model.state import Answer
 from libdnsapi.engine.zone.model.work import ZoneWork, paused
-from libdnsapi.engine.zone.plan.zone.active_passive.pages import list_page_changes
-from libdnsapi.engine.zone.plan.zone.active_passive.unfit_receipts import note_unfit_receipts
+from libdnsapi.engine.zone.plan.active_passive.pages import list_page_changes
+from libdnsapi.engine.zone.plan.active_passive.unfit_receipts import note_unfit_receipts
 
 BOOTSTRAP = timedelta(minutes=2)
 """So long after its activation, a ledger writes the changes of every survey."""

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from itertools import count
 
 from libdnsapi.engine.adapter import NameChange
-from libdnsapi.engine.zone.model.active_passive.receipts import (
+from libdnsapi.engine.zone.model.active_passive_receipts import (
     MOST_RECEIPTS,
     RECEIPTS_A_PAGE,
     Page,
@@ -18,7 +18,7 @@ from libdnsapi.engine.zone.model.active_passive.receipts import (
     name_pages,
     read_page,
 )
-from libdnsapi.engine.zone.model.active_passive.roles import hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import hash_ledger
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import build_text_record
 

@@ -9,8 +9,8 @@ from collections.abc import Mapping
 from libdnsapi.api.dns.fields.active_passive import MAX_GROUP, OtherActive
 from libdnsapi.api.status.active_passive import ACTIVE_RECORD_PREFIX, RECEIPT_PAGE_PREFIX, is_active_record
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.active_passive.items import may_own
-from libdnsapi.engine.zone.model.active_passive.roles import ActiveLedger, hash_ledger
+from libdnsapi.engine.zone.model.active_passive_items import may_own
+from libdnsapi.engine.zone.model.active_passive_roles import ActiveLedger, hash_ledger
 from libdnsapi.engine.zone.model.ledger import at_names
 from libdnsapi.engine.zone.model.observation import Observation
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from libdnsapi.api.names import RESTORED_ANNOTATION
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.active_passive.roles import FIRST_TURN, ActiveLedger, StoredRole, hash_ledger
+from libdnsapi.engine.zone.model.active_passive_roles import FIRST_TURN, ActiveLedger, StoredRole, hash_ledger
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.state import UnitState
 
