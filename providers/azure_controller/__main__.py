@@ -4,7 +4,8 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="azure", without=["rich"], descriptions=False):
+# requests would load chardet at the start, only because it is installed.
+with imports(extra="azure", without=["rich", "chardet"], descriptions=False):
     from azure_controller.main import main
 
 

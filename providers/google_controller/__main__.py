@@ -4,7 +4,8 @@ import sys
 
 from libdnsapi.runtime.imports import imports
 
-with imports(extra="google", without=["rich"], descriptions=False):
+# requests would load chardet at the start, only because it is installed.
+with imports(extra="google", without=["rich", "chardet"], descriptions=False):
     from google_controller.main import main
 
 

@@ -5,7 +5,6 @@ Neither a repr nor a message ever shows a value.
 
 import base64
 import binascii
-import codecs
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
@@ -20,6 +19,7 @@ from libdnsapi.runtime.informer import Informer
 LONGEST_VALUE = 8192
 """Longer values (in characters of base64) are not cached if identities name their own keys."""
 _KEPT_METADATA = ("name", "namespace", "uid", "resourceVersion", "deletionTimestamp")
+_FILE_ENCODINGS = ("ascii", "utf-8", "utf-8-sig", "utf-16")
 
 
 class CredentialSecret(KubernetesObject):
@@ -156,10 +156,12 @@ def _text(secret: CredentialSecret, key: str, *, compact: bool) -> str:
 
 def _file(secret: CredentialSecret, key: str) -> str:
     """Read UTF-8, or UTF-16 with a byte order mark, which PowerShell writes."""
+    import chardet  # noqa: PLC0415 — a slow import, which only identities with a key file need
+
     try:
         content = base64.b64decode(secret.data.get(key, ""), validate=True)
-        is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        text = content.decode("utf-16" if is_wide else "utf-8-sig")
+        found = chardet.detect(content, include_encodings=_FILE_ENCODINGS, no_match_encoding=None)
+        text = content.decode(found["encoding"] or "utf-8")
     except binascii.Error, UnicodeDecodeError:
         text = "\0"
     if "".join(text.split()).isprintable():

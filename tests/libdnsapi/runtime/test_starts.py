@@ -33,7 +33,7 @@ STARTS = {
     "webhook": ("webhook", "import webhook.main; webhook.main.loaded_engine()"),
 }
 """Each program, and what it loads after it has read its options."""
-NEVER_USED = {"core_controller.release", "httpx", "kubernetes_asyncio.client.models", "rich"}
+NEVER_USED = {"chardet", "core_controller.release", "httpx", "kubernetes_asyncio.client.models", "rich"}
 CEL = {"celpy", "lark", "pendulum", "re2"}
 UNUSED = {
     "core": {"cryptography", "libdnsapi.engine", "libdnsapi.sources.kinds"},
@@ -72,6 +72,15 @@ def test_models_are_built_at_once_and_without_descriptions_but_options_keep_thei
 
     assert report["models"] == [False, False]
     assert RuntimeSettings.model_fields["log_level"].description in report["help"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("program", ["azure_controller", "google_controller"])
+def test_requests_does_not_load_chardet_but_a_key_file_still_can(program: str) -> None:
+    code = f"import sys, {program}.__main__; print(*sys.modules); import chardet"
+    answer = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — our own
+
+    assert {"chardet", "requests"}.intersection(answer.stdout.split()) == {"requests"}
 
 
 def test_no_admission_waits_for_re2_to_load() -> None:

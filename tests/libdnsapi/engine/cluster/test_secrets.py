@@ -61,6 +61,11 @@ def test_a_file_is_read_as_people_save_it(encoding: str) -> None:
     assert file_in_secret(f"{KEY_FILE}\n".encode(encoding)) == KEY_FILE
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
+def test_a_byte_order_mark_is_no_part_of_a_file(encoding: str) -> None:
+    assert file_in_secret('\ufeff{"owner": "Jürgen"}\r\n'.encode(encoding)) == '{"owner": "Jürgen"}'
+
+
 @pytest.mark.parametrize(
     ("content", "message"),
     [(b"\x30\x82\x09", "key of the Secret token is no text file"), (b"a\0b", "no text file"), (b"\n", "has no key")],
