@@ -1,47 +1,50 @@
 """Reads files with any encoding and line endings, and suggests why a file cannot be parsed."""
 
-import codecs
 import contextlib
 import re
 from collections.abc import Iterator
+from typing import NamedTuple
 
 from kubectl_dns.terminal.errors import CommandError
 
-_MARKS = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),
-    (codecs.BOM_UTF32_BE, "utf-32-be"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
-_BY_ZEROS: dict[tuple[bool, ...], str] = {(False, True): "utf-16-le", (True, False): "utf-16-be"}
+_CODE_PAGE = "cp1252"
+_ENCODINGS = ("ascii", "utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", _CODE_PAGE)
+"""With more to choose from, chardet takes many short Western files for another code page."""
 _SUSPECTS = {"\u00a0": "a no-break space, as in text copied from a web page", "\x1b": "terminal colour codes"}
 _TABLE = re.compile(r"[^\s,;:{]+([,;])[^,;]*\1|(?=.*[\t,;])(?![;#]).*\btype\b(?!\"?:)", re.IGNORECASE)
 NEEDS_HEADER = "To import a table, give it a header with the columns name, type and value."
 
 
+class FileText(NamedTuple):
+    """A file's text with plain line ends."""
+
+    text: str
+    is_guess: bool
+    """True if the file is not Unicode. It was read as Windows-1252, but may have another code page."""
+
+
+def decode_file(content: bytes) -> FileText:
+    """Read UTF-8, UTF-16 or UTF-32, and any other file as Windows-1252."""
+    import chardet  # noqa: PLC0415 — a slow import, which only the commands that are given a file need
+
+    # chardet expects the start of a longer text, so it would take a final `é` of Windows-1252 for half a character of
+    # UTF-8. The file's first four bytes are a continuation that is valid in each of the encodings.
+    sample = content + content[:4]
+    found = chardet.detect(sample, include_encodings=_ENCODINGS, max_bytes=len(sample) + 1, compat_names=False)
+    encoding = found["encoding"] or _CODE_PAGE  # it names none for a file with many control characters
+
+    text = content.decode(encoding, errors="replace")
+    return FileText(unify_line_ends(text), is_guess=encoding == _CODE_PAGE and not content.isascii())
+
+
 def decoded(content: bytes) -> str:
-    """Return a file's text with plain line ends: UTF-8 or UTF-16, else as Windows saves it."""
-    text = _read_unicode(content)
-    if text is None:
-        text = content.decode("cp1252", errors="replace")
+    """Return only the text of `decode_file`."""
+    return decode_file(content).text
+
+
+def unify_line_ends(text: str) -> str:
+    """Return a text with the line ends of Unix."""
     return text.replace("\r\n", "\n").replace("\r", "\n")
-
-
-def is_unicode(content: bytes) -> bool:
-    """Return False if `decoded` has to guess the code page."""
-    return _read_unicode(content) is not None
-
-
-def _read_unicode(content: bytes) -> str | None:
-    for mark, encoding in _MARKS:
-        if content.startswith(mark):
-            return content[len(mark) :].decode(encoding, errors="replace")
-    zeros = tuple(octet == 0 for octet in content[:2])  # UTF-16 without a mark
-    try:
-        return content.decode(_BY_ZEROS.get(zeros, "utf-8"))
-    except UnicodeDecodeError:
-        return None
 
 
 @contextlib.contextmanager

@@ -100,8 +100,8 @@ class ReadOptions:
     record_sets: Sequence[RecordSet] = ()
     """The Zone's RecordSets in the cluster, which the rows of a table change."""
     strict: bool = False
-    decode: Callable[[bytes], str] = decoded
-    """Turns the content of an included file into text."""
+    decode: Callable[[bytes, str], str] = lambda content, _name: decoded(content)
+    """Turns the content of an included file into text. It also gets the file's name, for messages."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,7 +36,7 @@ class Includes:
         """Return the text of the next file of an imported folder. Raises IncludeError."""
         with _readable(file.name):
             self._open = [file.parent.resolve() / file.name]
-            return self._decode(self._allowed(file, file.name).read_bytes())
+            return self._decode(self._allowed(file, file.name).read_bytes(), file.name)
 
     @contextmanager
     def text(self, name: str, *, from_top: bool = False) -> Iterator[str]:
@@ -47,7 +47,7 @@ class Includes:
         """
         with _readable(name):
             path = self._path(name, from_top=from_top)
-            text = self._decode(path.read_bytes())
+            text = self._decode(path.read_bytes(), name)
         self._check_limits(path, len(text))
         self._open.append(path)
         yield text

@@ -121,7 +121,9 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     """
     content = b"" if options["file"] is None else read_content(options["file"])
     options["content"] = content
-    table = formats.find_table(files.decoded(content), options["form"]) if isinstance(content, bytes) else None
+    table = None
+    if content and isinstance(content, bytes):
+        table = formats.find_table(files.decoded(content), options["form"])
     namespace = connection.namespace
     needs_zone = "/" not in zone or options["protect"]
 

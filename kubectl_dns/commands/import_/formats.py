@@ -78,17 +78,16 @@ def read(content: bytes | Path, name: str, options: ReadOptions, form: str | Non
         raise CommandError(f"{name} is a folder, and only octoDNS's folders can be read: name a file")
     if isinstance(content, bytes) and content.startswith((b"PK\x03\x04", b"\xd0\xcf\x11\xe0")):
         raise CommandError(f"{name} is a workbook (.xlsx, .xls, .ods) or an archive", "Save the sheet as CSV.")
-    texts = Texts()
+    texts = Texts(strict=options.strict)
     options = replace(options, decode=texts.decode)
     with texts.explain_errors():
         if isinstance(content, Path):
             made = folders.read(content, options)
         else:
-            made = _file(texts.decode(content), name, options, form)
-    made = texts.check_names(made, options.domain, refuses=options.strict)
+            made = _file(texts.decode(content, name), name, options, form)
     if not made.found:
         raise CommandError(f"{name} has no records (read as {made.format})")
-    return replace(made, zone_id=options.zone_id or made.zone_id)
+    return replace(made, zone_id=options.zone_id or made.zone_id, notes=[*made.notes, *texts.list_notes()])
 
 
 def find_table(text: str, form: str | None) -> table_cells.TableHeader | None:

@@ -80,6 +80,16 @@ def test_a_simple_command_starts_without_the_large_libraries(command: str) -> No
     assert {"asyncio", "dns", "kubernetes_asyncio", "yaml"}.isdisjoint(done.stdout.split())
 
 
+@pytest.mark.slow
+def test_no_command_loads_chardet_before_it_reads_a_file() -> None:
+    imported = ", ".join(f"kubectl_dns.commands.{name}.command" for name in ("import_", "plan", "restore", "ui"))
+    code = f"import sys, {imported}; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+
+    assert "kubectl_dns.readers.files" in done.stdout.split()
+    assert "chardet" not in done.stdout.split()
+
+
 def test_help_names_every_command() -> None:
     done = subprocess.run([sys.executable, "-m", "dnsapi", "--help"], capture_output=True, text=True, check=True)
 

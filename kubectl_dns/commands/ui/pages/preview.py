@@ -12,7 +12,7 @@ from kubectl_dns.commands.set import edit, selection
 from kubectl_dns.commands.ui.visit import Page, Visit
 from kubectl_dns.objects import claims, origins
 from kubectl_dns.objects.claims import spec_document
-from kubectl_dns.readers.files import decoded
+from kubectl_dns.readers.files import unify_line_ends
 from kubectl_dns.shared.edits import neighbours, placement, results, side_effects, submission, values, writers
 from kubectl_dns.shared.exports.manifests import written_metadata
 from kubectl_dns.shared.plans import manifests, texts
@@ -137,7 +137,8 @@ def _values(visit: Visit) -> list[str]:
 
 
 def _pasted(visit: Visit) -> Manifests:
-    text = decoded(visit.fields.get("yaml", "").encode()).replace("\n\ufeff", "\n")  # several files of a Windows editor
+    text = unify_line_ends(visit.fields.get("yaml", ""))
+    text = text.removeprefix("\ufeff").replace("\n\ufeff", "\n")  # a Windows editor begins each file with this mark
     found = manifests.parsed([("the pasted text", text)], visit.namespace)
     number = len(found.objects) + len(found.unnamed) + len({*found.endpoints, *manifests.source_keys(found)})
     if not number:

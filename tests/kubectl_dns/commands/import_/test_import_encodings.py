@@ -21,48 +21,47 @@ FILES = {
 GUESS = "read as Windows-1252"
 
 
-def run_import(path: Path, *options: str) -> tuple[Ended, int]:
-    """Return the result, and how many RecordSets it has."""
-    ended = called("import", path, "--zone=dns/z", "--domain=example.com", "-ojson", *options)
-    return ended, len(json.loads(ended.out)["recordSets"])
+def run_import(path: Path, *options: str) -> Ended:
+    return called("import", path, "--zone=dns/z", "--domain=example.com", "-ojson", *options)
+
+
+def count_record_sets(ended: Ended) -> int:
+    return len(json.loads(ended.out)["recordSets"])
 
 
 @pytest.mark.parametrize("form", FILES)
-def test_a_guessed_name_gets_a_warning_and_strict_refuses_it(form: str, tmp_path: Path) -> None:
+def test_a_guessed_file_gets_a_note_and_strict_refuses_it(form: str, tmp_path: Path) -> None:
     text, file = FILES[form].replace("{}", "сайт"), tmp_path / "records"
 
     file.write_text(text, "utf-8")
-    known, known_count = run_import(file, "--strict")
+    known = run_import(file, "--strict")
     file.write_text(text, "cp1251")
-    warned, warned_count = run_import(file)
-    refused, refused_count = run_import(file, "--strict")
+    noted = run_import(file)
+    refused = run_import(file, "--strict")
 
-    assert (known.status, GUESS in known.err, known_count) == (0, False, 2)
-    assert (warned.status, GUESS in warned.err, warned_count) == (0, True, 2)
-    assert (refused.status, GUESS in refused.err, refused_count) == (1, True, 1)
-
-
-def test_a_guessed_name_that_becomes_ascii_is_refused_too(tmp_path: Path) -> None:
-    (tmp_path / "records").write_text(TABLE + "mały,A,60,192.0.2.2\n", "cp1250")
-
-    ended, count = run_import(tmp_path / "records", "--strict")
-
-    assert (ended.status, "`ma³y` may be another name" in ended.err, count) == (1, True, 1)
+    assert (known.status, GUESS in known.err, count_record_sets(known)) == (0, False, 2)
+    assert (noted.status, noted.err.count(GUESS), count_record_sets(noted)) == (0, 1, 2)
+    assert (refused.status, json.loads(refused.out)["kind"]) == (2, "Error")
+    assert "records is not UTF-8, and --strict does not guess its encoding" in refused.err
 
 
-def test_only_the_included_file_with_a_guess_is_doubted(tmp_path: Path) -> None:
+def test_an_included_file_with_a_guess_is_named(tmp_path: Path) -> None:
     (tmp_path / "zone").write_text(ZONE + "büro 60 A 192.0.2.3\n$INCLUDE part\n", "utf-8")
-    (tmp_path / "part").write_text("сайт 60 A 192.0.2.2\n", "cp1251")
+    (tmp_path / "part").write_text("mały 60 A 192.0.2.2\n", "cp1250")
 
-    ended, count = run_import(tmp_path / "zone", "--strict")
+    noted = run_import(tmp_path / "zone")
+    refused = run_import(tmp_path / "zone", "--strict")
 
-    assert (ended.status, count) == (1, 2)
+    assert (noted.status, noted.err.count(GUESS), count_record_sets(noted)) == (0, 1, 3)
+    assert f"part is not UTF-8, so it is {GUESS}" in noted.err
+    assert (refused.status, json.loads(refused.out)["kind"]) == (2, "Error")
+    assert "part is not UTF-8" in refused.err
 
 
-def test_comments_and_punycode_are_no_guess_and_texts_get_a_note(tmp_path: Path) -> None:
-    lines = 'xn--bro-hoa 60 A 192.0.2.3 ; büro\n@ 60 TXT "Grüße"\n'
-    (tmp_path / "zone").write_text(ZONE + lines, "cp1252")
+def test_an_error_in_a_guessed_file_names_the_guess(tmp_path: Path) -> None:
+    (tmp_path / "zone").write_text(ZONE + "www 60 ТИП 192.0.2.2\n", "cp1251")
 
-    ended, _ = run_import(tmp_path / "zone")
+    ended = run_import(tmp_path / "zone")
 
-    assert ("may be another name" in ended.err, "check the texts" in ended.err) == (False, True)
+    assert ended.status == 2
+    assert f"zone is not UTF-8, so it is {GUESS}. Save it as UTF-8." in ended.err
