@@ -19,7 +19,7 @@ from kubectl_dns.start.program import KUBECTL
 from kubectl_dns.terminal.commands import notice_commands, repeat_connection
 from kubectl_dns.terminal.errors import CommandError
 from kubectl_dns.terminal.output import YAML, say
-from libdnsapi.api.durations import TIMEOUT, read_seconds
+from libdnsapi.api.durations import read_option_seconds
 from libdnsapi.api.meta import is_namespace_name
 
 COLOURS = {"auto": None, "always": True, "never": False}
@@ -158,7 +158,7 @@ def check_namespace(option: str, text: str) -> None:
 
 def seconds(option: str, text: str) -> float:
     """Read a duration as kubectl writes it; a bare number is seconds. A negative one is a week, as in kubectl wait."""
-    found = read_seconds(text, TIMEOUT)
+    found = read_option_seconds(text)
     if found is None:
         raise CommandError(f"{option} {text}: write a duration such as 90s or 3m")
     return timedelta(weeks=1).total_seconds() if found < 0 else found

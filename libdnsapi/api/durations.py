@@ -1,29 +1,16 @@
 """Reads durations such as `1h30m`.
 
-Each place where people write a duration has its own form, mostly because it follows another program. A form is a
-regular expression for the whole text. The units mean the same in all forms, and a number without a unit is seconds.
+There is one grammar, that of Go's `time.ParseDuration`: a sign, and numbers with units. Our own options also take days.
 """
 
 import re
 
-_NUMBER = r"\d+(\.\d+)?"
-_GO_NUMBER = r"(\d+(\.\d*)?|\.\d+)"
-_GO_UNIT = r"[nu\u00b5\u03bcm]?s|m|h"
+_NUMBER = r"\d{1,64}(?:\.\d{0,64})?|\.\d{1,64}"
+_PART = rf"({_NUMBER})(ns|us|\u00b5s|\u03bcs|ms|s|m|h|d)"
+_DURATION = rf"[-+]?(0|({_PART})+)"
 
 API_FIELD = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
-"""`deletionDelay` and our annotations. The CRD has this pattern too."""
-SETTING = f"{_NUMBER}|({_NUMBER}h)?({_NUMBER}m)?({_NUMBER}s)?({_NUMBER}ms)?"
-"""The options of the services."""
-TIMEOUT = rf"\d+|[-+]?({_GO_NUMBER}({_GO_UNIT}))+"
-"""`--timeout` and similar options of `kubectl dns`: Go's durations, as kubectl takes them, or whole seconds."""
-AGE = rf"\+?({_GO_NUMBER}({_GO_UNIT}|d))+"
-"""`--since` of `kubectl dns`: Go's durations that are not negative, also with days."""
-TTL_ANNOTATION = r"[0-9]+|((\d+(\.\d*)?|\.\d+)([nu\u00b5m]?s|m|h))+"
-"""ExternalDNS's annotation `ttl`."""
-TTL_FLAG = r"(\d{1,10}(\.\d{1,9})?(ms|[smhd]|$))+"
-"""ExternalDNS's flags, such as `--min-ttl`."""
-CEL = r"[-+]?(0|(([0-9]{1,18}(\.[0-9]{0,18})?|\.[0-9]{1,18})([nu\u00b5\u03bcm]?s|m|h))+)"
-"""`duration()` in CEL, which is Go's `time.ParseDuration`."""
+"""The durations that the CRD allows in `deletionDelay`. Our annotations have the same limits."""
 
 _SECOND = 10**9
 _NANOSECONDS = {
@@ -32,7 +19,6 @@ _NANOSECONDS = {
     "\u00b5s": 10**3,
     "\u03bcs": 10**3,
     "ms": 10**6,
-    "": _SECOND,
     "s": _SECOND,
     "m": 60 * _SECOND,
     "h": 3600 * _SECOND,
@@ -40,24 +26,30 @@ _NANOSECONDS = {
 }
 
 
-def read_seconds(text: str, form: str) -> float | None:
-    """Return a duration in seconds, or None if the text is empty or does not have this form."""
-    parts = _read_parts(text, form)
-    return _read_sign(text) * sum(float(number) * (unit / _SECOND) for number, unit in parts) if parts else None
+def read_seconds(text: str, *, allows_days: bool = False) -> float | None:
+    """Return the seconds of a duration such as `1h30m` or `-1.5s`, or None if the text is no duration."""
+    if not re.fullmatch(_DURATION, text) or ("d" in text and not allows_days):
+        return None
+    seconds = sum(float(number) * (_NANOSECONDS[unit] / _SECOND) for number, unit in re.findall(_PART, text))
+    return _read_sign(text) * seconds
 
 
-def read_nanoseconds(text: str, form: str) -> int | None:
-    """Like `read_seconds`, but exact. A float loses nanoseconds in long durations."""
-    parts = _read_parts(text, form)
-    exact = (int(number.replace(".", "")) * unit // 10 ** len(number.partition(".")[2]) for number, unit in parts)
-    return _read_sign(text) * sum(exact) if parts else None
+def read_option_seconds(text: str) -> float | None:
+    """Like `read_seconds`, for the value of an option. It may have days, or be a number of seconds such as `0.5`."""
+    if re.fullmatch(_NUMBER, text):
+        return float(text)
+    return read_seconds(text, allows_days=True)
 
 
-def _read_parts(text: str, form: str) -> list[tuple[str, int]]:
-    """Return each number with the nanoseconds of its unit."""
-    if not re.fullmatch(form, text):
-        return []
-    return [(number, _NANOSECONDS[unit]) for number, unit in re.findall(r"([\d.]+)([^\d.]*)", text)]
+def read_nanoseconds(text: str) -> int | None:
+    """Like `read_seconds`, but exactly as Go does: only with ASCII digits, and without the rounding of a float."""
+    if not re.fullmatch(_DURATION, text, re.ASCII) or "d" in text:
+        return None
+    nanoseconds = 0
+    for number, unit in re.findall(_PART, text):
+        whole, _, fraction = number.partition(".")
+        nanoseconds += int(whole + fraction) * _NANOSECONDS[unit] // 10 ** len(fraction)
+    return _read_sign(text) * nanoseconds
 
 
 def _read_sign(text: str) -> int:

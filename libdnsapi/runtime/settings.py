@@ -13,7 +13,7 @@ from pydantic import BeforeValidator, Field, TypeAdapter, ValidationError, model
 from pydantic.fields import FieldInfo
 from pydantic_settings import BaseSettings, EnvSettingsSource, PydanticBaseSettingsSource, SettingsConfigDict
 
-from libdnsapi.api.durations import SETTING, read_seconds
+from libdnsapi.api.durations import read_option_seconds
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime.leader import LeaseTimes
 from libdnsapi.runtime.logging import Format, Level
@@ -41,8 +41,10 @@ def read_duration(value: object) -> object:
 
 
 def _read_text(value: str) -> timedelta:
-    if (seconds := read_seconds(value, SETTING)) is not None:
+    seconds = read_option_seconds(value)
+    if seconds is not None and seconds >= 0:
         return timedelta(seconds=seconds)
+    # Released charts also accept pydantic's forms, such as PT5M and 00:05:00, so a cluster may run with them.
     try:
         return _ISO_DURATION.validate_python(value)
     except ValidationError:

@@ -13,7 +13,8 @@ from tools.values_durations import least
 
 TEXTS = """90s|1h30m|500ms|1s500ms|0.5|05s|1.5h|0|0s|PT1H|+PT5M|PT1.5S|PT1,5S|P1D|P1DT2H|P1W|P2M|PT2M|P1Y|P366D|P1DT
 1 day|3 days|1d|5d|1 DAY|+1 day|1 d|1d 00:10|1 days, 02:00:00|1D 10:00:00.5|10:00|00:10:00|00:00:00,5|100:00:00
-|x|10x|-5|-5s|+5|5 s| 5s|5.|.5|1e3|1m30|1h 30m|30m1h|pt1h|P|PT|-PT1H|PT-1H|1:00|00:00:60|1 day, 1:2:3|1 daysx|inf"""
+|x|10x|-5|-5s|+5|5 s| 5s|5.|.5|1e3|1m30|1h 30m|30m1h|pt1h|P|PT|-PT1H|PT-1H|1:00|00:00:60|1 day, 1:2:3|1 daysx|inf
+1d12h|1.5d|1d.5h|1 day,02:00|1 day,|+1m|-1m|+0|-0|.5m|1.m|1m1m|2000us|2000\u00b5s|2000\u03bcs|2000000ns|1w"""
 TEMPLATE = """kind: List
 items:
 {{- range .Values.texts }}

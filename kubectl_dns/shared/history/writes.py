@@ -18,7 +18,7 @@ from libdnsapi.api.dns import zonehistory
 from libdnsapi.api.dns.history_pages import gaps_of, rank_page
 from libdnsapi.api.dns.zonehistory import GapReason, HistoryEntry, HistoryRecordSet, WriteCause
 from libdnsapi.api.domains import relative_name
-from libdnsapi.api.durations import AGE, read_seconds
+from libdnsapi.api.durations import read_seconds
 from libdnsapi.api.meta import ObjectKey, WireModel
 from libdnsapi.api.status.followers import copy_name
 from libdnsapi.dns import shown_values
@@ -254,7 +254,8 @@ def _complete_deleted_record_set(write: Write, last_writer: HistoryRecordSet) ->
 def start_of(text: str, now: datetime) -> datetime:
     """Read --since: a duration before now, or a time with its offset. Raises CommandError."""
     with suppress(ValueError, OverflowError):
-        if (age := read_seconds(text, AGE)) is not None:
+        age = read_seconds(text, allows_days=True)  # a number without a unit could be a year or a date
+        if age is not None and age >= 0:
             return now - timedelta(seconds=age)
         if (moment := datetime.fromisoformat(text)).tzinfo is not None:
             if moment > now + _CLOCK_SKEW:

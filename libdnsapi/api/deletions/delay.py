@@ -30,7 +30,9 @@ ACME_TOKEN = re.compile(r"[A-Za-z0-9_-]{43}")
 
 def duration_of(text: object) -> timedelta | None:
     """Return the duration of a text such as `1h30m`, or None if it is none."""
-    seconds = read_seconds(text, API_FIELD) if isinstance(text, str) else None
+    if not isinstance(text, str) or not re.fullmatch(API_FIELD, text):
+        return None
+    seconds = read_seconds(text)
     return None if seconds is None else timedelta(seconds=seconds)
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.advice.sources import REMARKS
-from libdnsapi.api.durations import TTL_ANNOTATION, read_seconds
+from libdnsapi.api.durations import read_seconds
 from libdnsapi.api.externaldns.open_endpoints import CONTROLLER
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.sources.objects.routing_options import ANNOTATION, SETTINGS
@@ -220,7 +220,8 @@ def ttl_seconds(text: str) -> int | None:
     text = text.strip()
     if len(text) > _LONGEST_TTL:
         return None
-    seconds = int(read_seconds(text, TTL_ANNOTATION) or 0)
+    is_whole_number = text.isascii() and text.isdigit()
+    seconds = int(text) if is_whole_number else int(read_seconds(text) or 0)
     return seconds if 1 <= seconds <= TTL_MAX else None
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 
-from libdnsapi.api.durations import CEL, read_nanoseconds
+from libdnsapi.api.durations import read_nanoseconds
 from libdnsapi.contract.cel.functions.overload import Overload, function, method
 from libdnsapi.contract.cel.functions.text import NANOS, moment
 from libdnsapi.contract.cel.operators import duration_of, timestamp_of
@@ -22,7 +22,7 @@ _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 def parse_duration(text: str) -> Duration:
     """Read Go's form of a duration, such as 1h30m, -1.5s or 0."""
-    nanos = read_nanoseconds(text, CEL)
+    nanos = read_nanoseconds(text)
     if nanos is None:
         raise CelError("the text is not a duration such as 1h30m")
     return duration_of(nanos)

@@ -1011,21 +1011,21 @@ spec:
 {{/* Seconds of a duration in every form that the services read: 90, 1h30m, 500ms, PT1H30M, 1 day, 00:10:00; else nothing. */}}
 {{- define "dnsapi.seconds" -}}
 {{- $text := include "dnsapi.scalar" . }}
-{{- $number := "[0-9]+([.][0-9]+)?" }}
-{{- $parts := regexReplaceAll "N" "(N|(Nh)?(Nm)?(Ns)?(Nms)?)" $number }}
+{{- $number := "([0-9]+[.]?[0-9]*|[.][0-9]+)" }}
+{{- $parts := regexReplaceAll "N" "(N|[-+]0|[+]?(N(ns|us|µs|μs|ms|s|m|h|d))+)" $number }}
 {{- $iso := regexReplaceAll "N" "[+]?P(N[YMWD])*(T(N[HMS])*)?" "[0-9]+([.,][0-9]+)?" }}
 {{- $clock := "[+]?([0-9]+ *[dD]([aA][yY][sS]?)?,? *)?([0-9]{2,}:[0-5][0-9](:[0-5][0-9]([.,][0-9]+)?)?)?" }}
 {{- if regexMatch (printf "^(%s|%s|%s)$" $parts $iso $clock) $text }}
-{{- $text = $text | replace "," "." | trimPrefix "+" }}
+{{- $text = $text | replace "," "." | replace "µ" "u" | replace "μ" "u" | trimPrefix "+" | trimPrefix "-" }}
 {{- if hasPrefix "P" $text }}
 {{- $halves := splitList "T" (print $text "T") }}
 {{- $text = print (index $halves 0 | lower | replace "m" "mo") (index $halves 1 | lower) }}
 {{- else }}
-{{- $text = regexReplaceAll " *[dD][a-zA-Z]*[.]? *" $text "d" }}
+{{- $text = regexReplaceAll " *[dD][a-zA-Z]*[.]? *($|[0-9]+:)" $text "d${1}" }}
 {{- $text = regexReplaceAll "([0-9]+):([0-9]+):?([0-9.]*)$" $text "${1}h${2}m0${3}s" }}
 {{- $text = regexReplaceAll "^([0-9.]+)$" $text "${1}s" }}
 {{- end }}
-{{- $units := dict "y" 31536000 "mo" 2592000 "w" 604800 "d" 86400 "h" 3600 "m" 60 "s" 1 "ms" 0.001 }}
+{{- $units := dict "y" 31536000 "mo" 2592000 "w" 604800 "d" 86400 "h" 3600 "m" 60 "s" 1 "ms" 0.001 "us" 0.000001 "ns" 0.000000001 }}
 {{- $seconds := 0.0 }}
 {{- $tokens := regexFindAll "[0-9.]+[a-z]+" $text -1 }}
 {{- range $tokens }}
