@@ -314,4 +314,8 @@ def _answer(response: HTTPResponse, content: bytes) -> ClusterAnswer:
         document = {"message": content.decode(errors="replace").strip()}
     if response.status < 400:  # noqa: PLR2004 — HTTP: from here on errors
         return ClusterAnswer(document, warnings)
-    raise RequestError(str(document.get("message", response.reason)), response.status, str(document.get("reason", "")))
+
+    message = str(document.get("message", response.reason))
+    details = document.get("details")  # a proxy's error may have any form
+    object_name = str(details.get("name", "")) if isinstance(details, dict) else ""
+    raise RequestError(message, response.status, str(document.get("reason", "")), object_name)

@@ -133,4 +133,4 @@ def with_patience(cluster: Cluster, seconds: float) -> PatientCluster:
 def _is_missing_object(path: str, error: RequestError) -> bool:
     """Return True if a 404 names the object. The API server then knows its kind, and has looked for it."""
     name = path.partition("?")[0].rpartition("/")[2]
-    return error.status == NOT_FOUND and f'"{unquote(name)}"' in error.message
+    return error.status == NOT_FOUND and error.object_name == unquote(name)

@@ -40,11 +40,12 @@ _UNAUTHORIZED, _TOO_SLOW, _TOO_MANY_REQUESTS = 401, 408, 429
 class RequestError(CommandError):
     """The API server refused a request. `status` is the HTTP status, and `reason` is the machine-readable reason."""
 
-    def __init__(self, message: str, status: int, reason: str = "") -> None:
-        """Store the server's message, status and reason."""
+    def __init__(self, message: str, status: int, reason: str = "", object_name: str = "") -> None:
+        """Store the server's message, status and reason, and the `details.name` of its Status."""
         super().__init__(message)
         self.status = status
         self.reason = reason
+        self.object_name = object_name
 
     @property
     def is_failure(self) -> bool:

@@ -215,6 +215,8 @@ def send(cluster: Cluster, step: Step) -> tuple[int, object]:
     try:
         answer = cluster.request(step.method, step.path, step.body, step.content_type)
     except RequestError as error:
+        if error.status == 404:
+            return error.status, error.object_name == step.path.partition("?")[0].rpartition("/")[2]
         # Other refusals may come without a Status object, and so without a reason.
         return error.status, error.reason if error.status in {403, 409, 422} else None
     ends_an_object = step.method == "DELETE" or step.body == {"metadata": {"finalizers": None}}

@@ -24,7 +24,10 @@ class Handler(BaseHTTPRequestHandler):
         statuses = api.statuses.get(self.path)
         with api.changed:
             api.paths.append(self.path)
-            body = json.dumps({"message": self.path, "count": api.paths.count(self.path)}).encode()
+            document = {"message": self.path, "count": api.paths.count(self.path)}
+            if self.path == "/zones/absent":
+                document["details"] = {"name": "absent"}
+            body = json.dumps(document).encode()
             api.changed.notify_all()
         if self.path == "/silent":
             api.has_ended.wait()
@@ -123,6 +126,21 @@ def test_the_refusal_of_a_starting_server_is_forgotten_after_an_outage(
         api.await_requests(2)
         assert (count(cluster, "/a"), count(cluster, "/b")) == (2, 2)
     assert cluster.repetitions == 1
+
+
+def test_only_a_404_whose_details_name_the_object_is_believed_at_once(
+    api: Api, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("time.sleep", lambda _: None)
+    api.statuses = {"/zones/absent": [200, 404], "/zones/unloaded": [200, 404]}
+    cluster = with_patience(api.cluster, 60)
+    assert (count(cluster, "/zones/absent"), count(cluster, "/zones/unloaded")) == (1, 1)
+
+    with pytest.raises(RequestError) as missing:
+        count(cluster, "/zones/absent")
+
+    assert (missing.value.status, missing.value.object_name) == (404, "absent")
+    assert count(cluster, "/zones/unloaded") == 3
 
 
 def test_requests_beyond_the_limit_are_sent_when_they_are_needed(api: Api) -> None:

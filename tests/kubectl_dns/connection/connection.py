@@ -22,7 +22,14 @@ from libdnsapi.api.meta import ObjectKey, ResourceType
 from tests.kubectl_dns.connection.admission import Admit, admit_all
 from tests.kubectl_dns.connection.kinds import BUILT_IN, INSTALLED, describe_server
 from tests.kubectl_dns.connection.lists import answer_list
-from tests.kubectl_dns.connection.requests import Request, copy_json, read_request, refuse, refuse_path
+from tests.kubectl_dns.connection.requests import (
+    Request,
+    copy_json,
+    read_request,
+    refuse,
+    refuse_missing_object,
+    refuse_path,
+)
 from tests.kubectl_dns.connection.rights import ADMIN, Fault, Right, check_rights, is_allowed
 from tests.kubectl_dns.connection.stores import Store
 from tests.kubectl_dns.connection.writes import name_object, work_out_write
@@ -150,7 +157,7 @@ class Connection(Cluster):
     def _read(self, request: Request, kind: ResourceType) -> Document:
         stored = self.store.find(kind, ObjectKey(request.namespace, request.name))
         if stored is None:
-            raise refuse(404, f'{request.resource} "{request.name}" not found')
+            raise refuse_missing_object(request)
         return stored
 
     def _write(self, request: Request, kind: ResourceType) -> ClusterAnswer:

@@ -68,5 +68,9 @@ def refuse(status: int, message: str, reason: str = "") -> RequestError:
     return RequestError(message, status, reason or usual_reason)
 
 
+def refuse_missing_object(request: Request) -> RequestError:
+    return RequestError(f'{request.resource} "{request.name}" not found', 404, "NotFound", request.name)
+
+
 def refuse_path() -> RequestError:
     return refuse(404, "the server could not find the requested resource")
