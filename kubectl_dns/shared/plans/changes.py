@@ -88,6 +88,8 @@ class Preview:
     """The reasons for refusal that concern the RecordSet's Zone."""
     conflict: str = ""
     """The message that says who already owns the RecordSet's name."""
+    conflicts_with: tuple[ObjectKey, ...] = ()
+    """The RecordSets that cause the conflict. It ends if one of them gives up the name."""
 
 
 @dataclass(frozen=True)

@@ -37,7 +37,8 @@ def _recheck(
     change: PlannedChange, new: Manifests, providers: ProviderContracts, context: PlanContext
 ) -> PlannedChange:
     key = change.key
-    if change.verdict is PlanVerdict.UNKNOWN and context.has_manifest(key.namespace):
+    is_unanswered = change.verdict is PlanVerdict.UNKNOWN and change.preview is None
+    if is_unanswered and context.has_manifest(key.namespace):
         # The dry run has only missed the namespace, which comes with these manifests.
         change = change.untried()
     problems = checks.problems(key.kind, new.objects[key], change.before, providers)

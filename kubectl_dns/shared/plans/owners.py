@@ -10,7 +10,7 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.rivals import RecordPlace
 from kubectl_dns.objects.times import spell_time
 from kubectl_dns.shared.plans import holds, replies, rules
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, place_of
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview, place_of
 from kubectl_dns.shared.plans.contests import Claim, Contest
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, index_changes, is_field_edited
@@ -200,8 +200,8 @@ def _make_claim(
     keeps_old_content = change.after is None or (is_owner and change.is_refused)
     model = change.old_record_set if keeps_old_content else change.new_record_set
     assert model is not None  # noqa: S101 — only RecordSets come here, and an owner or a deletion has an old spec
-    conflict = change.preview.conflict if change.preview else ""
-    claim = Claim(model, _spell_age(change), position, conflict)
+    preview = change.preview or Preview()
+    claim = Claim(model, _spell_age(change), position, preview.conflict, preview.conflicts_with)
 
     stored = change.stored_record_set
     if stored is None:

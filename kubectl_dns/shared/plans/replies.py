@@ -5,14 +5,17 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview
-from libdnsapi.api.advice.admission_warnings import BELONGS_TO, refusal
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict, Preview
+from libdnsapi.api.advice.admission_warnings import PredictedRefusal, read_refusal
 from libdnsapi.api.conditions import ConditionType, find_condition
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 
 _PREAMBLE = re.compile(r'admission webhook "[^"]*" denied the request:|\S+ "[^"]*" is invalid:')
 _NO_RIGHT = re.compile(r'is forbidden: User ".*" cannot \w+ resource')
+_KEY = re.compile(r"[\w.-]+/[\w.-]*\w")
 _RULES_SKIPPED = re.compile(r", <nil>: Invalid value: \S+ some validation rules were not checked[^\]]*")
+_UNKNOWN_REASON = "The webhook is of another release, so this plugin cannot tell whether the plan changes that."
 
 
 def reasons(message: str) -> list[str]:
@@ -41,22 +44,33 @@ def add_preview(change: PlannedChange, warnings: Sequence[str], *, webhook: bool
     objections = []
     remarks = []
     for warning in dict.fromkeys(warnings):
-        objection = _without_zone(warning) if warning.startswith(missing_zone) else refusal(warning)
-        if objection:
+        if warning.startswith(missing_zone):
+            objections.append(
+                PredictedRefusal(Reason.ZONE_NOT_RESOLVED, str(change.place.zone), _without_zone(warning))
+            )
+        elif objection := read_refusal(warning):
             objections.append(objection)
         else:
             remarks.append(warning)
 
-    preview = stored_verdict(change)
-    first_refusal = preview.refusals[0] if preview and preview.refusals else ""
-    if change.action is not PlannedAction.NONE and missing_zone not in first_refusal:
-        preview = _make_preview(objections) if webhook else None
-    return replace(change, preview=preview).with_notes(*remarks)
+    stored = stored_verdict(change)
+    first_refusal = stored.refusals[0] if stored and stored.refusals else ""
+    if change.action is PlannedAction.NONE or missing_zone in first_refusal:
+        return replace(change, preview=stored).with_notes(*remarks)
+    if any(objection.reason not in Reason for objection in objections):
+        # The webhook is of another release. Without the reason, nothing tells whether the plan resolves the objection.
+        messages = tuple(objection.message for objection in objections)
+        change = replace(change, verdict=PlanVerdict.UNKNOWN, preview=Preview(messages))
+        return change.with_notes(*messages, _UNKNOWN_REASON, *remarks)
+    return replace(change, preview=_make_preview(objections) if webhook else None).with_notes(*remarks)
 
 
-def _make_preview(objections: Sequence[str]) -> Preview:
-    conflict = next((objection for objection in objections if BELONGS_TO in objection), "")
-    return Preview(tuple(objection for objection in objections if objection != conflict), conflict)
+def _make_preview(objections: Sequence[PredictedRefusal]) -> Preview:
+    conflict = next((objection for objection in objections if objection.reason == Reason.RECORD_SET_CONFLICT), None)
+    refusals = tuple(objection.message for objection in objections if objection is not conflict)
+    if conflict is None:
+        return Preview(refusals)
+    return Preview(refusals, conflict.message, conflicts_with=(ObjectKey.parse(conflict.key),))
 
 
 def _without_zone(warning: str) -> str:
@@ -73,7 +87,9 @@ def stored_verdict(change: PlannedChange) -> Preview | None:
     if accepted is None or (accepted.observed_generation or 0) != stored.metadata.generation:
         return None
     if accepted.reason == Reason.RECORD_SET_CONFLICT:
-        return Preview(conflict=accepted.message)
+        # The status has no field for the other RecordSet, so only the message names it.
+        named = tuple(ObjectKey.parse(key) for key in _KEY.findall(accepted.message))
+        return Preview(conflict=accepted.message, conflicts_with=named)
     if waits_for_child(stored) or accepted.reason == Reason.QUOTA_EXCEEDED:
         return Preview()  # the plan may bring that Zone, or make room
     if accepted.is_false or accepted.reason == Reason.ZONE_NOT_RESOLVED:

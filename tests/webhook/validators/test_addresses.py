@@ -17,4 +17,4 @@ def test_an_address_of_another_namespace_is_named(in_zone: JsonObject) -> None:
     snapshot = Snapshot(record_sets=(theirs,), labels=LABELS, zone=Zone.model_validate(in_zone))
     (warning,) = preview_record_set(creation(record_set()), snapshot).warnings
 
-    assert warning.startswith(f"{REFUSED}AAAA www in Zone app/example-com")
+    assert warning.startswith(f"{REFUSED}RecordSetConflict ({theirs.key}): AAAA www in Zone app/example-com")

@@ -19,6 +19,7 @@ from webhook.validators.snapshot import KnownRecordSet, Snapshot
 RELATIVE = "spec.name is relative to the Zone"
 DOTTED = "must not end with a dot, and is relative to the Zone"
 LEAVE_OUT = "leave out the Zone's domain, or write @ for the domain itself"
+NOT_ALLOWED = f"{REFUSED}NotAllowedByZone (app/example-com): "
 WAY_OUT = " The owner of Zone app/example-com can add a rule for it to spec.allowedRecordSets."
 
 
@@ -134,7 +135,7 @@ def _claim(namespace: str = "tenant", **changes: object) -> JsonObject:
 )
 def test_a_claim_outside_the_policy_is_told(claim: JsonObject, message: str) -> None:
     answer = previews.preview_record_set(creation(claim), _seen(policy_zone=zone()))
-    assert answer.warnings == ((f"{REFUSED}{message}",) if message else ())
+    assert answer.warnings == ((f"{NOT_ALLOWED}{message}",) if message else ())
     assert answer.allowed
 
 
@@ -143,7 +144,7 @@ def test_who_may_not_use_a_name_does_not_learn_whose_it_is() -> None:
     answer = previews.preview_record_set(
         creation(_claim("stranger")), _seen(known("tenant", "www"), policy_zone=zone())
     )
-    assert answer.warnings == (f"{REFUSED}{NAMESPACE_NOT_ALLOWED}.{WAY_OUT}",)
+    assert answer.warnings == (f"{NOT_ALLOWED}{NAMESPACE_NOT_ALLOWED}.{WAY_OUT}",)
 
 
 @pytest.mark.parametrize(
@@ -158,7 +159,7 @@ def test_who_may_not_use_a_name_does_not_learn_whose_it_is() -> None:
 )
 def test_a_taken_name_is_told(other: KnownRecordSet, message: str) -> None:
     answer = previews.preview_record_set(creation(_claim()), _seen(other, policy_zone=zone()))
-    assert answer.warnings == ((f"{REFUSED}{message}",) if message else ())
+    assert answer.warnings == ((f"{REFUSED}RecordSetConflict (app/r-www): {message}",) if message else ())
 
 
 @pytest.mark.parametrize(("namespace", "warned"), [("tenant", False), ("app", True)])
@@ -199,7 +200,7 @@ def test_a_cname_to_itself_is_told() -> None:
 def test_a_zone_that_is_being_deleted_is_told() -> None:
     leaving = zone(metadata__deletionTimestamp="2026-01-01T00:00:00Z")
     answer = previews.preview_record_set(creation(_claim()), _seen(policy_zone=leaving))
-    assert answer.warnings == (f"{REFUSED}Zone app/example-com is being deleted.",)
+    assert answer.warnings == (f"{REFUSED}ZoneNotAccepted (app/example-com): Zone app/example-com is being deleted.",)
     mine = replace(known("tenant", "www"), key=ObjectKey("tenant", "www"))
     assert not previews.preview_record_set(creation(_claim()), _seen(mine, policy_zone=leaving)).warnings
 
@@ -212,9 +213,12 @@ def test_a_zone_that_cannot_serve_the_claim_is_told() -> None:
     )
     answer = previews.preview_record_set(creation(_claim()), _seen(policy_zone=unusable))
     assert [text.removeprefix(REFUSED) for text in answer.warnings] == [
-        "Zone app/example-com is not accepted.",
-        "Zone app/example-com uses Provider other.",
-        "spec.name must be at most 253 characters with the zone's name, this has 255.",
+        "ZoneNotAccepted (app/example-com): Zone app/example-com is not accepted.",
+        "ProviderMismatch (app/example-com): Zone app/example-com uses Provider other.",
+        (
+            "DeniedByPolicy (app/example-com): "
+            "spec.name must be at most 253 characters with the zone's name, this has 255."
+        ),
     ]
 
 
@@ -242,7 +246,7 @@ def test_a_refused_full_name_gets_the_hint_if_the_zone_admits_the_namespace(
     namespace: str, name: str, told: str
 ) -> None:
     answer = previews.preview_record_set(creation(_claim(namespace, spec__name=name)), _seen(policy_zone=zone()))
-    assert answer.warnings == (REFUSED + told,)
+    assert answer.warnings == (NOT_ALLOWED + told,)
 
 
 @pytest.mark.parametrize(

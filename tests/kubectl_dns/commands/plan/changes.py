@@ -1,19 +1,21 @@
 """Planned changes, and the stored objects that they meet."""
 
-from dataclasses import replace
 from typing import Any
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.plans import owners
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, Preview
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.draft import PlanDraft, index_changes
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.shared.plans.pairs import PairRules
 from kubectl_dns.shared.plans.providers import ProviderContracts
+from kubectl_dns.shared.plans.replies import add_preview
+from libdnsapi.api.advice.admission_warnings import PredictedRefusal
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.reasons import Reason
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.kubectl_dns.connection.connection import Connection
 from tests.kubectl_dns.connection.rights import Right
@@ -31,9 +33,10 @@ def change(action: PlannedAction, name: str = "www", namespace: str = "team-a", 
     return PlannedChange(action, ManifestKey("RecordSet", namespace, name), **specs)
 
 
-def taken(one: PlannedChange, message: str = "it belongs to RecordSet team-a/www") -> PlannedChange:
+def taken(one: PlannedChange, owner: str = "team-a/www") -> PlannedChange:
     """Return a change whose name has an owner, as the webhook says."""
-    return replace(one, preview=Preview(conflict=message))
+    conflict = PredictedRefusal(Reason.RECORD_SET_CONFLICT, owner, f"it belongs to RecordSet {owner}")
+    return add_preview(one, [conflict.to_warning()], webhook=True)
 
 
 def together(found: list[PlannedChange], cluster: Any = None) -> list[PlannedChange]:  # noqa: ANN401 — a fake

@@ -9,12 +9,13 @@ import yaml
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan import markdown, pipelines
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, texts
+from kubectl_dns.shared.plans import changes, existing_records, manifests, offline, replies, texts
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.context import PlanContext
 from kubectl_dns.shared.plans.manifests import Manifests
+from kubectl_dns.shared.plans.providers import ProviderContracts
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.advice.admission_warnings import refusal
+from libdnsapi.api.advice.admission_warnings import NOT_ACCEPTED_NOW, refusal
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from tests.apiserver.manifests import PROVIDER, RECORD_SET, ZONE, changed
 from tests.kubectl_dns.commands.plan.changes import DOMAINS, HOLDER, ZONE_KEY, change, taken, together
@@ -103,17 +104,17 @@ def test_a_rename_within_a_namespace_has_no_gap() -> None:
 
 
 @pytest.mark.parametrize(
-    ("reason", "verdict"),
+    ("cause", "verdict"),
     [
-        ("A www in Zone team-a/example-com belongs to RecordSet team-a/www.", PlanVerdict.ACCEPTED),
-        ("AAAA www in Zone team-a/example-com belongs to RecordSet team-a/www.v6.", PlanVerdict.REFUSED),
+        ("team-a/www", PlanVerdict.ACCEPTED),
+        ("team-a/www.v6", PlanVerdict.REFUSED),
         ("spec.ttl: must be at least 1", PlanVerdict.REFUSED),
     ],
 )
 @pytest.mark.parametrize("type_", ["A", "CNAME"])
-def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, reason: str, verdict: PlanVerdict) -> None:
+def test_a_deletion_ends_only_the_refusal_that_it_causes(type_: str, cause: str, verdict: PlanVerdict) -> None:
     successor = change(PlannedAction.CREATE, "successor", type=type_)
-    successor = successor.refused(reason) if reason.startswith("spec") else taken(successor, reason)
+    successor = successor.refused(cause) if cause.startswith("spec") else taken(successor, cause)
     _, judged = together([change(PlannedAction.DELETE), successor])
 
     assert judged.verdict is verdict
@@ -124,6 +125,37 @@ def test_a_new_type_that_is_not_refused_keeps_its_verdict_and_notes(verdict: Pla
     successor = replace(change(PlannedAction.CREATE, "successor", type="CNAME"), verdict=verdict, notes=("a note",))
 
     assert together([change(PlannedAction.DELETE), successor])[1] == successor
+
+
+def test_only_the_key_of_a_warning_says_whose_deletion_ends_a_conflict() -> None:
+    message = "A www in Zone team-a/www belongs to RecordSet team-b/other."
+    warning = f"{NOT_ACCEPTED_NOW}RecordSetConflict (team-b/other): {message}"
+    successor = replies.add_preview(change(PlannedAction.CREATE, "successor"), [warning], webhook=True)
+
+    _, judged = together([change(PlannedAction.DELETE), successor])
+
+    assert (judged.verdict, judged.notes) == (PlanVerdict.REFUSED, (message,))
+
+
+@pytest.mark.parametrize("start", ["", "LaterReason (team-a/www): "])
+def test_a_refusal_without_a_known_reason_gets_no_verdict(start: str) -> None:
+    message = "A www in Zone team-a/example-com belongs to RecordSet team-a/www."
+    warning = f"{NOT_ACCEPTED_NOW}{start}{message}"
+    successor = replies.add_preview(change(PlannedAction.CREATE, "successor"), [warning], webhook=True)
+
+    _, judged = together([change(PlannedAction.DELETE), successor])
+
+    assert (judged.verdict, judged.notes[0]) == (PlanVerdict.UNKNOWN, message)
+
+
+def test_a_namespace_in_the_files_does_not_undo_a_refusal_without_a_known_reason() -> None:
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-a"}}
+    files = manifests.parsed([("files", yaml.safe_dump_all([namespace, RECORD_SET]))], "team-a")
+    tried = replies.add_preview(change(PlannedAction.CREATE), [f"{NOT_ACCEPTED_NOW}it is late"], webhook=True)
+
+    (checked,) = offline.rechecked([tried], files, ProviderContracts(), PlanContext(files, Manifests()), webhook=True)
+
+    assert (checked.verdict, checked.notes[0]) == (PlanVerdict.UNKNOWN, "it is late")
 
 
 def test_many_deletions_may_have_to_be_confirmed() -> None:
@@ -165,6 +197,7 @@ def test_a_new_name_that_has_an_answer_already_is_noted() -> None:
 
 def test_refusals_of_every_release_are_recognised() -> None:
     assert refusal("This RecordSet will not be accepted now: it is late") == "it is late"
+    assert refusal("This RecordSet will not be accepted now: TooLate (a/b): it is late") == "it is late"
     assert refusal("The Zone stays until 1 RecordSet is deleted: a/b") is None
 
 
