@@ -68,7 +68,8 @@ def publish_ingress(layout: Layout, kube: Kube, domain: str, address: str) -> st
 
 
 def test_the_images_the_charts_and_the_checksums_are_signed(layout: Layout) -> None:
-    options = f"--key={rehearsal.find_public_key(layout)} --insecure-ignore-tlog"
+    key = rehearsal.find_public_key(layout)
+    options = f"--key={key} --trusted-root={rehearsal.find_trusted_root(layout)} --insecure-ignore-tlog"
     cosign = rehearsal.COSIGN.get()
 
     for component in images.COMPONENTS:

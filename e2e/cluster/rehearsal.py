@@ -24,8 +24,8 @@ from tools.release import dist, staging
 
 VERSION = f"{__version__}-rc.1"
 OWNER = "rehearsal"
-COSIGN = CondaPackage("cosign", "cosign", "=2.6")
-"""The workflow's installer has the same minor version."""
+COSIGN = CondaPackage("cosign", "cosign", "=3")
+"""The workflow's installer has the same major version, and so the same format of signatures."""
 _SYFT = CondaPackage("syft", "syft", ">=1.40")
 _PACKAGES = ("crun", "docker-registry", "npm", "skopeo")
 """Debian's packages beyond those of the node. Each has a program of its name."""
@@ -80,6 +80,11 @@ def find_public_key(layout: Layout) -> Path:
     return layout.config("cosign.pub")
 
 
+def find_trusted_root(layout: Layout) -> Path:
+    """Return an empty list of authorities. Without it, cosign would download that of Sigstore."""
+    return layout.config("trusted-root.json")
+
+
 def _build(layout: Layout, variables: dict[str, str], say: Say) -> None:
     """Run the steps before the push. They need the machine's network, so the base image has a registry there."""
     address = f"127.0.0.1:{free_ports(1)[0]}"
@@ -105,9 +110,6 @@ def _imitate_workflow(layout: Layout) -> dict[str, str]:
     layout.config("storage.conf").write_text(f'[storage]\ndriver = "overlay"\n{storage}')
     revision = subprocess.check_output(isolation.confined(["git", "rev-parse", "HEAD"]), cwd=ROOT, text=True).strip()  # noqa: S603 — composed here
 
-    key = find_public_key(layout).with_suffix("")
-    cosign = str(COSIGN.get())
-    _run([cosign, "generate-key-pair", f"--output-key-prefix={key}"], {"COSIGN_PASSWORD": ""}, lambda _: None)
     return {
         "GITHUB_ACTOR": registry.USER,
         "GITHUB_EVENT_NAME": "push",
@@ -124,12 +126,24 @@ def _imitate_workflow(layout: Layout) -> dict[str, str]:
         "CONTAINERS_CONF": str(layout.config("containers.conf")),
         "CONTAINERS_STORAGE_CONF": str(layout.config("storage.conf")),
         "BUILD_ARGS": shlex.join(images.list_build_options()),
-        "COSIGN": cosign,
+        "COSIGN": str(COSIGN.get()),
         "COSIGN_PASSWORD": "",
-        "SIGN_ARGS": shlex.join([f"--key={key}.key", "--tlog-upload=false"]),
+        "SIGN_ARGS": shlex.join(_prepare_signing(layout)),
         "SYFT": str(_SYFT.get()),
         "SYFT_CHECK_FOR_APP_UPDATE": "false",
     }
+
+
+def _prepare_signing(layout: Layout) -> list[str]:
+    """Return the options with which cosign signs with a new key, and asks no authority and no transparency log."""
+    cosign = str(COSIGN.get())
+    key = find_public_key(layout).with_suffix("")
+    services = layout.config("signing-config.json")
+    trusted_root = find_trusted_root(layout)
+    _run([cosign, "generate-key-pair", f"--output-key-prefix={key}"], {"COSIGN_PASSWORD": ""}, lambda _: None)
+    _run([cosign, "signing-config", "create", f"--out={services}"], {}, lambda _: None)
+    _run([cosign, "trusted-root", "create", f"--out={trusted_root}"], {}, lambda _: None)
+    return [f"--key={key}.key", f"--signing-config={services}", f"--trusted-root={trusted_root}"]
 
 
 def _run(command: Sequence[str], variables: Mapping[str, str], say: Say, on_node: Layout | None = None) -> None:
