@@ -1,6 +1,6 @@
 ##@ Releases
 
-.PHONY: dist images rehearsal release-check release-image release-files release-scan release-push release-charts
+.PHONY: dist images rehearsal release-check release-image release-sboms release-files release-scan release-push release-charts
 
 PUSH ?= 1
 # The plugin for Headlamp needs Node.js, so it is included only if it was built before. That build may be stale.
@@ -24,6 +24,10 @@ release-check: $(VENV)
 
 release-image: $(VENV)
 	@$(PUBLISH) image
+
+# Only for a scan outside of a release. release-files includes it.
+release-sboms: $(VENV)
+	@$(PUBLISH) sboms
 
 release-files: $(VENV) headlamp-build
 	@$(PUBLISH) files

@@ -1,7 +1,10 @@
-# Builds all images on a machine of each architecture, and starts each one. It pushes nothing.
+# Builds all images on a machine of each architecture, starts each one, and scans it. It pushes nothing.
 name: images
 on:
   pull_request:
+  schedule: # vulnerabilities also become known in weeks without a change
+    - cron: "53 4 * * 2"
+  workflow_dispatch:
   workflow_call: # a release takes its images from here
     inputs:
       base:
@@ -37,6 +40,19 @@ jobs:
       - run: make release-image
         env:
           BASE: ${{ inputs.base }}
+      # A release gives a base, and later scans the very SBOMs that it signs.
+      - id: syft
+        if: ${{ !inputs.base }}
+        uses: anchore/sbom-action/download-syft@e22c389904149dbc22b58101806040fa8d37a610 # v0.24.0
+      - id: grype
+        if: ${{ !inputs.base }}
+        uses: anchore/scan-action/download-grype@e1165082ffb1fe366ebaf02d8526e7c4989ea9d2 # v7.4.0
+      - run: make release-sboms && make release-scan
+        if: ${{ !inputs.base }}
+        env:
+          ARCHITECTURES: ${{ matrix.architecture }}
+          GRYPE: ${{ steps.grype.outputs.cmd }}
+          SYFT: ${{ steps.syft.outputs.cmd }}
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: inputs.base
         with:

@@ -96,9 +96,23 @@ def test_a_release_is_checked_signed_and_says_what_is_in_it() -> None:
     text = "\n".join(scripts(file))
 
     assert re.findall(r"make ([\w-]+)", text) == ["release-check", "release-files", "release-scan", "release-push"]
-    assert scripts(file.with_name("images.yaml")) == ["make release-image"]
+    assert scripts(file.with_name("images.yaml")) == ["make release-image", "make release-sboms && make release-scan"]
     assert {jobs(file)[name]["uses"].rpartition("/")[2] for name in ("tests", "kind")} == {"ci.yaml", "e2e.yaml"}
     assert list_earlier_jobs("push") == {"check", "tests", "kind", "images", "files"}
+
+
+def test_images_are_scanned_in_pull_requests_and_on_a_schedule_with_the_programs_of_a_release() -> None:
+    file = ROOT / ".github/workflows/images.yaml"
+    triggers = yaml.safe_load(file.read_text())[True]  # YAML 1.1 reads the key `on` as a boolean
+    (scan,) = [step for step in jobs(file)["build"]["steps"] if "release-scan" in step.get("run", "")]
+
+    assert {"pull_request", "schedule"} <= set(triggers)
+    assert scan["if"] == "${{ !inputs.base }}"
+    assert list_scanners(file) == list_scanners(file.with_name("release.yaml")) != []
+
+
+def list_scanners(file: Path) -> list[str]:
+    return [used for used, _ in _USES.findall(file.read_text()) if used.startswith("anchore/")]
 
 
 def list_earlier_jobs(name: str) -> set[str]:

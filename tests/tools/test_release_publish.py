@@ -3,13 +3,16 @@
 import hashlib
 import json
 import os
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import patch
 
 import pytest
+import yaml
 
 from libdnsapi import __version__
+from tools.generated import ROOT
 from tools.release import dist, images, publish, staging
 from tools.release.publish import main
 
@@ -42,7 +45,7 @@ Later.
 
 Earlier.
 """
-STEPS = ["check", "image", "files", "scan", "push"]
+STEPS = ["check", "image", "sboms", "files", "scan", "push"]
 
 
 @pytest.fixture
@@ -210,6 +213,31 @@ def test_a_finding_in_any_image_fails_the_scan(staged: Path, failing: str, statu
 
     assert main(["scan"]) == status
     assert len(calls(staged, "grype sbom:")) == len(images.COMPONENTS)
+
+
+def test_the_images_of_one_machine_are_scanned_without_a_release(runner: Path) -> None:
+    (runner / "staged").mkdir()
+    (runner / "syft").write_text('#!/bin/sh\n: > "${4#--output=spdx-json=}"\n')
+    os.environ["ARCHITECTURES"] = "arm64"
+
+    assert (main(["sboms"]), main(["scan"])) == (0, 0)
+
+    options = f"--config={staging.ACCEPTED_FINDINGS} --only-fixed --fail-on=critical"
+    assert calls(runner, "grype") == [
+        f"grype sbom:{runner}/staged/statements/{component}.arm64.spdx.json {options}"
+        for component in images.COMPONENTS
+    ]
+
+
+def test_an_accepted_finding_names_one_version_of_one_package_and_a_reason() -> None:
+    (example,) = re.findall(r"```yaml\n(ignore:.*?)```", (ROOT / "CONTRIBUTING.md").read_text(), re.DOTALL)
+
+    for text in (example, staging.ACCEPTED_FINDINGS.read_text()):
+        config = yaml.safe_load(text)
+        assert list(config) == ["ignore"]
+        for finding in config["ignore"]:
+            assert set(finding) == {"vulnerability", "package", "reason"}
+            assert set(finding["package"]) == {"name", "version"}
 
 
 def test_everything_is_signed_the_charts_come_last_and_the_token_is_no_argument(staged: Path) -> None:

@@ -1,4 +1,4 @@
-"""`python -m tools.release.publish check | image | files | scan | push`: the steps of the release workflow.
+"""`python -m tools.release.publish check | image | sboms | files | scan | push`: the steps of the release workflow.
 
 They read the variables of GitHub Actions, which `make rehearsal` imitates. Only the last step writes to a registry.
 """
@@ -41,14 +41,18 @@ def build_images(release: Release, environ: Mapping[str, str]) -> None:
         staging.build_image(component, release, base, shlex.split(environ.get("BUILD_ARGS", "")))
 
 
+def write_sboms(environ: Mapping[str, str]) -> None:
+    """List the packages of each built image. The step `files` includes this; a scan without a release needs no more."""
+    for component in images.COMPONENTS:
+        for architecture in _list_architectures(environ):
+            staging.list_packages(component, architecture)
+
+
 def build_files(release: Release, environ: Mapping[str, str]) -> None:
     """Write the images' SBOMs, and dist/ with charts and manifests that pull these images by digest."""
     base = read_variable(environ, "BASE")
-    architectures = environ.get("ARCHITECTURES", ARCHITECTURES).split()
-    digests = staging.combine_images(architectures)
-    for component in digests:
-        for architecture in architectures:
-            staging.list_packages(component, architecture)
+    digests = staging.combine_images(_list_architectures(environ))
+    write_sboms(environ)
     staging.write_provenance(release, base)
 
     pinned = [f"{release.name_image(component)}:{release.version}@{digest}" for component, digest in digests.items()]
@@ -60,6 +64,10 @@ def build_files(release: Release, environ: Mapping[str, str]) -> None:
     dist.build(dist.DIST, release.registry, dist.Published(release.version, pinned, texts))
 
 
+def _list_architectures(environ: Mapping[str, str]) -> list[str]:
+    return environ.get("ARCHITECTURES", ARCHITECTURES).split()
+
+
 def _name_base(environ: Mapping[str, str]) -> str:
     return f"{environ.get('BASE_REGISTRY', 'docker.io/library')}/{staging.BASE}"
 
@@ -67,7 +75,7 @@ def _name_base(environ: Mapping[str, str]) -> str:
 def main(arguments: list[str]) -> int:
     """Run a step and return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("step", choices=("check", "image", "files", "scan", "push"))
+    parser.add_argument("step", choices=("check", "image", "sboms", "files", "scan", "push"))
     step = parser.parse_args(arguments).step
     try:
         release = read_release(os.environ)
@@ -76,6 +84,8 @@ def main(arguments: list[str]) -> int:
                 check_release(release, os.environ)
             case "image":
                 build_images(release, os.environ)
+            case "sboms":
+                write_sboms(os.environ)
             case "files":
                 build_files(release, os.environ)
             case "scan":

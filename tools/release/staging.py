@@ -20,6 +20,7 @@ from tools.release.programs import find_program, read_digest, run
 STAGED = ROOT / ".local" / "release"
 BASE = "python:3.14-slim-bookworm"
 """The base image, as the Dockerfiles name it."""
+ACCEPTED_FINDINGS = ROOT / "tools" / "release" / "accepted-findings.yaml"
 
 
 def resolve_base(name: str) -> str:
@@ -131,10 +132,11 @@ def find_provenance() -> Path:
 
 
 def scan_images() -> None:
-    """Print each image's vulnerabilities that have a fix. Raises ReleaseError if one of them is critical.
+    """Print each image's vulnerabilities that have a fix. Raises ReleaseError if one is critical and not accepted.
 
     Debian always has some without a fix. A release cannot wait for those.
     """
+    options = (f"--config={ACCEPTED_FINDINGS}", "--only-fixed", "--fail-on=critical")
     for component in images.COMPONENTS:
         for sbom in find_sboms(component):
-            sys.stdout.write(run(find_program("grype"), f"sbom:{sbom}", "--only-fixed", "--fail-on=critical"))
+            sys.stdout.write(run(find_program("grype"), f"sbom:{sbom}", *options))
