@@ -195,7 +195,7 @@ nav:
               - decisions/0003-ledgers-in-slices.md
               - decisions/0004-rules-in-crds.md
               - decisions/0005-writes-to-route53.md
-              - decisions/0006-programs-from-go-modules.md
+              - decisions/0006-one-source-for-each-program.md
               - decisions/0007-cel-closures.md
               - decisions/0008-composition.md
               - decisions/0009-sources-hold.md

@@ -2,7 +2,6 @@
 
 .PHONY: cluster e2e-cluster cluster-down cluster-clean
 
-cluster e2e-cluster: export DNSAPI_PINNED := 1# if empty, Kubernetes comes from conda-forge
 cluster: $(VENV) ## a cluster of one real node with images and charts (root; Debian packages, see e2e/cluster)
 	$(call say,cluster of one node)
 	@$(PY) -m e2e.cluster up

@@ -34,10 +34,8 @@ ifeq ($(realpath $(PY)),)
 .PHONY: $(VENV)# also if its Python was deleted with the cache
 endif
 
-# The search for a Python is itself written in Python. If this machine's is too old to run it, uv provides one.
-IS_PYTHON3_RECENT = $(shell $(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 14))' 2>/dev/null && echo yes)
-RECENT_PYTHON = $(if $(IS_PYTHON3_RECENT),$(PYTHON3),"$(UV)" run --no-project --python '>=3.14' python)
-FIND = $(RECENT_PYTHON) -m e2e.toolchain.python --uv "$(UV)"
+# The search for a Python is itself written in Python. uv runs it with any recent one, outside of .venv.
+FIND = "$(UV)" run --quiet --frozen --isolated --only-group conda --python '>=3.14' python -m e2e.toolchain.python
 # Prints the Python of .python-version, or a newer one. UV_PYTHON takes precedence.
 FIND_PYTHON = $(if $(UV_PYTHON),echo "$$UV_PYTHON",$(FIND))
 
@@ -55,22 +53,20 @@ binaries: programs promtool ## find or get the control plane programs, helm, pro
 
 promtool: $(VENV)
 	$(call say,promtool)
-	@$(PY) -m e2e.toolchain.promtool
+	@$(PY) -m e2e.toolchain promtool
 
 stack-programs: $(VENV)
 	$(call say,control plane programs$(COMMA) helm and kubectl)
 	@$(PY) -m e2e.controlplane binaries
-	@$(PY) -m e2e.toolchain.helm
+	@$(PY) -m e2e.toolchain helm
 	@$(PY) -m e2e.toolchain.commands "$(COMMANDS)" kubectl
 
 programs: stack-programs
 	$(call say,the oldest helm$(COMMA) jq$(COMMA) DNS servers$(COMMA) Pebble$(COMMA) Traefik and Chromium)
-	@$(PY) -m e2e.toolchain.helm --oldest
+	@$(PY) -m e2e.toolchain helm3 pebble traefik
 	@$(PY) -m e2e.toolchain.commands "$(COMMANDS)" jq
 	@$(PY) -m e2e.foreign
 	@$(PY) -m e2e.nameservers
-	@$(PY) -m e2e.toolchain.pebble
-	@$(PY) -m e2e.toolchain.traefik
 	@$(PY) -m e2e.toolchain.chromium
 
 needs: $(VENV) ## say what this machine lacks for `test-all`, then get the programs

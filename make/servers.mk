@@ -105,7 +105,7 @@ monitoring: $(VENV) ## Prometheus watches every provider through incidents; need
 	@mkdir -p .local && $(GUARDED) $(PY) -m e2e.stack run --directory .local/monitoring -- $(PYTEST) $(E2E_ARGS) e2e/monitoring
 
 KUBERNETES ?= 1.31 1.32 1.33 1.34
-kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; KUBERNETES="1.36 1.37" for others
+kubernetes-versions: $(VENV) ## the quickstart on each promised Kubernetes that has packages; for another, set KUBERNETES=1.36 and KUBEBUILDER_ASSETS
 	$(call say,quickstart on Kubernetes $(KUBERNETES))
 	@KUBERNETES="$(KUBERNETES)" $(PYTEST) tests/harness/stack
 

@@ -13,7 +13,6 @@ from e2e.stack.demo import Say
 from e2e.stack.layout import ROOT
 from e2e.stack.tables import print_hints
 from e2e.toolchain import endings
-from e2e.toolchain.ways import MissingError
 
 _HINTS = ["kubectl -n team-a get secret wildcard-tls", f"kubectl dns history _acme-challenge.team-a.{objects.DOMAIN}"]
 
@@ -49,7 +48,7 @@ def main(directory: Path = ROOT / ".local" / "demo-certificate", *, keep: bool =
             run(site, print)
         if keep:
             print_hints(site.stack, _HINTS)
-    except (*EXPECTED_ERRORS, MissingError) as error:
+    except EXPECTED_ERRORS as error:
         sys.exit(f"error: {error}\nThe logs are in {directory / 'logs'}.")
     finally:
         if not keep:

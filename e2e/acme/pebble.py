@@ -18,8 +18,8 @@ from e2e.polling import WITHIN_SECONDS, eventually
 from e2e.stack import Layout
 from e2e.stack.bringup import await_daemon
 from e2e.toolchain import daemons
-from e2e.toolchain.pebble import find_pebble
 from e2e.toolchain.ports import free_ports
+from e2e.toolchain.programs import PEBBLE
 
 _NAME = "pebble"
 # No random delays or errors. Like a public CA, it does not validate a name again for the same account.
@@ -36,7 +36,7 @@ class Pebble:
 
 
 def start(layout: Layout, dns_port: int) -> Pebble:
-    """Start a new Pebble, which ends with the stack. Raises StackError, MissingError."""
+    """Start a new Pebble, which ends with the stack. Raises StackError, ProgramError."""
     daemons.stop_recorded(_NAME, layout.pids)
     folder = layout.directory / _NAME
     authority = Authority(folder, "dnsapi local Pebble")
@@ -44,7 +44,7 @@ def start(layout: Layout, dns_port: int) -> Pebble:
     (port,) = free_ports(1)
     config = {"listenAddress": f"127.0.0.1:{port}", "certificate": str(pair.certificate), "privateKey": str(pair.key)}
     (folder / "config.json").write_text(json.dumps({"pebble": config}))
-    command = [str(find_pebble()), "-config", str(folder / "config.json"), "-dnsserver", f"127.0.0.1:{dns_port}"]
+    command = [str(PEBBLE.find()), "-config", str(folder / "config.json"), "-dnsserver", f"127.0.0.1:{dns_port}"]
     daemons.start(_NAME, command, layout.pids, log=layout.log(_NAME), env=_ENVIRONMENT)
     await_daemon(layout, _NAME, lambda: _answers(port))
     return Pebble(f"https://127.0.0.1:{port}/dir", authority.pair.certificate, dns_port)

@@ -23,7 +23,6 @@ from e2e.stack.__main__ import EXPECTED_ERRORS
 from e2e.stack.demo import DemoError
 from e2e.stack.layout import ROOT
 from e2e.toolchain import endings
-from e2e.toolchain.ways import MissingError
 
 
 def run(site: Site, internet: Internet, *, keep: bool) -> None:
@@ -98,7 +97,7 @@ def main(directory: Path = ROOT / ".local" / "demo-switch", *, keep: bool = Fals
             run(site, Internet(directory / "dns", started, with_unbound=False), keep=keep)
             if keep:
                 _print_hints(site)
-    except (*EXPECTED_ERRORS, AssertionError, MissingError, StartError) as error:
+    except (*EXPECTED_ERRORS, AssertionError, StartError) as error:
         sys.exit(f"error: {error}\nThe logs are below {directory}.")
 
 

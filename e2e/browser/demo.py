@@ -37,7 +37,7 @@ def main(directory: Path = ROOT / ".local" / "demo-ui") -> None:
         show(prepare(stack))
     except KeyboardInterrupt:
         print("\nstopping the stack")
-    except (*EXPECTED_ERRORS, ProgramError) as error:
+    except EXPECTED_ERRORS as error:
         sys.exit(f"error: {error}\nThe logs are in {directory / 'logs'}.")
     finally:
         Stack.down(directory)

@@ -57,7 +57,7 @@ class Session:
 
 @contextmanager
 def launched() -> Iterator[Browser]:
-    """Yield a headless Chromium. Raises MissingError."""
+    """Yield a headless Chromium. Raises ProgramError."""
     program = find_chromium()
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(

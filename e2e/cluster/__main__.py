@@ -12,18 +12,16 @@ from e2e import foreign
 from e2e.cluster import backends, images, isolation, node, rehearsal, release
 from e2e.cluster.layout import ROUTE53_PORT, Layout
 from e2e.cluster.programs import ClusterError, find
-from e2e.controlplane import BinariesMissingError
 from e2e.polling import DeadlineError
 from e2e.stack.layout import ACCOUNT_ID, DUMMY_CREDENTIALS, ROOT
 from e2e.stack.stack import endpoints
 from e2e.suite import chart
-from e2e.toolchain.helm import HelmMissingError
 from e2e.toolchain.progress import ProgramError
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
 DirectoryOption = Annotated[Path, typer.Option(help="Everything lives under this directory.")]
 DEFAULT = ROOT / ".local" / "cluster"
-EXPECTED = (BinariesMissingError, ClusterError, DeadlineError, HelmMissingError, ProgramError)
+EXPECTED = (ClusterError, DeadlineError, ProgramError)
 
 
 @app.command()

@@ -39,7 +39,7 @@ def name_server(layout: Layout) -> str:
 
 
 def prepare(layout: Layout) -> dict[str, list[str]]:
-    """Write BIND's files, and return all command lines by name. Raises MissingError."""
+    """Write BIND's files, and return all command lines by name. Raises ProgramError."""
     server = bind(layout)
     server.folder.mkdir(exist_ok=True)
     server.add_zone_file(server.zones[0])

@@ -22,7 +22,7 @@ Say = Callable[[str], None]
 
 
 def up(layout: Layout, programs: Programs, say: Say) -> None:
-    """Start what does not run, and wait until the node is Ready. Raises ClusterError, DeadlineError, MissingError."""
+    """Start what does not run, and wait until the node is Ready. Raises ClusterError, DeadlineError, ProgramError."""
     began = time.monotonic()
     isolation.check_machine(layout)
     if not (isolation.exists(layout) and daemons.running("kube-apiserver", layout.pids)):

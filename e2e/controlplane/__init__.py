@@ -4,7 +4,7 @@ What it is not: a cluster. No scheduler, no kubelet, no Services; a webhook is r
 writes lies under one directory, so several instances run side by side.
 """
 
-from e2e.controlplane.binaries import Binaries, BinariesMissingError, find_binaries
+from e2e.controlplane.binaries import Binaries, find_binaries
 from e2e.controlplane.plane import ControlPlane, ControlPlaneError
 
-__all__ = ["Binaries", "BinariesMissingError", "ControlPlane", "ControlPlaneError", "find_binaries"]
+__all__ = ["Binaries", "ControlPlane", "ControlPlaneError", "find_binaries"]

@@ -5,10 +5,10 @@ from typing import Annotated
 
 import typer
 
-from e2e.controlplane.binaries import BinariesMissingError, find_binaries
+from e2e.controlplane.binaries import find_binaries
 from e2e.controlplane.plane import ControlPlane, ControlPlaneError
 from e2e.toolchain import endings
-from e2e.toolchain.progress import say_version
+from e2e.toolchain.progress import ProgramError, say_version
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, help=__doc__)
 
@@ -44,6 +44,6 @@ if __name__ == "__main__":
     endings.make_orderly()
     try:
         app()
-    except (BinariesMissingError, ControlPlaneError) as error:
+    except (ControlPlaneError, ProgramError) as error:
         typer.echo(f"error: {error}", err=True)
         raise SystemExit(1) from None

@@ -1,7 +1,6 @@
 """Saves a snapshot of the control plane's etcd, and restores it as etcd's manual describes."""
 
 import json
-import os
 import shutil
 import ssl
 import subprocess
@@ -13,10 +12,9 @@ from e2e.controlplane.plane import ControlPlane
 from e2e.kube import Document
 from e2e.polling import eventually
 from e2e.toolchain import daemons
-from e2e.toolchain.cache import cache_root, digest
 from e2e.toolchain.conda import CondaPackage
-from e2e.toolchain.gobuild import GoBuild, GoProgram
-from e2e.toolchain.ways import Way, find
+from e2e.toolchain.gobuild import GoProgram
+from e2e.toolchain.lookup import Program
 
 ETCDUTL = GoProgram("etcdutl", Path(__file__).parent / "etcdutl", "go.etcd.io/etcd/etcdutl/v3")
 _MEMBER = ("--name", "--data-dir", "--initial-cluster", "--initial-advertise-peer-urls")
@@ -84,10 +82,6 @@ class Etcd:
 
 def _restorer(version: str) -> Path:
     """Return the program that restores snapshots for this etcd: `etcdctl` up to 3.5, then `etcdutl`."""
-    way: Way
     if version.startswith(("3.4.", "3.5.")):
-        name, way = "etcdctl", CondaPackage("etcdctl", "etcd", f"={version}")
-    else:
-        name, way = ETCDUTL.name, GoBuild(ETCDUTL, cache_root() / "etcdutl" / digest(ETCDUTL.pins) / ETCDUTL.name)
-    chosen = os.environ.get(name.upper())
-    return find(name, name.upper(), Path(chosen) if chosen else None, [way])
+        return Program("etcdctl", CondaPackage("etcdctl", "etcd", f"=={version}"), "ETCDCTL").find()
+    return Program("etcdutl", ETCDUTL, "ETCDUTL").find()

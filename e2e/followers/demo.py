@@ -16,7 +16,6 @@ from e2e.stack.demo import DemoError, Say
 from e2e.stack.layout import ROOT
 from e2e.stack.providers import rfc2136
 from e2e.toolchain import endings
-from e2e.toolchain.ways import MissingError
 
 _EDITED = "198.51.100.1"
 
@@ -71,7 +70,7 @@ def main(directory: Path = ROOT / ".local" / "demo-failover") -> None:
             stack = up(directory, print, chosen=None)
             rfc2136.start(stack)
             run(Site("corp", stack, directory / "dns", started, with_unbound=False), print)
-    except (*EXPECTED_ERRORS, MissingError, StartError) as error:
+    except (*EXPECTED_ERRORS, StartError) as error:
         sys.exit(f"error: {error}\nThe logs are in {directory / 'logs'} and {directory / 'dns'}.")
 
 

@@ -9,7 +9,6 @@ import os
 import socket
 import subprocess
 import sys
-import threading
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import wraps
@@ -18,8 +17,6 @@ from typing import Any
 
 VARIABLE = "DNSAPI_TEST_GUARD"
 """The file for refusals. A child that gets an empty value is not guarded."""
-DOWNLOADS = "tool-download"
-"""The name of the one thread that may leave this machine: it fetches helm and the like."""
 FOLDER = str(Path(__file__).parent)
 RESOLVER = Path("/etc/resolv.conf")
 DNS_PORT = 53
@@ -58,7 +55,7 @@ def install(log: str) -> None:
 
         @wraps(original)
         def checked(*arguments: Any, **named: Any) -> Any:  # noqa: ANN401 — those of the original
-            if allows(*arguments, **named) or threading.current_thread().name == DOWNLOADS:
+            if allows(*arguments, **named):
                 return original(*arguments, **named)
             target = arguments[-1:] if owner is socket.socket else arguments[:1] or named.get("host")
             refusal = f"tests reach only loopback addresses: {name} {target} in {Path(sys.argv[0]).as_posix()}"

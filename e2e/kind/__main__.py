@@ -11,10 +11,10 @@ from e2e.polling import DeadlineError
 from e2e.releases import HistoryMissingError
 from e2e.stack.demo import DemoError
 from e2e.stack.layout import ROOT
-from e2e.toolchain.helm import HelmMissingError, find_helm, find_oldest_helm
+from e2e.toolchain.helm import find_helm, find_oldest_helm
 from e2e.toolchain.progress import ProgramError
 
-EXPECTED = (DeadlineError, DemoError, HelmMissingError, HistoryMissingError, KindError, LaunchError, ProgramError)
+EXPECTED = (DeadlineError, DemoError, HistoryMissingError, KindError, LaunchError, ProgramError)
 
 
 def run(arguments: list[str]) -> None:

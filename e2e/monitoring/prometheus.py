@@ -15,7 +15,7 @@ from e2e.stack.layout import SYSTEM_NAMESPACE
 from e2e.stack.services import http_ok
 from e2e.toolchain import daemons
 from e2e.toolchain.ports import free_ports
-from e2e.toolchain.prometheus import find_prometheus
+from e2e.toolchain.programs import PROMETHEUS
 
 FASTER = 15
 """A minute of the rules takes four seconds. The controllers keep their real back-offs."""
@@ -53,7 +53,7 @@ class Prometheus:
 
         (port,) = free_ports(1)
         command = [
-            str(find_prometheus()),
+            str(PROMETHEUS.find()),
             f"--config.file={folder / 'prometheus.json'}",
             f"--storage.tsdb.path={folder / 'data'}",
             f"--web.listen-address=127.0.0.1:{port}",

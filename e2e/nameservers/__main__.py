@@ -3,7 +3,7 @@
 import sys
 
 from e2e.nameservers.programs import FOR_DNSSEC, PROGRAMS, find_dig, find_server
-from e2e.toolchain.ways import MissingError
+from e2e.toolchain.progress import ProgramError
 
 
 def main() -> int:
@@ -12,7 +12,7 @@ def main() -> int:
         for name in PROGRAMS | FOR_DNSSEC:
             print(find_server(name))
         print(find_dig())
-    except MissingError as error:
+    except ProgramError as error:
         print(f"error: {error}", file=sys.stderr)
         return 1
     return 0

@@ -10,7 +10,7 @@ from typing import Annotated
 
 import typer
 
-from e2e.controlplane import BinariesMissingError, ControlPlaneError
+from e2e.controlplane import ControlPlaneError
 from e2e.kube import KubeError
 from e2e.polling import DeadlineError
 from e2e.stack import SERVICES, Stack, StackError, demo, sources, story, up, values
@@ -20,7 +20,7 @@ from e2e.stack.providers import route53
 from e2e.stack.services import log_tail
 from e2e.stack.tables import console, print_hints, print_status
 from e2e.toolchain import endings
-from e2e.toolchain.helm import HelmMissingError
+from e2e.toolchain.progress import ProgramError
 from libdnsapi.api.provider_table import BUILT_IN
 
 app = typer.Typer(add_completion=False, no_args_is_help=True, pretty_exceptions_enable=False, help=__doc__)
@@ -37,12 +37,11 @@ DEFAULT = ROOT / ".local"
 DEMOS = [row.name for row in BUILT_IN if find_spec(f"e2e.stack.providers.{row.name}")]
 
 EXPECTED_ERRORS = (
-    BinariesMissingError,
     ChartError,
     ControlPlaneError,
     DeadlineError,
-    HelmMissingError,
     KubeError,
+    ProgramError,
     StackError,
     demo.DemoError,
 )

@@ -33,7 +33,7 @@ def up(directory: Path, say: Say, *, beside: Path | None = None, chosen: Documen
     `beside` is the directory of a running stack. The new one then uses its emulator: two clusters, one AWS account.
     `chosen` are chart values. Other ones than before restart the services, and None keeps those that the stack has.
 
-    Raises StackError, ControlPlaneError, BinariesMissingError, ChartError, HelmMissingError.
+    Raises StackError, ControlPlaneError, ChartError, ProgramError.
     """
     layout = Layout(directory)
     home = _emulator_home(layout, beside)

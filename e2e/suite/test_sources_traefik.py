@@ -18,7 +18,7 @@ from e2e.suite.sources_examples import Applied
 from e2e.toolchain import daemons
 from e2e.toolchain.gateway import definition_files
 from e2e.toolchain.ports import free_ports
-from e2e.toolchain.traefik import find_traefik
+from e2e.toolchain.programs import TRAEFIK
 
 pytest_plugins = ("e2e.suite.sources_process",)
 pytestmark = pytest.mark.usefixtures("sources")
@@ -48,7 +48,7 @@ def traefik_port(stack: Stack, team: str, gateway_class: None, tmp_path: Path) -
     """Run Traefik for the test's namespace. It listens on loopback, and connects only to the API server."""
     (port,) = free_ports(1)
     command = [
-        str(find_traefik()),
+        str(TRAEFIK.find()),
         "--global.checkNewVersion=false",
         "--global.sendAnonymousUsage=false",
         f"--entryPoints.web.address=127.0.0.1:{port}",

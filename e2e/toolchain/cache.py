@@ -5,7 +5,7 @@ import hashlib
 import os
 import shutil
 import tempfile
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -15,14 +15,9 @@ from e2e.toolchain.progress import say
 def cache_root() -> Path:
     """Return `$DNSAPI_CACHE`, else `$XDG_CACHE_HOME/dnsapi`, else `~/.cache/dnsapi`."""
     if chosen := os.environ.get("DNSAPI_CACHE"):
-        return Path(chosen)
+        return Path(chosen).absolute()
     xdg = os.environ.get("XDG_CACHE_HOME")
     return (Path(xdg) if xdg else Path.home() / ".cache") / "dnsapi"
-
-
-def only_pinned(environ: Mapping[str, str]) -> bool:
-    """Whether `DNSAPI_PINNED=1` asks for the very versions that our Go modules pin: packages may be older."""
-    return environ.get("DNSAPI_PINNED") == "1"
 
 
 def digest(files: Iterable[Path], *texts: str) -> str:
@@ -40,9 +35,11 @@ def make_once(target: Path, make: Callable[[Path], None]) -> Path:
 
     Of several callers at once, in any process, one makes it and the others wait.
     """
+    if target.is_file():
+        return target
     target.parent.mkdir(parents=True, exist_ok=True)
     with _locked(target.with_suffix(".lock")):
-        if target.is_file():
+        if target.is_file():  # another caller made it while we waited
             return target
         for left in target.parent.glob(f".{target.name}-*"):  # by somebody who was killed
             shutil.rmtree(left, ignore_errors=True)

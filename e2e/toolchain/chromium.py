@@ -1,17 +1,17 @@
-"""Finds Chromium (`$CHROMIUM`, the cache, Debian's package, or the PATH's), its fonts, and axe-core."""
+"""Finds Chromium and its fonts, which come from Debian's packages, and axe-core, which comes from npm."""
 
 import hashlib
 import os
 import shutil
 import sys
+import tarfile
 from importlib.resources import files
 from pathlib import Path
 
-from e2e.toolchain.archives import member
 from e2e.toolchain.cache import cache_root, make_once
 from e2e.toolchain.debian import DebianProgram
+from e2e.toolchain.lookup import Program
 from e2e.toolchain.progress import ProgramError, run
-from e2e.toolchain.ways import Installed, MissingError, find
 
 AXE_VERSION = "4.14.1"
 AXE_SHA256 = "e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745"
@@ -21,7 +21,7 @@ _DEBIAN = DebianProgram(
     ("chromium-headless-shell", "chromium-common", "fonts-liberation", "fonts-dejavu-core"),
     private_libraries=("pulseaudio",),
 )
-_WAYS = (_DEBIAN, Installed("chromium"), Installed("chromium-browser"), Installed("google-chrome"))
+_CHROMIUM = Program("chromium", _DEBIAN, "CHROMIUM", ("chromium", "chromium-browser", "google-chrome"))
 _NPM = DebianProgram("usr/share/nodejs/npm/bin/npm-cli.js", ("npm",))
 _FONTS = """<fontconfig>
   <dir prefix="relative">usr/share/fonts</dir>
@@ -34,12 +34,8 @@ _FONTS = """<fontconfig>
 
 
 def find_chromium() -> Path:
-    """Return the program, and download it if necessary. Raises MissingError."""
-    chosen = os.environ.get("CHROMIUM")
-    try:
-        return find("chromium", "CHROMIUM", Path(chosen) if chosen else None, _WAYS)
-    except MissingError as error:
-        raise MissingError(f"{error}\nInstall Chromium or Chrome, or set CHROMIUM to its program.") from None
+    """Return the program, and download it if necessary. Raises ProgramError."""
+    return _CHROMIUM.find()
 
 
 def font_variables(chromium: Path) -> dict[str, str]:
@@ -63,19 +59,22 @@ def _download_axe(draft: Path) -> None:
     folder, package = draft.parent, f"axe-core@{AXE_VERSION}"
     command = [*npm, "pack", "--ignore-scripts", "--no-update-notifier", f"--cache={folder / 'cache'}", package]
     run(f"npm pack {package}", command, cwd=folder, env=dict(os.environ) | variables, log=folder / "log")
-    archive = (folder / f"axe-core-{AXE_VERSION}.tgz").read_bytes()
-    if hashlib.sha256(archive).hexdigest() != AXE_SHA256:
+    archive = folder / f"axe-core-{AXE_VERSION}.tgz"
+    if hashlib.sha256(archive.read_bytes()).hexdigest() != AXE_SHA256:
         raise ProgramError(f"the checksum does not match: {package}")
-    draft.write_bytes(member(archive, "package/axe.min.js"))
+    with tarfile.open(archive) as tar:
+        tar.extract("package/axe.min.js", folder, filter="data")
+    (folder / "package" / "axe.min.js").rename(draft)
 
 
 def _npm() -> tuple[list[str], dict[str, str]]:
     """Return npm's command and variables. Without an installed one, Debian's runs on the Node inside Playwright."""
     if installed := shutil.which("npm"):
         return [installed], {}
-    if obstacle := _NPM.obstacle():
-        raise MissingError(f"there is no npm to download axe-core ({obstacle}). Install npm.")
-    _NPM.get()
+    try:
+        _NPM.get()
+    except ProgramError as error:
+        raise ProgramError(f"cannot get npm to download axe-core: {error}\nInstall npm.") from None
     node = files("playwright") / "driver" / "node"
     return [str(node), str(_NPM.root / _NPM.path)], {"NODE_PATH": str(_NPM.root / "usr/share/nodejs")}
 

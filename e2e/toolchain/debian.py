@@ -15,7 +15,6 @@ from urllib.parse import unquote
 
 from e2e.toolchain.cache import cache_root, digest, make_once
 from e2e.toolchain.progress import ProgramError, run, say
-from e2e.toolchain.ways import UnreachableError
 
 _TOOLS = ("apt-get", "dpkg-deb")
 _PACKAGE = re.compile(r"/([^/_']+)_[^/']*\.deb'")
@@ -39,7 +38,6 @@ class DebianProgram:
     packages: tuple[str, ...]
     options: tuple[str, ...] = ()
     private_libraries: tuple[str, ...] = ()
-    label: str = "Debian's packages"
 
     @property
     def root(self) -> Path:
@@ -53,13 +51,8 @@ class DebianProgram:
         """A script that starts the program with its own libraries."""
         return self.root / "start" / Path(self.path).name
 
-    def obstacle(self) -> str:
-        """Return what is missing."""
-        missing = [tool for tool in _TOOLS if not shutil.which(tool)]
-        return f"no {' and no '.join(missing)}: not Debian or Ubuntu" if missing else ""
-
     def get(self) -> Path:
-        """Unpack the packages and write the script. Raises ProgramError."""
+        """Return the script. The first call unpacks the packages. Raises ProgramError."""
         make_once(self.root / "packages", self._unpack)
         return make_once(self.target, self._write_launcher)
 
@@ -77,7 +70,9 @@ class DebianProgram:
 
     def _unpack(self, draft: Path) -> None:
         """Get the packages and unpack them beside `draft`, which lists their files."""
-        say(f"downloading {', '.join(self.packages)} from {self.label} (the first time only)")
+        if not all(shutil.which(tool) for tool in _TOOLS):
+            raise ProgramError("Debian's packages need apt-get and dpkg-deb, which this machine lacks.")
+        say(f"downloading {', '.join(self.packages)} from Debian's packages (the first time only)")
         apt = _Apt(draft.parent)
         try:
             apt.download(self.packages)
@@ -118,11 +113,7 @@ class _Apt:
         given = [word for name, value in options.items() for word in ("--option", f"{name}={value}")]
         command = ["apt-get", "--quiet=2", *given, *arguments]
         environment = dict(os.environ, LC_ALL="C")
-        try:
-            run(f"apt-get {arguments[0]}", command, cwd=self.folder, env=environment, log=self.folder / "log")
-        except ProgramError as error:
-            kind = UnreachableError if "Failed to fetch" in str(error) else ProgramError
-            raise kind(str(error)) from None
+        run(f"apt-get {arguments[0]}", command, cwd=self.folder, env=environment, log=self.folder / "log")
 
 
 def _dpkg(package: Path, root: Path) -> None:

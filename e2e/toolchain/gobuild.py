@@ -1,4 +1,4 @@
-"""Build commands of a pinned Go module into the cache, once; a network that fails for a moment does no harm."""
+"""Programs that no package has, built from their pinned Go modules into the cache."""
 
 import os
 import re
@@ -6,11 +6,9 @@ import shutil
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 
-from e2e.toolchain.cache import make_once
-from e2e.toolchain.gowork import minutes, work
+from e2e.toolchain.cache import cache_root, digest, make_once
 from e2e.toolchain.progress import ProgramError, run, say
 
 PAUSES_SECONDS = (2.0, 5.0, 15.0)
@@ -25,13 +23,28 @@ class GoProgram:
     name: str
     module_dir: Path
     package: str
-    ldflags: str = "-s -w"
-    tags: str = ""
 
     @property
-    def pins(self) -> tuple[Path, Path]:
-        """The files that decide which sources are built."""
-        return self.module_dir / "go.mod", self.module_dir / "go.sum"
+    def target(self) -> Path:
+        """The program in the cache. A change of any file of the module leads to a new build."""
+        files = sorted(file for file in self.module_dir.iterdir() if file.is_file())
+        return cache_root() / "go" / f"{self.name}-{digest(files)}" / self.name
+
+    def get(self) -> Path:
+        """Return the program. The first call builds it. Raises ProgramError."""
+        return make_once(self.target, self._build)
+
+    def _build(self, draft: Path) -> None:
+        go = go_command()
+        if go is None:
+            raise ProgramError(f"{self.name} is built with Go. Install it: https://go.dev/doc/install")
+        say(f"building {self.name} from its Go module (the first time only)")
+
+        title = f"go build {self.name}"
+        command = [go, "build", "-trimpath", "-ldflags", "-s -w", "-o", str(draft), self.package]
+        environment = dict(os.environ, CGO_ENABLED="0")
+        log = self.target.with_suffix(".log")
+        again_after_network_failures(lambda: run(title, command, cwd=self.module_dir, env=environment, log=log))
 
 
 def go_command() -> str | None:
@@ -39,36 +52,6 @@ def go_command() -> str | None:
     found = shutil.which("go")
     usual = Path("/usr/local/go/bin/go")
     return found or (str(usual) if usual.is_file() else None)
-
-
-@dataclass(frozen=True)
-class GoBuild:
-    """The last way to a program: compile it, to the file `target`."""
-
-    program: GoProgram
-    target: Path
-    label: str = "go build"
-
-    def obstacle(self) -> str:
-        """Return what is missing."""
-        return "" if go_command() else "the Go tool is not installed"
-
-    def get(self) -> Path:
-        """Build the program. Raises ProgramError."""
-        return build(self.program, self.target, str(go_command()))
-
-
-def build(program: GoProgram, target: Path, go: str) -> Path:
-    """Build `program` to the file `target` unless it is there; concurrent callers wait for one build.
-
-    Raises ProgramError where the build fails.
-    """
-
-    def make(draft: Path) -> None:
-        say(f"{program.name} is built from its Go module (the first time only; kept in {target.parent})")
-        again_after_network_failures(lambda: _build(program, draft, go, target.with_suffix(".log")))
-
-    return make_once(target, make)
 
 
 def again_after_network_failures[T](work: Callable[[], T]) -> T:
@@ -85,13 +68,3 @@ def again_after_network_failures[T](work: Callable[[], T]) -> T:
             say(f"the network failed, once more in {pause:g} s: {str(error).splitlines()[-1]}")
             time.sleep(pause)
     return work()
-
-
-def _build(program: GoProgram, built: Path, go: str, log: Path) -> None:
-    flags = ["-trimpath", "-ldflags", program.ldflags, *(["-tags", program.tags] if program.tags else [])]
-    environment = dict(os.environ, CGO_ENABLED="0")
-    left = work(program.name, go, [*flags, program.package], program.module_dir, environment, log)
-    say(f"{program.name} has to be compiled: {minutes(left.seconds)} where nothing else runs")
-    command = [go, "build", *flags, "-o", str(built), "-v", program.package]
-    told = partial(left.told, log)
-    run(f"go build {program.name}", command, cwd=program.module_dir, env=environment, log=log, told=told)

@@ -3,18 +3,17 @@
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from pathlib import Path
 
 from e2e.guard.sitecustomize import VARIABLE as GUARD
 
 FIRST_NOTICE_SECONDS = 2.0
 NOTICE_EVERY_SECONDS = 10.0
-Told = Callable[[float], str]
 
 
 class ProgramError(RuntimeError):
-    """A child program ended with an error; the message holds the last lines that it wrote."""
+    """A program cannot be had, or ended with an error. The message says why."""
 
 
 def say(text: str) -> None:
@@ -29,13 +28,8 @@ def say_version(program: Path, *question: str) -> None:
     say(f"{program.name}: {next(iter((answer.stdout + answer.stderr).splitlines()), 'says no version')}")
 
 
-def run(
-    title: str, command: Sequence[str], *, cwd: Path, env: dict[str, str], log: Path, told: Told = lambda _: "…"
-) -> None:
-    """Run `command` with its output in `log`; `told` says how far it is after so many seconds.
-
-    Raises ProgramError where it fails.
-    """
+def run(title: str, command: Sequence[str], *, cwd: Path, env: dict[str, str], log: Path) -> None:
+    """Run `command` with its output in `log`. Raises ProgramError where it fails."""
     started = time.monotonic()
     unguarded = env | {GUARD: ""}  # These commands fetch tools.
     with log.open("wb") as output:
@@ -43,7 +37,7 @@ def run(
             command, cwd=cwd, env=unguarded, stdin=subprocess.DEVNULL, stdout=output, stderr=output
         )
         try:
-            code = _wait(title, child, started, told)
+            code = _wait(title, child, started)
         except BaseException:
             child.kill()
             child.wait()
@@ -54,12 +48,11 @@ def run(
     say(f"{title}: done in {time.monotonic() - started:.0f} s")
 
 
-def _wait(title: str, child: subprocess.Popen[bytes], started: float, told: Told) -> int:
+def _wait(title: str, child: subprocess.Popen[bytes], started: float) -> int:
     pause = FIRST_NOTICE_SECONDS
     while True:
         try:
             return child.wait(timeout=pause)
         except subprocess.TimeoutExpired:
-            passed = time.monotonic() - started
-            say(f"{title}: {passed:.0f} s {told(passed)}")
+            say(f"{title}: {time.monotonic() - started:.0f} s …")
             pause = NOTICE_EVERY_SECONDS

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from e2e.toolchain.promtool import find_promtool
+from e2e.toolchain.programs import PROMTOOL
 from libdnsapi.project import find_source
 from tests.charts.alerts import Case, Series
 from tests.charts.conftest import CHART
@@ -19,7 +19,7 @@ ALERTS: dict[str, dict[str, Any]] = {rule["alert"]: rule for group in GROUPS for
 
 def promtool(*arguments: str) -> str:
     """Return what promtool says where it is not content, else nothing."""
-    command = [str(find_promtool()), *arguments]
+    command = [str(PROMTOOL.find()), *arguments]
     answer = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — our own command
     return "" if answer.returncode == 0 else answer.stdout + answer.stderr
 

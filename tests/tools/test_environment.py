@@ -1,4 +1,4 @@
-"""Which Python make gives to the environment. Scripts stand in for uv and for the search."""
+"""Which Python make gives to the environment. A script stands in for uv and for the search."""
 
 import os
 import subprocess
@@ -8,18 +8,18 @@ import pytest
 
 from tools.generated import ROOT
 
-FINDS = 'if [ "$1" = -m ]; then echo searched >> calls; echo /images/python; fi'
-FINDS_NOTHING = '[ "$1" != -m ]'
+FINDS = "echo searched >> calls; echo /images/python"
+FINDS_NOTHING = "exit 1"
 SYNC = "uv sync --frozen --all-extras --quiet --python"
-UV = """echo "uv $*" >> calls
-if [ "$1" = run ]; then echo /images/python; else mkdir -p .venv/bin; touch .venv/bin/python; fi"""
+UV = """#!/bin/sh
+if [ "$1" = run ]; then {search}; else echo "uv $*" >> calls; mkdir -p .venv/bin; touch .venv/bin/python; fi
+"""
 
 
-def make(folder: Path, target: str, python3: str = FINDS, **variables: str) -> tuple[int, list[str]]:
+def make(folder: Path, target: str, search: str = FINDS, **variables: str) -> tuple[int, list[str]]:
     """Run a target in a folder that is no checkout. Return the exit code, and the searches and calls of uv."""
-    for name, script in (("uv", UV), ("python3", python3)):
-        (folder / name).write_text(f"#!/bin/sh\n{script}\n")
-        (folder / name).chmod(0o755)
+    (folder / "uv").write_text(UV.format(search=search))
+    (folder / "uv").chmod(0o755)
     (folder / "calls").write_text("")
     (folder / "Makefile").write_text(f"include {ROOT}/make/environment.mk\ndemo test: $(VENV)\n")
     for name in ("pyproject.toml", "uv.lock"):
@@ -51,9 +51,9 @@ def test_nothing_is_installed_without_a_suitable_python(tmp_path: Path) -> None:
     assert make(tmp_path, "demo", FINDS_NOTHING) == (2, [])
 
 
-def test_uv_runs_the_search_if_python3_is_too_old_for_it(tmp_path: Path) -> None:
-    status, (search, sync) = make(tmp_path, "demo", "exit 1")
+def test_the_search_runs_with_any_recent_python_and_without_the_environment(tmp_path: Path) -> None:
+    status, (search, sync) = make(tmp_path, "demo", 'echo "$*" >> calls; echo /images/python')
 
     assert status == 0
-    assert search.startswith("uv run --no-project --python >=3.14 python -m e2e.toolchain.python")
+    assert search.endswith("--frozen --isolated --only-group conda --python >=3.14 python -m e2e.toolchain.python")
     assert sync == f"{SYNC} /images/python"

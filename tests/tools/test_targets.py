@@ -134,12 +134,15 @@ def test_the_needs_are_checked_before_any_test(target: str) -> None:
 
 
 def test_make_test_gets_only_the_programs_of_a_stack_and_ends_with_what_it_left_out() -> None:
-    started = set(re.findall(r"-m (e2e\.[\w.]+)", recipe("test", *parts("test"))))
+    printed = recipe("test", *parts("test"))
+    started = set(re.findall(r"-m (e2e\.[\w.]+)", printed))
 
-    assert {one for one in started if not one.startswith("e2e.toolchain.")} == {
+    assert started - {"e2e.toolchain.python"} == {
         "e2e.controlplane",
+        "e2e.toolchain",
+        "e2e.toolchain.commands",
         "e2e.stack",
         "e2e.leaks",
     }
-    assert not started & {"e2e.toolchain.promtool", "e2e.toolchain.pebble", "e2e.toolchain.chromium"}
+    assert set(re.findall(r"-m e2e\.toolchain (.+)", printed)) == {"helm"}
     assert re.search(r"Left out: .*make test-all", recipe("test").splitlines()[-1])

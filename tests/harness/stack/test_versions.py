@@ -5,27 +5,21 @@ from pathlib import Path
 
 import pytest
 
-from e2e.controlplane import BinariesMissingError, find_binaries
 from e2e.repetitions import repeated
 from e2e.stack import Stack, up
 from e2e.stack.providers import route53
-from e2e.toolchain import conda
 
-VERSIONS = os.environ.get("KUBERNETES", "1.31 1.32 1.33 1.34").split()
+PACKAGED = "1.31 1.32 1.33 1.34"
+VERSIONS = os.environ.get("KUBERNETES", PACKAGED).split()
 
 
 @pytest.fixture(params=repeated(VERSIONS, first=VERSIONS[:1]))
 def version(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> str:
-    """A version whose programs are here; a machine that can get no packages at all has but the one that it builds."""
+    """Other versions than the packaged ones come from the folder that `KUBEBUILDER_ASSETS` names."""
     asked = str(request.param)
-    monkeypatch.delenv("KUBEBUILDER_ASSETS", raising=False)
+    if asked in PACKAGED.split():
+        monkeypatch.delenv("KUBEBUILDER_ASSETS", raising=False)
     monkeypatch.setenv("DNSAPI_KUBERNETES", asked)
-    try:
-        find_binaries()
-    except BinariesMissingError as error:
-        if conda.client() or "CI" in os.environ:
-            raise
-        pytest.skip(str(error))
     return asked
 
 

@@ -29,7 +29,7 @@ def test_an_installed_browser_keeps_the_fonts_of_the_machine(tmp_path: Path) -> 
 
 
 def test_without_apt_the_errors_say_what_to_install() -> None:
-    with pytest.raises(ProgramError, match="Install Chromium or Chrome"):
+    with pytest.raises(ProgramError, match="Install chromium, or set CHROMIUM"):
         find_chromium()
     with pytest.raises(ProgramError, match="Install npm"):
         find_axe()

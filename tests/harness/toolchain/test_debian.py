@@ -61,7 +61,8 @@ def test_packages_are_unpacked_once(root: Path) -> None:
 
 def test_a_machine_without_apt_says_so(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setenv("PATH", str(tmp_path / "nothing"))
-    assert SERVER.obstacle() == "no apt-get and no dpkg-deb: not Debian or Ubuntu"
+    with pytest.raises(ProgramError, match="need apt-get and dpkg-deb"):
+        SERVER.get()
 
 
 def test_a_package_without_the_program_is_an_error() -> None:

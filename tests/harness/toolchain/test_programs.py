@@ -1,57 +1,44 @@
-"""promtool is compiled only as the last way, and kubectl is downloaded only where it is missing."""
+"""Helm comes in two versions, and kubectl is downloaded only where it is missing."""
 
-import hashlib
 from pathlib import Path
 
 import pytest
 
-from e2e.toolchain import archives, commands, promtool
-from e2e.toolchain.archives import Archive
+from e2e.toolchain import commands
 from e2e.toolchain.conda import CondaPackage
-from e2e.toolchain.debian import DebianProgram
-from e2e.toolchain.gobuild import GoBuild
-from e2e.toolchain.ways import MissingError
-from tests.harness.toolchain.downloads import archive, program
+from e2e.toolchain.helm import HelmMissingError, find_helm, find_oldest_helm
+from e2e.toolchain.progress import ProgramError
+from tests.harness.toolchain.downloads import program, publish
 
 
 @pytest.fixture(autouse=True)
-def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """An empty cache on a machine that can get nothing."""
+def channel(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The channel of a machine with an empty cache and without apt."""
     monkeypatch.setenv("DNSAPI_CACHE", str(tmp_path / "cache"))
+    monkeypatch.setenv("DNSAPI_CONDA_CHANNEL", (tmp_path / "channel").as_uri())
     monkeypatch.setenv("PATH", str(tmp_path))
-    for way in (CondaPackage, DebianProgram, Archive, GoBuild):
-        monkeypatch.setattr(way, "obstacle", lambda _: "closed")
+    for variable in ("HELM", "HELM3", "KUBECTL", "JQ"):
+        monkeypatch.delenv(variable, raising=False)
+    return tmp_path / "channel"
 
 
-def offer(way: type, found: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    monkeypatch.setattr(way, "obstacle", lambda _: "")
-    monkeypatch.setattr(way, "get", lambda _: program(found))
-    return found
+def test_the_tests_get_helm_4_and_the_oldest_helm(channel: Path) -> None:
+    for version in ("3.17.3", "3.19.0", "4.2.0", "5.0.0"):
+        publish(channel, "kubernetes-helm", version, ["helm"])
+
+    assert find_helm().read_text() == "helm 4.2.0"
+    assert find_oldest_helm().read_text() == "helm 3.17.3"
 
 
-def test_a_packaged_promtool_will_do_unless_the_pinned_one_is_asked_for(
+def test_an_installed_helm_is_used_only_if_the_variable_names_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    packaged, compiled = (offer(way, tmp_path / way.__name__, monkeypatch) for way in (DebianProgram, GoBuild))
+    installed = program(tmp_path / "helm")
+    with pytest.raises(HelmMissingError, match="Set HELM to its path"):
+        find_helm()
 
-    assert promtool.find_promtool({}) == packaged
-    assert promtool.find_promtool({"DNSAPI_PINNED": "1"}) == compiled
-
-
-def test_promtool_comes_out_of_the_archive_of_its_release(monkeypatch: pytest.MonkeyPatch) -> None:
-    release = "https://github.com/prometheus/prometheus/releases/download/v3.5.0"
-    packed = archive("prometheus-3.5.0.linux-arm64/promtool", b"program")
-    checksums = f"{'0' * 64}  prometheus-3.5.0.linux-amd64.tar.gz\n"
-    checksums += f"{hashlib.sha256(packed).hexdigest()}  prometheus-3.5.0.linux-arm64.tar.gz\n"
-    files = {f"{release}/sha256sums.txt": checksums.encode(), f"{release}/prometheus-3.5.0.linux-arm64.tar.gz": packed}
-    for module in (archives, promtool):
-        monkeypatch.setattr(module, "get", files.__getitem__)
-    monkeypatch.setattr(promtool, "pinned_module", lambda: "v0.305.0")
-    monkeypatch.setattr(promtool, "system", lambda: "linux")
-    monkeypatch.setattr(promtool, "machine", lambda: "arm64")
-    monkeypatch.setattr(Archive, "obstacle", lambda _: "")
-
-    assert promtool.find_promtool({}).read_bytes() == b"program"
+    monkeypatch.setenv("HELM", "helm")
+    assert find_helm() == installed
 
 
 def test_an_installed_command_is_used(tmp_path: Path) -> None:
@@ -65,11 +52,11 @@ def test_a_missing_command_gets_a_link_also_in_place_of_a_dead_one(
 ) -> None:
     (tmp_path / "links").mkdir()
     (tmp_path / "links" / "kubectl").symlink_to(tmp_path / "deleted")
-    downloaded = offer(CondaPackage, tmp_path / "downloaded", monkeypatch)
+    monkeypatch.setattr(CondaPackage, "get", lambda _: tmp_path / "downloaded")
 
-    assert commands.link("kubectl", tmp_path / "links").readlink() == downloaded
+    assert commands.link("kubectl", tmp_path / "links").readlink() == tmp_path / "downloaded"
 
 
 def test_a_command_that_cannot_be_had_is_named(tmp_path: Path) -> None:
-    with pytest.raises(MissingError, match=r"Debian's packages: closed\nInstall jq\."):
+    with pytest.raises(ProgramError, match=r"need apt-get.*\nInstall jq, or set JQ"):
         commands.link("jq", tmp_path / "links")
