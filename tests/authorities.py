@@ -1,4 +1,7 @@
-"""Certificate authorities that kubectl accepts, although they are not as RFC 5280 wants them."""
+"""Certificate authorities that kubectl accepts, although they are not as RFC 5280 wants them.
+
+They are built by hand, because trustme cannot leave out the key identifiers or the key usage.
+"""
 
 import ssl
 from dataclasses import dataclass

@@ -6,15 +6,15 @@ from e2e.controlplane.commands import PROXY_CLIENT
 from e2e.controlplane.kubeconfig import write_certificate_kubeconfig
 
 SERVER = f"https://{ADDRESS}:{PORT}"
-_USERS: dict[str, tuple[str, tuple[str, ...]]] = {
-    "admin": ("admin", ("system:masters",)),
-    "kube-controller-manager": ("system:kube-controller-manager", ()),
-    "kube-scheduler": ("system:kube-scheduler", ()),
-    "kube-proxy": ("system:kube-proxy", ()),
-    "cert-manager": ("system:serviceaccount:cert-manager:cert-manager", ()),
-    "kubelet": (f"system:node:{NODE}", ("system:nodes",)),
+_USERS: dict[str, tuple[str, str | None]] = {
+    "admin": ("admin", "system:masters"),
+    "kube-controller-manager": ("system:kube-controller-manager", None),
+    "kube-scheduler": ("system:kube-scheduler", None),
+    "kube-proxy": ("system:kube-proxy", None),
+    "cert-manager": ("system:serviceaccount:cert-manager:cert-manager", None),
+    "kubelet": (f"system:node:{NODE}", "system:nodes"),
 }
-"""Common name and groups of each client, by the name of its kubeconfig."""
+"""Common name and group of each client, by the name of its kubeconfig."""
 
 
 def write(layout: Layout) -> None:
@@ -26,8 +26,8 @@ def write(layout: Layout) -> None:
     authority.issue("forwarder", "forwarder", hosts=(ADDRESS,))
     authority.issue("etcd", "etcd", hosts=LOCAL_HOSTS)
     Authority(layout.pki / "front-proxy", "dnsapi cluster front proxy").issue("client", PROXY_CLIENT)
-    for name, (common_name, groups) in _USERS.items():
-        pair = authority.issue(name, common_name, groups=groups)
+    for name, (common_name, group) in _USERS.items():
+        pair = authority.issue(name, common_name, group=group)
         path = layout.kubeconfig(name)
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         write_certificate_kubeconfig(path, SERVER, authority.pair.certificate, pair)

@@ -146,7 +146,7 @@ class ControlPlane:
         names = ("kubernetes", "kubernetes.default", "kubernetes.default.svc")
         authority.issue("server", "kube-apiserver", hosts=(*LOCAL_HOSTS, *names))
         authority.issue("etcd", "etcd", hosts=LOCAL_HOSTS)
-        admin = authority.issue("admin", "admin", groups=("system:masters",))
+        admin = authority.issue("admin", "admin", group="system:masters")
         manager = authority.issue("controller-manager", "system:kube-controller-manager")
         ca = authority.pair.certificate
         write_certificate_kubeconfig(self.kubeconfig, self.server, ca, admin)
