@@ -12,6 +12,7 @@ from pathlib import Path
 
 import aiohttp
 import orjson
+import psutil
 
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import JsonObject, ResourceType
@@ -78,7 +79,7 @@ def client_url(control_plane: Path) -> str:
     """Return the client URL, as the running etcd was told it."""
     etcd = daemons.running("etcd", control_plane)
     assert etcd is not None, "etcd of the local control plane does not run"
-    arguments = Path(f"/proc/{etcd.pid}/cmdline").read_bytes().decode().split("\0")
+    arguments = psutil.Process(etcd.pid).cmdline()
     return next(one.partition("=")[2] for one in arguments if one.startswith("--listen-client-urls="))
 
 

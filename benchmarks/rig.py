@@ -1,7 +1,6 @@
 """A local stack to measure on: bring-up, bulk writes, process figures, counters of the API server."""
 
 import asyncio
-import os
 import re
 import signal
 import statistics
@@ -16,6 +15,7 @@ from pathlib import Path
 from types import FrameType
 
 import orjson
+import psutil
 
 from e2e.bulk_objects import NAMESPACE
 from e2e.controlplane.binaries import current_etcd
@@ -28,8 +28,6 @@ from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.connection import connect
 
-TICKS = os.sysconf("SC_CLK_TCK")
-PAGE = os.sysconf("SC_PAGE_SIZE")
 MIB = 1024 * 1024
 TICK_SECONDS = 10.0
 
@@ -137,12 +135,14 @@ def usage(name: str, pids: Path) -> Usage:
 
 
 def usage_of(pid: int) -> Usage:
-    """Return a process's figures from /proc."""
-    stat = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    status = Path(f"/proc/{pid}/status").read_text()
-    peak = re.search(r"VmHWM:\s+(\d+) kB", status)
-    rss, files = (int(pages) * PAGE / MIB for pages in Path(f"/proc/{pid}/statm").read_text().split()[1:3])
-    return Usage((int(stat[11]) + int(stat[12])) / TICKS, rss, int(peak.group(1)) / 1024 if peak else 0.0, files)
+    """Return a process's figures."""
+    process = psutil.Process(pid)
+    times = process.cpu_times()
+    memory = process.memory_info()
+    # psutil does not report the peak on Linux.
+    peak = re.search(r"VmHWM:\s+(\d+) kB", Path(f"/proc/{pid}/status").read_text())
+    peak_mib = int(peak.group(1)) / 1024 if peak else 0.0
+    return Usage(times.user + times.system, memory.rss / MIB, peak_mib, memory.shared / MIB)
 
 
 def usages(found: Stack, among: Sequence[Service] = SERVICES) -> dict[str, Usage]:

@@ -2,12 +2,11 @@
 
 `python -m benchmarks.webhook` prints JSON lines, medians of several runs: the machine, the CPU of one review without
 HTTP, and HTTPS with one and with sixteen connections, and with one in clusters of three sizes (the webhook in a process
-of its own; its CPU is read from /proc). Targets: p99 below 10 ms and at least 400 reviews/s on one core.
+of its own; psutil reads its CPU time). Targets: p99 below 10 ms and at least 400 reviews/s on one core.
 """
 
 import argparse
 import asyncio
-import os
 import ssl
 import statistics
 import sys
@@ -18,6 +17,7 @@ from pathlib import Path
 
 import aiohttp
 import orjson
+import psutil
 import yaml
 
 from benchmarks.machine import facts
@@ -144,9 +144,9 @@ async def _ask(session: aiohttp.ClientSession, url: str, end: float, times: list
 
 
 def _cpu_seconds(pid: int) -> float:
-    """Return the CPU time that a process has taken (proc(5), stat)."""
-    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+    """Return the CPU time that a process has taken."""
+    times = psutil.Process(pid).cpu_times()
+    return times.user + times.system
 
 
 async def serve(folder: Path, claims: int) -> None:

@@ -1,6 +1,5 @@
 """Two local stacks that share their providers' emulators, and a kubeconfig with a context for each."""
 
-import os
 import re
 import signal
 from collections.abc import Iterator, Mapping, Sequence
@@ -74,8 +73,8 @@ class Cluster:
             for service in services:
                 daemon = daemons.running(service.name, self.stack.layout.pids)
                 assert daemon is not None, f"{service.name} does not run"
-                os.kill(daemon.pid, signal.SIGSTOP)
-                frozen.callback(os.kill, daemon.pid, signal.SIGCONT)
+                daemon.send_signal(signal.SIGSTOP)
+                frozen.callback(daemon.send_signal, signal.SIGCONT)
             yield
 
     def preview_activation(self, *arguments: str) -> str:

@@ -11,6 +11,8 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
+import psutil
+
 from e2e.cluster.isolation import confined
 from e2e.cluster.layout import PAUSE, SIDECAR, Layout
 from e2e.cluster.node import Say, ctr
@@ -171,13 +173,13 @@ def _run(command: Sequence[str]) -> str:
     return answer.stdout.strip()
 
 
-def remove(layout: Layout, table: Path = Path("/proc/mounts")) -> list[Path]:
+def remove(layout: Layout) -> list[Path]:
     """Remove what clusters of this directory and their images keep on the disk, and return what that was.
 
     Raises ClusterError where something below is still mounted: removing would reach into it.
     """
     kept = [path for path in (layout.directory, layout.storage, layout.runtime) if path.exists()]
-    mounts = [line.split()[1] for line in table.read_text().splitlines()]
+    mounts = [partition.mountpoint for partition in psutil.disk_partitions(all=True)]
     for path in kept:
         if below := [mount for mount in mounts if Path(mount).is_relative_to(path)]:
             raise ClusterError(f"{below[0]} is still mounted; end what uses it, or unmount it")

@@ -13,6 +13,8 @@ from dataclasses import dataclass, fields
 from pathlib import Path
 from statistics import median
 
+import psutil
+
 from e2e.cluster import images
 from e2e.cluster.layout import SYSTEM, Layout
 from e2e.cluster.node import ctr
@@ -85,8 +87,8 @@ def _processor_time(layout: Layout, name: str) -> float:
     """Return the seconds of user and system time that the container's first process has taken."""
     lines = [line.split() for line in ctr(layout, "tasks", "list").splitlines()]
     pid = next(line[1] for line in lines if line[0] == name)
-    times = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
-    return sum(map(int, times)) / os.sysconf("SC_CLK_TCK")
+    times = psutil.Process(int(pid)).cpu_times()
+    return times.user + times.system
 
 
 def _answered(path: str) -> float:

@@ -1,6 +1,5 @@
 """BIND: journals beside the zone files; IXFR from the journal."""
 
-import os
 import signal
 from dataclasses import dataclass
 
@@ -64,7 +63,7 @@ class Bind(NameServer):
         """Apply the present fields while it keeps answering."""
         assert self.daemon is not None
         self.configure()
-        os.kill(self.daemon.pid, signal.SIGHUP)
+        self.daemon.send_signal(signal.SIGHUP)
 
     def forget(self) -> None:
         """Remove the journals, and the zone files into which BIND may have copied them when it stopped."""

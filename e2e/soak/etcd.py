@@ -6,6 +6,8 @@ import ssl
 from pathlib import Path
 from urllib.parse import urlsplit
 
+import psutil
+
 from e2e.kube import Document
 from e2e.toolchain import daemons
 
@@ -70,5 +72,5 @@ class Etcd:
         running = daemons.running("etcd", self._directory)
         if running is None:
             raise EtcdError("etcd does not run")
-        arguments = Path(f"/proc/{running.pid}/cmdline").read_bytes().decode().split("\0")
+        arguments = psutil.Process(running.pid).cmdline()
         return next(one.removeprefix(_CLIENT_URL) for one in arguments if one.startswith(_CLIENT_URL))

@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import psutil
+
 from e2e.stack import Stack
 from e2e.toolchain import daemons
 
@@ -21,7 +23,7 @@ class Programs:
         """Learn the command lines of those that run."""
         for name in PROGRAMS:
             if running := daemons.running(name, self._directory):
-                self._commands[name] = _command_line(running.pid)
+                self._commands[name] = psutil.Process(running.pid).cmdline()
 
     def keep(self) -> None:
         """Start what does not run and should."""
@@ -44,7 +46,3 @@ class Programs:
     @property
     def _directory(self) -> Path:
         return self.stack.layout.control_plane
-
-
-def _command_line(pid: int) -> list[str]:
-    return Path(f"/proc/{pid}/cmdline").read_bytes().decode().rstrip("\0").split("\0")

@@ -1,11 +1,9 @@
 """Two replicas of each controller, kept running as a kubelet would: what ends is started again."""
 
 import json
-import os
 import signal
 import sys
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field
 
 import yaml
@@ -109,16 +107,14 @@ class Replicas:
     def pause(self, replica: Replica) -> None:
         """Stop a process where it is, as a frozen node does."""
         if running := daemons.running(replica.name, self.stack.layout.pids):
-            with suppress(ProcessLookupError):
-                os.kill(running.pid, signal.SIGSTOP)
-                self.paused.add(replica.name)
+            running.send_signal(signal.SIGSTOP)
+            self.paused.add(replica.name)
 
     def resume(self, replica: Replica) -> None:
         """Let a paused process go on, late as it is."""
         running = daemons.running(replica.name, self.stack.layout.pids)
         if running and replica.name in self.paused:
-            with suppress(ProcessLookupError):
-                os.kill(running.pid, signal.SIGCONT)
+            running.send_signal(signal.SIGCONT)
         self.paused.discard(replica.name)
 
     def end(self) -> None:

@@ -3,7 +3,8 @@
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
-from pathlib import Path
+
+import psutil
 
 from e2e.soak.replicas import REPLICAS, Replicas
 
@@ -62,14 +63,13 @@ def _growth(before: Vitals, now: Vitals) -> list[str]:
 
 def _resident_kib(pid: int) -> int:
     try:
-        lines = Path(f"/proc/{pid}/status").read_text().splitlines()
-    except OSError:
+        return psutil.Process(pid).memory_info().rss // 1024
+    except psutil.Error:  # it has ended
         return 0
-    return next((int(line.split()[1]) for line in lines if line.startswith("VmRSS:")), 0)
 
 
 def _open_files(pid: int) -> int:
     try:
-        return len(list(Path(f"/proc/{pid}/fd").iterdir()))
-    except OSError:
+        return psutil.Process(pid).num_fds()
+    except psutil.Error:  # it has ended
         return 0

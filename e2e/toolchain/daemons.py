@@ -1,20 +1,25 @@
 """Background programs with a pid file: started detached, ended only when the pid is still the program we started.
 
-The pid file holds the start time of the pid too, so a pid that the system gave to somebody else is never touched.
+The file lets another process, such as `make down`, find them. It holds the start time too, so a pid that the system
+gave to somebody else is never touched.
 """
 
 import json
 import os
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+import psutil
+
 STOP_GRACE_SECONDS = 15.0
 _POLL_SECONDS = 0.02
+_ENDED = (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD)
 
 
 @dataclass(frozen=True)
@@ -28,8 +33,25 @@ class Daemon:
     @property
     def alive(self) -> bool:
         """Whether this very program still runs (a zombie does not, nor one that ended before it was seen)."""
+        return self._find_process() is not None
+
+    def send_signal(self, number: signal.Signals) -> None:
+        """Signal this very program. Does nothing if it has ended."""
+        if process := self._find_process():
+            with suppress(psutil.NoSuchProcess):
+                process.send_signal(number)
+
+    def _find_process(self) -> psutil.Process | None:
         _reap(self.pid)
-        return bool(self.started) and start_time(self.pid) == self.started
+        try:
+            process = psutil.Process(self.pid)
+            # The status is that of the main thread. Ports and file locks are free only when the last thread has ended.
+            has_ended = process.status() in _ENDED and process.num_threads() <= 1
+            if has_ended or _start_time(process) != self.started:
+                return None
+        except psutil.NoSuchProcess, psutil.AccessDenied:  # another user's process is not the one that we started
+            return None
+        return process
 
 
 def start(
@@ -48,7 +70,11 @@ def start(
         child = subprocess.Popen(  # noqa: S603 — commands are composed in this package only
             command, env=env, cwd=cwd, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True
         )
-    daemon = Daemon(name, child.pid, start_time(child.pid))
+    try:
+        started = _start_time(psutil.Process(child.pid))
+    except psutil.NoSuchProcess:  # it has ended already
+        started = ""
+    daemon = Daemon(name, child.pid, started)
     child.returncode = 0  # the pid file owns it from here: Popen must neither warn nor wait
     draft = directory / f".{name}.pid.new"  # whoever looks meanwhile sees the whole file or none
     draft.write_text(json.dumps({"pid": daemon.pid, "started": daemon.started, "command": list(command)}))
@@ -87,19 +113,19 @@ def stop(daemon: Daemon, *, grace_seconds: float = STOP_GRACE_SECONDS) -> None:
     """
     ask(daemon)
     if not ended(daemon, grace_seconds):
-        _signal(daemon, signal.SIGKILL)
+        daemon.send_signal(signal.SIGKILL)
         ended(daemon, grace_seconds)
 
 
 def ask(daemon: Daemon) -> None:
     """Ask a program to end, without waiting for it: several that are asked first end side by side."""
-    _signal(daemon, signal.SIGTERM)
-    _signal(daemon, signal.SIGCONT)
+    daemon.send_signal(signal.SIGTERM)
+    daemon.send_signal(signal.SIGCONT)
 
 
 def kill(daemon: Daemon) -> None:
     """SIGKILL at once, as a crash would be; returns when it is gone."""
-    _signal(daemon, signal.SIGKILL)
+    daemon.send_signal(signal.SIGKILL)
     ended(daemon, STOP_GRACE_SECONDS)
 
 
@@ -127,31 +153,13 @@ def ended(daemon: Daemon, within_seconds: float) -> bool:
     return True
 
 
-def start_time(pid: int) -> str:
-    """Return what identifies this incarnation of a pid; empty where no living program has it."""
-    stat = Path(f"/proc/{pid}/stat")
-    if not Path("/proc/self/stat").exists():
-        return _start_time_from_ps(pid)
-    try:
-        fields = stat.read_text().rpartition(")")[2].split()
-    except OSError:
-        return ""
-    state, threads, started = fields[0], int(fields[17]), fields[19]
-    # The state is that of the main thread. Ports and file locks are free only when the last thread has ended.
-    return "" if state in "ZX" and threads <= 1 else started
-
-
-def _start_time_from_ps(pid: int) -> str:
-    answer = subprocess.run(  # noqa: S603 — a fixed command and a number
-        ["/bin/ps", "-o", "lstart=", "-p", str(pid)], capture_output=True, text=True, check=False
-    )
-    return answer.stdout.strip()
-
-
-def _signal(daemon: Daemon, number: signal.Signals) -> None:
-    if daemon.alive:
-        with suppress(ProcessLookupError):
-            os.kill(daemon.pid, number)
+def _start_time(process: psutil.Process) -> str:
+    """Return what tells this process from a later one with the same pid."""
+    if sys.platform == "linux":
+        # Here `create_time` moves when the clock is set, but the clock ticks since the boot do not.
+        since_boot = process.create_time() - psutil.boot_time()
+        return str(round(since_boot * os.sysconf("SC_CLK_TCK")))
+    return str(process.create_time())
 
 
 def _reap(pid: int) -> None:

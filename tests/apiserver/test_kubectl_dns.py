@@ -6,6 +6,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import psutil
 import pytest
 import yaml
 
@@ -91,16 +92,12 @@ def test_a_program_that_is_killed_leaves_no_process_behind(dns: Program) -> None
     eventually(lambda: not processes(socket) and not Path(socket).parent.exists())
 
 
-def processes(argument: str) -> list[str]:
+def processes(argument: str) -> list[int]:
     """Return the processes that have a text in their command line."""
     found = []
-    for one in Path("/proc").glob("[0-9]*/cmdline"):
-        try:
-            command = one.read_bytes().decode(errors="replace")
-        except OSError:  # it has ended
-            continue
-        if argument in command:
-            found.append(one.parent.name)
+    for process in psutil.process_iter(["cmdline"], ad_value=[]):
+        if argument in " ".join(process.info["cmdline"]):
+            found.append(process.pid)
     return found
 
 

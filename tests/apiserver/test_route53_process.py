@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
+import psutil
 import pytest
 
 from e2e.conditions import conditions_of
@@ -156,10 +157,7 @@ def test_identities_and_classes_settle_and_the_process_ends_as_told(running: Run
         assert secret_text not in running.log()
     assert 'route53_api_calls_total{action="sts:GetCallerIdentity"' in running.metrics()
     assert "route53_change_batch_elements_count" in running.metrics()
-    resident = next(
-        line for line in Path(f"/proc/{running.process.pid}/status").read_text().splitlines() if "VmRSS" in line
-    )
-    assert int(resident.split()[1]) < 130 * 1024
+    assert psutil.Process(running.process.pid).memory_info().rss < 130 * 1024 * 1024
 
     os.kill(running.process.pid, signal.SIGTERM)
     assert running.process.wait(timeout=60) == 0

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+import psutil
 import pytest
 
 from e2e.kube import Kube
@@ -64,8 +65,7 @@ def test_it_starts_leads_and_ends_as_told(process: subprocess.Popen[bytes], kube
     leading = 'leader_election_master_status{name="process-test"} 1.0'
     metrics = eventually(lambda: get(tmp_path, "/metrics"), lambda text: leading in text, what="the leader's metric")
     assert 'rest_client_requests_total{code="200",method="GET"}' in metrics
-    resident = next(line for line in Path(f"/proc/{process.pid}/status").read_text().splitlines() if "VmRSS" in line)
-    assert int(resident.split()[1]) < 90 * 1024
+    assert psutil.Process(process.pid).memory_info().rss < 90 * 1024 * 1024
     os.kill(process.pid, signal.SIGTERM)
     assert process.wait(timeout=60) == 0
     assert holder(kube) == ""

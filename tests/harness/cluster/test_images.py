@@ -1,7 +1,9 @@
 """What the cluster keeps on the disk, and how it goes."""
 
 from pathlib import Path
+from types import SimpleNamespace
 
+import psutil
 import pytest
 
 from e2e.cluster.images import remove
@@ -24,12 +26,13 @@ def test_the_disk_is_freed_of_the_cluster_alone(layout: Layout, tmp_path: Path) 
     assert remove(layout) == []
 
 
-def test_nothing_is_removed_through_a_mount(layout: Layout, tmp_path: Path) -> None:
-    table = tmp_path / "mounts"
-    table.write_text(f"proc /proc proc rw 0 0\noverlay {layout.storage}/podman/merged overlay rw 0 0\n")
+def test_nothing_is_removed_through_a_mount(layout: Layout, monkeypatch: pytest.MonkeyPatch) -> None:
+    overlay = SimpleNamespace(mountpoint=f"{layout.storage}/podman/merged")
+    mounts = [*psutil.disk_partitions(all=True), overlay]
+    monkeypatch.setattr(psutil, "disk_partitions", lambda **_: mounts)
 
     with pytest.raises(ClusterError, match="is still mounted"):
-        remove(layout, table)
+        remove(layout)
 
     assert layout.directory.exists()
     assert layout.storage.exists()

@@ -8,6 +8,7 @@ import sys
 import time
 from pathlib import Path
 
+import psutil
 import pytest
 
 from e2e.polling import eventually
@@ -29,6 +30,27 @@ def test_a_pid_that_belongs_to_another_program_by_now_is_left_alone(tmp_path: Pa
     (tmp_path / "other.pid").write_text(json.dumps({"pid": os.getpid(), "started": "1"}))
     assert daemons.running("other", tmp_path) is None
     assert daemons.stop_recorded("other", tmp_path) is False
+
+
+def test_a_later_program_with_the_same_pid_gets_no_signal(tmp_path: Path) -> None:
+    later = daemons.start("later", SLEEPER, tmp_path, log=tmp_path / "log")
+    earlier = daemons.Daemon("earlier", later.pid, "1")
+
+    daemons.kill(earlier)
+
+    assert not daemons.ended(later, within_seconds=0.2)
+    daemons.kill(later)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="only Linux counts the start from the boot")
+def test_a_program_is_still_found_after_the_clock_was_set(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    started = daemons.start("sleeper", SLEEPER, tmp_path, log=tmp_path / "log")
+    created = psutil.Process(started.pid).create_time()
+    later_boot = psutil.boot_time() + 3600
+    monkeypatch.setattr("psutil._pslinux.boot_time", lambda: later_boot)
+
+    assert psutil.Process(started.pid).create_time() == pytest.approx(created + 3600, abs=1)
+    assert daemons.stop_recorded("sleeper", tmp_path) is True
 
 
 def test_a_broken_pid_file_counts_as_nothing_running(tmp_path: Path) -> None:
@@ -56,7 +78,7 @@ ctypes.CDLL(None).pthread_exit(None)
 def test_a_program_runs_until_its_last_thread_has_ended(tmp_path: Path) -> None:
     started = daemons.start("threads", [sys.executable, "-c", SECOND_THREAD], tmp_path, log=tmp_path / "log")
     try:
-        eventually(lambda: "zombie" in Path(f"/proc/{started.pid}/status").read_text(), what="an ended main thread")
+        eventually(lambda: psutil.Process(started.pid).status() == psutil.STATUS_ZOMBIE, what="an ended main thread")
         assert started.alive
     finally:
         os.kill(started.pid, signal.SIGKILL)

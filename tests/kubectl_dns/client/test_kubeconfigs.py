@@ -10,10 +10,10 @@ import threading
 from collections.abc import Iterator
 from pathlib import Path
 
+import psutil
 import pytest
 
 from e2e.polling import eventually
-from e2e.toolchain.daemons import start_time
 from kubectl_dns.client.cluster import connect
 from kubectl_dns.client.proxy import Proxy
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
@@ -99,6 +99,13 @@ def test_a_long_folder_for_temporary_files_is_no_obstacle(
     assert (cluster.path.parent.exists(), list(long.iterdir())) == (False, [])
 
 
+def has_ended(pid: int) -> bool:
+    try:
+        return psutil.Process(pid).status() == psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
+        return True
+
+
 def test_a_wrapper_of_kubectl_is_heard_and_leaves_no_process(
     gateway: Gateway, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -110,7 +117,7 @@ def test_a_wrapper_of_kubectl_is_heard_and_leaves_no_process(
         assert socket.is_socket()
 
     assert capsys.readouterr().err == "using 1.32\n"
-    eventually(lambda: not start_time(int((tmp_path / "pid").read_text())))
+    eventually(lambda: has_ended(int((tmp_path / "pid").read_text())))
 
 
 def test_only_the_context_names_the_namespace(gateway: Gateway, tmp_path: Path) -> None:
