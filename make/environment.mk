@@ -1,6 +1,6 @@
 ##@ The Python environment and the programs that tests need
 
-.PHONY: env binaries promtool programs stack-programs needs clean
+.PHONY: env binaries promtool kubectl programs stack-programs needs clean
 
 CACHE := $(or $(DNSAPI_CACHE),$(or $(XDG_CACHE_HOME),$(HOME)/.cache)/dnsapi)
 UV_VERSION := 0.14.1
@@ -55,11 +55,14 @@ promtool: $(VENV)
 	$(call say,promtool)
 	@$(PY) -m e2e.toolchain promtool
 
-stack-programs: $(VENV)
-	$(call say,control plane programs$(COMMA) helm and kubectl)
+# The plugin reaches a cluster through kubectl, so each demo needs it.
+kubectl: $(VENV)
+	@$(PY) -m e2e.toolchain.commands "$(COMMANDS)" kubectl >/dev/null
+
+stack-programs: kubectl
+	$(call say,control plane programs and helm)
 	@$(PY) -m e2e.controlplane binaries
 	@$(PY) -m e2e.toolchain helm
-	@$(PY) -m e2e.toolchain.commands "$(COMMANDS)" kubectl
 
 programs: stack-programs
 	$(call say,the oldest helm$(COMMA) jq$(COMMA) DNS servers$(COMMA) Pebble$(COMMA) Traefik and Chromium)

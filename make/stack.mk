@@ -5,15 +5,15 @@
 # The tests give these targets another folder, so that they leave your stacks alone.
 STACKS := .local
 
-demo: $(VENV) ## from nothing to a team's Ingress in DNS, at Route 53 (emulated); KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
+demo: kubectl ## from nothing to a team's Ingress in DNS, at Route 53 (emulated); KEEP=1 leaves it running, PROVIDER=name is another provider, such as cloudflare or bridge
 	$(call say,demo: one team is published and another is refused)
 	@$(PY) -m e2e.stack demo --directory "$(STACKS)" $(if $(PROVIDER),--provider "$(PROVIDER)") $(if $(KEEP),--keep)
 
-demo-certificate: $(VENV) ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
+demo-certificate: kubectl ## a team gets a wildcard certificate from a local CA, and another is refused; KEEP=1 leaves it running
 	$(call say,demo: a certificate without cloud keys)
 	@$(PY) -m e2e.acme.demo --directory "$(STACKS)/$@" $(if $(KEEP),--keep)
 
-demo-failover: $(VENV) ## two DNS servers serve one domain; one stops, and a resolver still gets every answer
+demo-failover: kubectl ## two DNS servers serve one domain; one stops, and a resolver still gets every answer
 	$(call say,demo: one of two DNS servers stops)
 	@$(PY) -m e2e.followers.demo --directory "$(STACKS)/$@"
 
@@ -21,7 +21,7 @@ demo-switch: stack-programs ## all names move to a second cluster and back, and 
 	$(call say,demo: one cluster replaces another)
 	@$(PY) -m e2e.active_passive.demo --directory "$(STACKS)/$@" $(if $(KEEP),--keep)
 
-demo-ui: $(VENV) ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
+demo-ui: kubectl ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
 	$(call say,demo: the console)
 	@$(PY) -m e2e.browser.demo --directory "$(STACKS)/$@"
 

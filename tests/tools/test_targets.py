@@ -133,6 +133,11 @@ def test_the_needs_are_checked_before_any_test(target: str) -> None:
     assert printed.index("-m e2e.needs") < printed.index("echo parts")
 
 
+@pytest.mark.parametrize("target", ["demo", "demo-certificate", "demo-failover", "demo-switch", "demo-ui"])
+def test_each_demo_gets_kubectl(target: str) -> None:
+    assert re.search(r"-m e2e\.toolchain\.commands .* kubectl", recipe(target))
+
+
 def test_make_test_gets_only_the_programs_of_a_stack_and_ends_with_what_it_left_out() -> None:
     printed = recipe("test", *parts("test"))
     started = set(re.findall(r"-m (e2e\.[\w.]+)", printed))
