@@ -21,7 +21,6 @@ jobs:
     env:
       # When the release calls this workflow, `github.workflow` is the release's name.
       EVERYTHING: ${{ github.workflow == 'ci' && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') }}
-      DNSAPI_PINNED: "1" # the Kubernetes, etcd and helm that the Go modules pin, where packages may be older
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -16,8 +16,6 @@ jobs:
     name: kind (${{ matrix.kubernetes }})
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    env:
-      DNSAPI_PINNED: "1"
     strategy:
       fail-fast: false
       matrix:

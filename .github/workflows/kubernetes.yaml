@@ -10,12 +10,10 @@ jobs:
   quickstart:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    env:
-      DNSAPI_PINNED: "1" # the etcd that envtest has for each version; conda-forge's is older
     strategy:
       fail-fast: false
       matrix:
-        # Add a version when envtest-releases.yaml of kubernetes-sigs/controller-tools lists it.
+        # Add a version when Kubernetes releases it.
         kubernetes: ["1.35", "1.36", "1.37"]
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
@@ -24,4 +22,24 @@ jobs:
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.14"
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: "1.27"
+          cache: false
+      - name: Get the control plane
+        env:
+          MINOR: ${{ matrix.kubernetes }}
+        run: |
+          mkdir "$RUNNER_TEMP/assets"
+          go -C e2e/controlplane/etcd build -o "$RUNNER_TEMP/assets/etcd" .
+          cd "$RUNNER_TEMP/assets"
+          version=$(curl -fsSL "https://dl.k8s.io/release/stable-$MINOR.txt")
+          for program in kube-apiserver kube-controller-manager; do
+            url="https://dl.k8s.io/$version/bin/linux/amd64/$program"
+            curl -fsSLO "$url"
+            echo "$(curl -fsSL "$url.sha256")  $program" | sha256sum --check
+            chmod +x "$program"
+          done
       - run: make kubernetes-versions KUBERNETES=${{ matrix.kubernetes }}
+        env:
+          KUBEBUILDER_ASSETS: ${{ runner.temp }}/assets

@@ -42,7 +42,6 @@ jobs:
     timeout-minutes: 40
     env:
       BASE: ${{ needs.check.outputs.base }}
-      DNSAPI_PINNED: "1" # the Helm that the tests ran with
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:
@@ -85,8 +84,6 @@ jobs:
       contents: read
       packages: write # the images and charts
       id-token: write # cosign signs as this workflow
-    env:
-      DNSAPI_PINNED: "1"
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from e2e.cluster.images import KUBECTL
+from e2e.toolchain.programs import NEWEST_KUBERNETES
 from libdnsapi.api.provider_table import BUILT_IN
 from tools.release import images, staging
 
@@ -75,10 +76,7 @@ def test_every_stage_names_the_base_that_a_release_replaces_by_its_digest(file: 
 
 
 def test_the_command_line_has_the_kubectl_of_the_kubernetes_that_is_tested() -> None:
-    module = (ROOT / "e2e/controlplane/kubernetes/go.mod").read_text()
-    (version,) = re.findall(r"k8s\.io/kubernetes (v[\d.]+)", module)
-
-    assert f"registry.k8s.io/kubectl:{version}" == KUBECTL
+    assert f"registry.k8s.io/kubectl:v{NEWEST_KUBERNETES}" == KUBECTL
     assert f"COPY --from={KUBECTL} /bin/kubectl " in (ROOT / "Dockerfile.cli").read_text()
 
 

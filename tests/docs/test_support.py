@@ -6,22 +6,21 @@ from pathlib import Path
 import pytest
 import yaml
 
-from e2e.controlplane.binaries import OLDEST
+from e2e.toolchain.programs import OLDEST_KUBERNETES
 from tests.docs.pages import ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "support.md").read_text()
 RAN, WOULD_RUN = PAGE.split("## What only a workflow would run")
 MODULES = {
-    "Kubernetes": ("e2e/controlplane/kubernetes/go.mod", r"k8s\.io/kubernetes v([\d.]+)"),
-    "Helm": ("e2e/toolchain/helm/go.mod", r"helm\.sh/helm/v4 v([\d.]+)"),
+    "Kubernetes": ("e2e/toolchain/programs.py", r'NEWEST_KUBERNETES = "([\d.]+)"'),
+    "Helm": ("e2e/toolchain/programs.py", r'NEWEST_HELM = "([\d.]+)"'),
     "Gateway API": ("e2e/toolchain/gateway/go.mod", r"sigs\.k8s\.io/gateway-api v([\d.]+)"),
     "Istio": ("e2e/toolchain/istio/go.mod", r"istio\.io/api v([\d.]+)"),
     "ExternalDNS": ("e2e/toolchain/externaldns/go.mod", r"sigs\.k8s\.io/external-dns v([\d.]+)"),
-    "Traefik": ("e2e/toolchain/traefik.py", r'VERSION = "([\d.]+)"'),
-    "Prometheus": ("e2e/toolchain/promtool/go.mod", r"github\.com/prometheus/prometheus v([\d.]+)"),
+    "Traefik": ("e2e/toolchain/programs.py", r'TRAEFIK_VERSION = "([\d.]+)"'),
 }
-PACKAGED = ("Kubernetes", "Helm", "Prometheus")
-"""The tests ran with older packages from conda-forge and Debian. The workflow would take the pinned versions."""
+PACKAGED = ("Kubernetes", "Helm")
+"""These are upper limits. The tests ran with older packages from conda-forge."""
 
 
 def row(of: str) -> str:
@@ -54,7 +53,7 @@ def test_each_minor_version_since_the_oldest_is_tried_and_told() -> None:
     others = workflow["jobs"]["quickstart"]["strategy"]["matrix"]["kubernetes"]
     tried = [int(version.removeprefix("1.")) for version in (*packaged.split(), *others)]
 
-    assert f"1.{tried[0]}" == OLDEST
+    assert f"1.{tried[0]}" == OLDEST_KUBERNETES
     assert tried == list(range(tried[0], tried[-1] + 1))
     assert f"ran on {packaged.split()[0]} to {packaged.split()[-1]}" in row("Kubernetes")
     assert f"{others[0]} to {others[-1]}, weekly" in row("`kubernetes.yaml`")

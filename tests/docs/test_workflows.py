@@ -184,11 +184,10 @@ def test_a_job_that_runs_an_earlier_release_has_the_history(file: str, job: str)
     assert inputs(file, job, "actions/checkout")["fetch-depth"] == 0
 
 
-def test_everything_runs_on_the_pinned_versions_in_one_workflow() -> None:
+def test_everything_runs_in_one_workflow() -> None:
     (file,) = [one for one in FILES if one.name == "ci.yaml"]
     job = jobs(file)["test"]
 
-    assert job["env"]["DNSAPI_PINNED"] == "1"
     assert {".ci/run", "make test-all", "make demos"} <= {step.get("run") for step in job["steps"]}
 
 
