@@ -1,8 +1,8 @@
 ##@ Benchmarks
 
 .PHONY: bench-zone bench-start bench-pace bench-peer bench-failover bench-servers bench-import bench-takeover bench-protection
-.PHONY: bench-grants bench-certificates bench-files bench-change bench-slices bench-cluster bench-zones bench-webhook
-.PHONY: bench-failover-flood bench-history bench-plan bench-sources bench-console bench-followers bench-libraries bench-unmanaged
+.PHONY: bench-grants bench-certificates bench-files bench-change bench-cluster bench-zones bench-webhook
+.PHONY: bench-failover-flood bench-history bench-plan bench-sources bench-console bench-followers bench-unmanaged
 .PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
 .PHONY: bench-large-namespace bench-plugin
 
@@ -69,9 +69,6 @@ bench-followers: $(VENV) ## a follower of 100 and of N records: the first fill, 
 bench-change: $(VENV) ## what one change costs in zones of four sizes, and how that grows; JSON lines
 	@$(PY) -m benchmarks.change $(BENCH_ARGS)
 
-bench-slices: $(VENV) ## ledger objects of several sizes on a real API server; JSON lines
-	@$(PY) -m benchmarks.slices $(BENCH_ARGS)
-
 bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 when the controllers start; JSON lines
 	@$(PY) -m benchmarks.cluster --zones $(ZONES) --records $(RECORDS) $(BENCH_ARGS)
 
@@ -115,7 +112,3 @@ bench-preview: $(VENV) ## CPU of `plan` for a first pipeline and 1,000 Ingresses
 
 bench-rules: $(VENV) ## CPU of `plan` for changed rules in a Zone with 10,000 RecordSets and 1,000 rules; JSON lines
 	@$(PY) -m benchmarks.rules $(call given,RUNS,runs) $(BENCH_ARGS)
-
-bench-libraries: $(VENV) ## our CEL evaluator and Kubernetes client beside those of cel-python and kubernetes-asyncio; JSON lines
-	@$(PY) -m benchmarks.cel_python $(BENCH_ARGS)
-	@$(PY) -m benchmarks.kubernetes_library $(BENCH_ARGS)
