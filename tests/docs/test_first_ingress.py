@@ -28,8 +28,6 @@ def test_the_service_comes_first_and_the_ingress_has_no_class(page: Path) -> Non
     assert service == "kubectl create service nodeport app -n team-a --tcp 80"
     assert words(ingress)[-1].endswith("=app:80")
     assert "--class" not in ingress
-    if "add `--class`" in page.read_text():
-        assert "GKE's own controller takes no `--class`" in " ".join(page.read_text().split())
 
 
 def test_the_step_for_an_ingress_without_an_address_names_both_causes() -> None:

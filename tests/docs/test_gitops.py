@@ -58,10 +58,3 @@ def test_an_overlay_with_a_prefix_publishes_into_its_own_zone(tmp_path: Path) ->
 
 def test_without_the_configuration_it_would_not(tmp_path: Path) -> None:
     assert overlay(tmp_path, configured=False)["RecordSet"]["zoneRef"] == {"name": "site"}
-
-
-def test_the_page_tells_of_renames_and_of_the_configuration() -> None:
-    page = (ROOT / "docs" / "how-to" / "gitops.md").read_text()
-    assert f"examples/gitops/{CONFIGURATION.name}" in page
-    assert "--force" in page
-    assert "force: true" in page

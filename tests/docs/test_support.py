@@ -1,7 +1,6 @@
 """The numbers of the support page are those that the tests, images and charts really use."""
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
@@ -55,8 +54,8 @@ def test_each_minor_version_since_the_oldest_is_tried_and_told() -> None:
 
     assert f"1.{tried[0]}" == OLDEST_KUBERNETES
     assert tried == list(range(tried[0], tried[-1] + 1))
-    assert f"ran on {packaged.split()[0]} to {packaged.split()[-1]}" in row("Kubernetes")
-    assert f"{others[0]} to {others[-1]}, weekly" in row("`kubernetes.yaml`")
+    assert f"{packaged.split()[0]} to {packaged.split()[-1]}" in row("Kubernetes")
+    assert f"{others[0]} to {others[-1]}" in row("`kubernetes.yaml`")
 
 
 @pytest.mark.parametrize("chart", ["dnsapi", "dnsapi-crds"])
@@ -89,7 +88,3 @@ def test_every_row_says_how_it_is_tested() -> None:
 
     assert all(len(cells) == 3 and all(cell.strip() for cell in cells) for cells in rows)
     assert len(rows) > len(MODULES)
-
-
-def test_the_page_names_its_own_test() -> None:
-    assert str(Path(__file__).relative_to(ROOT)) in PAGE

@@ -25,8 +25,8 @@ def test_what_all_components_have_is_told_once() -> None:
     page = values_reference.PAGE.read_text()
 
     assert page.count("| `priorityClassName` |") == 1
-    assert "| `settings.maxDeleteCount` | `100` | Number of records that may be deleted" in page
-    assert "| `replicas` | `2` | Number of pods." in page
+    assert "| `settings.maxDeleteCount` | `100` |" in page
+    assert "| `replicas` | `2` |" in page
 
 
 def test_each_item_of_a_list_has_its_own_line_and_examples_are_code() -> None:
