@@ -4,6 +4,7 @@ import contextlib
 import io
 import sys
 from dataclasses import dataclass
+from typing import Self
 from unittest import mock
 
 from kubectl_dns.start import main
@@ -16,6 +17,11 @@ class Ended:
     status: int
     out: str
     err: str
+
+    def expect(self, status: int) -> Self:
+        """Fail on another exit status. A command that has failed also lacks each text that a test does not want."""
+        assert self.status == status, f"exit status {self.status}, not {status}:\n{self.out}{self.err}"
+        return self
 
 
 def called(*arguments: object) -> Ended:

@@ -137,4 +137,5 @@ def test_a_command_without_its_namespace_finds_nothing(kube: Kube, desk: Path) -
     programmed(kube)
 
     assert typed("kubectl wait --for=condition=Programmed recordset/www", desk).returncode != 0
-    assert typed("kubectl get recordsets", desk).stdout == ""
+    listed = typed("kubectl get recordsets", desk)
+    assert (listed.returncode, listed.stdout) == (0, "")

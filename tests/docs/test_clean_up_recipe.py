@@ -73,4 +73,4 @@ def test_the_owner_deletes_the_kept_records_of_previews(tmp_path: Path, monkeypa
         s.time.wait(60)
 
         assert list_states() == {"www.pr-18": "Live"}
-        assert "RecordsLeftBehind" not in cluster.run("zones", "--all-namespaces").out
+        assert "RecordsLeftBehind" not in cluster.run("zones", "--all-namespaces").expect(0).out

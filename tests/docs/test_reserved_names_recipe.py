@@ -39,7 +39,7 @@ def test_a_reserved_name_goes_to_no_team_and_ends_the_warning(monkeypatch: pytes
         assert "such as grafana.apps, oauth.apps (unmanaged)." in finding.message
 
         cluster.team = "team-a"
-        done = cluster.run("zones", "--namespace=team-a")
+        done = cluster.run("zones", "--namespace=team-a").expect(0)
         assert "grafana" not in done.out + done.err
         assert not [*names_in_use(cluster, "team-a")]
         cluster.team = ""

@@ -102,7 +102,9 @@ def test_the_aliases_of_all_files_of_a_plan_count_together(tmp_path: Path) -> No
     for number in range(9):
         (tmp_path / f"{number}.yaml").write_text(layers(9, "[@, @, @]"))
 
-    assert NODES not in called("plan", "--offline", "-f", tmp_path / "0.yaml").err
+    of_one_file = called("plan", "--offline", "-f", tmp_path / "0.yaml").expect(2).err
+    assert "there are no Zones" in of_one_file  # so it was read to its end
+    assert NODES not in of_one_file
     assert NODES in called("plan", "--offline", "-f", tmp_path).err
 
 

@@ -114,7 +114,8 @@ def test_a_zone_is_shown_as_leaving_without_its_leader_too(monkeypatch: pytest.M
 def test_a_cut_list_of_differences_says_so(monkeypatch: pytest.MonkeyPatch, differing: int) -> None:
     RecordedCluster(monkeypatch, changed(FOLLOWER, status__following__differing=differing))
 
-    assert (f"only 1 of {differing}" in run("zones -A").err) is (differing > 1)
+    printed = run("zones -A").expect(0).err
+    assert (f"only 1 of {differing}" in printed) is (differing > 1)
 
 
 def test_scripts_get_the_whole_status() -> None:
@@ -214,7 +215,7 @@ def test_the_undo_of_an_override_deletes_it_or_brings_it_back(monkeypatch: pytes
 
 
 def test_the_undo_of_a_name_points_out_a_changed_override(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert "--zone dns/second" not in run("undo www.example.com").err
+    assert "--zone dns/second" not in run("undo www.example.com").expect(0).err
     pages = page(write(1, a(2), a(1))), followers_page(write(9, a(6), a(7), recordSet=ref("own")))
     RecordedCluster(monkeypatch, LEADER, FOLLOWER, ORIGINAL, OVERRIDE, *pages)
 

@@ -33,4 +33,4 @@ def test_a_kept_record_that_goes_with_its_zone_is_a_held_deletion(
 
 def test_confirm_lists_no_kept_record_that_stays(monkeypatch: pytest.MonkeyPatch) -> None:
     MemoryCluster(monkeypatch, ZONE, ENDING)
-    assert "www" not in called(*CONFIRM).out
+    assert "www" not in called(*CONFIRM).expect(0).out

@@ -79,7 +79,8 @@ def test_keep_says_beforehand_what_it_does(
 @pytest.mark.parametrize("earlier", ["team-a", "team-b"])
 def test_undo_says_that_it_moves_no_name_back(earlier: str, monkeypatch: pytest.MonkeyPatch) -> None:
     RecordedCluster(monkeypatch, PROTECTED, live(a(2)), page(write(11, a(1), a(2), replaced=ref(namespace=earlier))))
-    assert (Remark.MOVED.value in called("undo", "www.example.com", "-n=a").err) is (earlier != "team-a")
+    printed = called("undo", "www.example.com", "-n=a").expect(0).err
+    assert (Remark.MOVED.value in printed) is (earlier != "team-a")
 
 
 def test_zones_has_no_further_column_without_a_protected_zone(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -172,7 +172,7 @@ def test_a_delayed_deletion_has_the_name_and_source_of_its_record_set(
 
     made = yaml.safe_load_all(called("undo", "www.example.com", "-n=a").out)
     assert [one["metadata"]["name"] for one in made] == names
-    assert "~" not in called("history", "www.example.com", "-n=a", "-o=json").out
+    assert "~" not in called("history", "www.example.com", "-n=a", "-o=json").expect(0).out
 
 
 def test_confirm_says_that_it_cannot_list_the_deletions_of_a_backup(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -197,9 +197,8 @@ def test_a_blocked_replacement_is_not_told_to_remove_the_record_that_waits(monke
 @pytest.mark.parametrize("leader", ["public", "other"])
 def test_confirm_names_the_next_step_for_each_follower(leader: str, monkeypatch: pytest.MonkeyPatch) -> None:
     MemoryCluster(monkeypatch, HOLDING, ledger(held=True), changed(FOLLOWER, spec__follows={"name": leader}))
-    assert ("kubectl dns confirm dns/second" in called("confirm", "dns/public", "--dry-run").err) is (
-        leader == "public"
-    )
+    printed = called("confirm", "dns/public", "--dry-run").expect(0).err
+    assert ("kubectl dns confirm dns/second" in printed) is (leader == "public")
 
 
 @pytest.mark.parametrize("fields", [{}, {"replacedBy": "next"}])
@@ -214,4 +213,5 @@ def test_confirm_and_keep_say_what_becomes_of_a_record_with_a_successor(
     command: str, said: str, fields: dict, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     MemoryCluster(monkeypatch, DELAYING, ledger(fields))
-    assert (said in called(command, "dns/public", "--dry-run").err) is bool(fields)
+    printed = called(command, "dns/public", "--dry-run").expect(0).err
+    assert (said in printed) is bool(fields)

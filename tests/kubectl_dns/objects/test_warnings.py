@@ -126,4 +126,4 @@ def test_explain_says_once_that_the_domain_of_a_child_zone_is_not_delegated(
     ended = called("explain", "shop.example.com", "-n=a", "--no-dns")
 
     assert (ended.status, (ended.out + ended.err).count("NotDelegated: Why.")) == (status, 1)
-    assert "NotDelegated" not in called("explain", "www.example.com", "-n=a", "--no-dns").err
+    assert "NotDelegated" not in called("explain", "www.example.com", "-n=a", "--no-dns").expect(1).err

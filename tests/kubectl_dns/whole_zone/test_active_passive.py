@@ -41,7 +41,7 @@ def test_the_owner_sees_the_role_and_neither_problems_nor_unmanaged_records(pass
     assert (zone["records"], zone["problems"], zone["unmanaged"]) == ({"live": 1, "passive": 3}, 0, None)
     assert "role Passive (active: blue), 1 equal" in called("zones", "-A").out
     assert next(findings.records(passive, "team-a")).result == "ok"
-    assert "unmanaged" not in called("records", "-A").err + called("export", ZONE, "-obind").err
+    assert "unmanaged" not in called("records", "-A").expect(0).err + called("export", ZONE, "-obind").expect(0).err
     for words in (
         ("records", "-A", "--unmanaged"),
         ("import", f"--zone={ZONE}"),
@@ -145,7 +145,8 @@ def test_a_plan_warns_if_a_pipeline_loses_the_field(passive: Running, tmp_path: 
             passive.tenant = tenant
             assert "creates missing names" in called("plan", "-f", new, *options, TEAM).out
         for file in (old, new):
-            assert "creates missing names" not in called("plan", "-f", file, "--old", file, "--offline", TEAM).out
+            unchanged = called("plan", "-f", file, "--old", file, "--offline", TEAM).expect(0)
+            assert "creates missing names" not in unchanged.out
 
 
 @pytest.fixture

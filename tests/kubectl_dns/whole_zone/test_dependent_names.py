@@ -137,7 +137,7 @@ def test_all_commands_tell_of_the_wait_and_its_step_works(publish: Publish, host
         assert [ended.status for ended in asked] == [1, 1, 1, 0], asked
         texts += [ended.out + ended.err for ended in asked]
         if tenant:
-            own_list = called("restore", "--dry-run", f"--namespace={TEAM}")
+            own_list = called("restore", "--dry-run", f"--namespace={TEAM}").expect(0)
             assert not re.search(rf"secret|\*\.apps|{THEIRS}", " ".join([*texts, own_list.out, own_list.err]))
     for text in texts:
         assert re.search(f"Zone's owner.* allow it.*kubectl dns restore --namespace {ZONE.namespace}", text), text
@@ -284,7 +284,7 @@ def test_a_host_that_may_end_a_wildcard_works_and_names_the_lost_host(publish: P
     assert (explained.status, lost in " ".join(explained.out.split())) == (0, True), explained
 
     running.put(ingress(TEAM, "shop.apps", OURS))
-    assert "no longer answers" not in " ".join(called(*explain).out.split())
+    assert "no longer answers" not in " ".join(called(*explain).expect(0).out.split())
 
 
 def test_a_plan_lets_a_delegation_pass_when_it_deletes_what_that_would_hide(tmp_path: Path) -> None:

@@ -26,8 +26,9 @@ MARKER = '"heritage=external-dns,external-dns/owner=prod,external-dns/resource=s
 APP = stranger("app", "A", OLD)
 
 
-def list_imported(*options: str) -> list[str]:
-    return [each["spec"]["name"] for each in yaml.safe_load_all(called("import", f"--zone={ZONE}", *options).out)]
+def list_imported(*options: str, status: int = 0) -> list[str]:
+    imported = called("import", f"--zone={ZONE}", *options).expect(status)
+    return [each["spec"]["name"] for each in yaml.safe_load_all(imported.out)]
 
 
 @pytest.mark.parametrize("place", ["a-app", "app", "edns-a-app", "txt.a-app", "a-app-own"])
@@ -94,7 +95,7 @@ def test_the_list_follows_a_marker_that_comes_and_goes_while_its_record_stays(pu
 
     running.route53.put(running.zone_id, stranger(place, "TXT", MARKER))
     running.compare()
-    assert list_imported() == []
+    assert list_imported(status=1) == []
 
     settings = {"txtOwnerId": "prod", "txtPrefix": place.removesuffix("a-app")}
     running.annotate(REMOVE_MARKERS_ANNOTATION, json.dumps(settings))

@@ -152,7 +152,7 @@ def test_left_overs_are_marked_and_counted(rebuilt: Publishing) -> None:
 
     rebuilt.apply(record_set("team-a", "late", "A", NEW))
     rebuilt.run(seconds=120)
-    assert "left over" not in called("records", "-A", "--problems").err
+    assert "left over" not in called("records", "-A", "--problems").expect(0).err
 
 
 @pytest.mark.parametrize(
@@ -191,7 +191,7 @@ def test_export_and_import_skip_the_pages_and_keep_the_field(lost: Publishing, t
     exported = called("export", ZONE)
     zones = [found for found in yaml.safe_load_all(exported.out) if found and found["kind"] == "Zone"]
     assert [zone["spec"]["activePassive"] for zone in zones] == [AUTOMATIC]
-    assert "_dnsapi-active" not in called("export", ZONE, "-obind", "--unmanaged").out
+    assert "_dnsapi-active" not in called("export", ZONE, "-obind", "--unmanaged").expect(0).out
 
     file = tmp_path / "example.com.zone"
     file.write_text(f'$ORIGIN example.com.\n{page}. 60 IN TXT "v=1"\nmail 60 IN A {OLD}\n')
@@ -251,7 +251,8 @@ def test_a_cluster_that_is_about_to_be_active_is_not_sent_to_activate(
 
 def test_wait_and_plan_do_not_take_the_passive_role_as_final(waiting: Publishing) -> None:
     assert called("wait", "www-a", TEAM, "--timeout=0").status == ExitCode.TIMEOUT
-    assert "changes nothing in DNS" not in " ".join(waiting.plan(record_set("team-a", "api", "A", NEW)).out.split())
+    planned = waiting.plan(record_set("team-a", "api", "A", NEW)).expect(0)
+    assert "changes nothing in DNS" not in " ".join(planned.out.split())
 
 
 def test_after_a_planned_switch_the_old_cluster_is_passive_and_has_no_problem(lost: Publishing) -> None:

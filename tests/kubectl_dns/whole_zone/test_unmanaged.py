@@ -145,7 +145,7 @@ def test_an_import_says_that_it_joins_the_strings_of_a_text(start: Start) -> Non
     start(stranger("t", "TXT", '"part1" "part2"'))
 
     done = called("import", THE_ZONE)
-    exported = called("export", ZONE, "-obind", "--unmanaged")
+    exported = called("export", ZONE, "-obind", "--unmanaged").expect(0)
 
     assert [new["spec"]["txt"]["values"] for new in yaml.safe_load_all(done.out)] == [["part1part2"]]
     assert "its strings are joined into one text" in done.err

@@ -152,7 +152,9 @@ def test_an_object_says_itself_what_it_lacks(objects: list[Document], said: str,
 def test_an_entry_is_checked_without_its_event(type_: str, target: str, is_valid: bool, team: Team) -> None:
     team.add(made("DNSEndpoint", {"endpoints": [{"dnsName": NAME, "recordType": type_, "targets": [target]}]}))
 
-    assert ("FAIL  source" not in explain(NAME).out) == is_valid
+    explained = explain(NAME).out
+    assert "asks for it" in explained
+    assert ("FAIL  source" not in explained) == is_valid
 
 
 @pytest.mark.parametrize(
@@ -174,7 +176,9 @@ def test_an_entry_is_checked_without_its_event(type_: str, target: str, is_valid
 def test_only_the_last_event_about_this_name_is_a_cause(events: list[Document], is_cause: bool, team: Team) -> None:
     team.add(made("Ingress", {"rules": [{"host": NAME}, {"host": "two.web.shop.test"}]}, ADDRESS), *events)
 
-    assert ("(Event, 60m ago)" in explain(NAME).out) == is_cause
+    explained = explain(NAME).out
+    assert "asks for it" in explained
+    assert ("(Event, 60m ago)" in explained) == is_cause
 
 
 def test_kinds_that_may_not_be_read_are_named_and_missing_ones_are_not(team: Team) -> None:
@@ -273,7 +277,8 @@ def test_what_a_filter_leaves_out_is_no_problem_for_a_team_either(team: Team) ->
         team.drop("events")
         team.add(event(reason, f"{NAME} is not published"))
 
-        assert (NAME in called("records", "--problems", "--namespace=web").out) == is_listed
+        listed = called("records", "--problems", "--namespace=web").expect(0)
+        assert (NAME in listed.out) == is_listed
 
 
 def test_a_gateway_of_istio_comes_before_one_of_the_gateway_api(team: Team) -> None:

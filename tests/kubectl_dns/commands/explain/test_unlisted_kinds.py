@@ -17,7 +17,7 @@ NOTE = "deletions wait because the sources cannot list HTTPRoute.gateway.network
 
 def read_output(cluster: Installation) -> tuple[str, str]:
     checked = " ".join(finding.message for finding in pipelines.findings(cluster))
-    return " ".join(explain(HOST).out.split()), checked
+    return " ".join(explain(HOST).expect(0).out.split()), checked
 
 
 @pytest.fixture

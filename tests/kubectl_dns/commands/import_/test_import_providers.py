@@ -253,4 +253,4 @@ def test_ttl_zero_becomes_the_lowest_that_the_provider_takes(provider: str, ttl:
 def test_the_summary_names_no_adopt_if_the_record_sets_adopt(option: str, tmp_path: Path) -> None:
     done = imported(tmp_path, "$ORIGIN example.com.\nwww 60 IN A 192.0.2.1\n", option, name="zone")
 
-    assert ("--no-adopt" in done.said) == (option == "--adopt")
+    assert (done.status, "--no-adopt" in done.said) == (0, option == "--adopt")

@@ -21,12 +21,12 @@ AWS, CLOUDFLARE, SERVER, GOOGLE, AZURE, BRIDGE = ALL = (
 )
 
 
-def init(options: str, domain: str = "example.com") -> Ended:
-    return called("init", domain, *shlex.split(options))
+def init(options: str, domain: str = "example.com", *, status: int = 0) -> Ended:
+    """Run the command, which must end with this exit status."""
+    return called("init", domain, *shlex.split(options)).expect(status)
 
 
 def printed(options: str, domain: str = "example.com") -> dict[str, Any]:
     """Return the manifests by kind. Each kind of identity is called Identity."""
     done = init(options, domain)
-    assert done.status == 0, done.err
     return {re.sub(".*Identity", "Identity", one["kind"]): one for one in yaml.safe_load_all(done.out)}

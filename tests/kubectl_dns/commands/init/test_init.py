@@ -177,9 +177,9 @@ def test_a_namespace_that_others_manage_is_not_printed(option: str) -> None:
     ],
 )
 def test_all_mistakes_are_named_at_once_and_nothing_is_printed(options: str, subjects: str) -> None:
-    done = init(options)
+    done = init(options, status=2)
 
-    assert (done.status, done.out) == (2, "")
+    assert done.out == ""
     assert re.findall(r"(?m)^(?:error:|  -) (--[\w-]+)", done.err) == subjects.split()
     assert "spec." not in done.err
 
@@ -189,14 +189,14 @@ def test_all_mistakes_are_named_at_once_and_nothing_is_printed(options: str, sub
 )
 def test_a_wrong_domain_is_reported_once(domain: str) -> None:
     for options in ALL:
-        assert init(options, domain).err.startswith("error: DOMAIN ")
+        assert init(options, domain, status=2).err.startswith("error: DOMAIN ")
 
 
 @pytest.mark.parametrize("option", ["--secret", "--rfc2136-tsig-secret", "--token"])
 def test_a_secret_that_is_given_by_mistake_is_not_repeated(option: str) -> None:
-    done = init(f"{SERVER} {option}=c2VjcmV0Cg==")
+    done = init(f"{SERVER} {option}=c2VjcmV0Cg==", status=2)
 
-    assert (done.status, "c2VjcmV0" in done.out + done.err) == (2, False)
+    assert "c2VjcmV0" not in done.out + done.err
 
 
 @pytest.mark.parametrize("owner", ["a", "a=*.apps,WWW.", "a=**", "a=@,shop-*"])
@@ -212,9 +212,9 @@ def test_a_rule_admits_the_names_that_import_gives_to_the_same_owner(owner: str)
 
 def test_a_global_api_key_is_not_taken_for_the_name_of_a_secret() -> None:
     key = "0123456789abcdef" * 2 + "01234"
-    done = init(f"{CLOUDFLARE} --secret {key}")
+    done = init(f"{CLOUDFLARE} --secret {key}", status=2)
 
-    assert (done.status, key in done.out + done.err) == (2, False)
+    assert key not in done.out + done.err
 
 
 def test_the_advice_warns_of_what_kubectl_apply_replaces() -> None:
@@ -314,9 +314,9 @@ def test_a_signed_zone_comes_with_its_rights_and_steps(options: str, dnssec: obj
     ],
 )
 def test_signing_that_cannot_work_is_refused(options: str, said: str) -> None:
-    done = init(options)
+    done = init(options, status=2)
 
-    assert (done.status, done.out, said in done.err) == (2, "", True)
+    assert (done.out, said in done.err) == ("", True)
 
 
 @pytest.mark.parametrize("domain", ["example.com", LONGEST])
@@ -351,9 +351,9 @@ def test_the_steps_for_a_follower_plan_first_and_publish_no_record() -> None:
     ],
 )
 def test_a_wrong_follower_is_not_printed(options: str, words: str) -> None:
-    done = init(f"{GOOGLE} {options}")
+    done = init(f"{GOOGLE} {options}", status=2)
 
-    assert (bool(done.status), done.out) == (True, "")
+    assert done.out == ""
     assert words in done.err
 
 
@@ -382,7 +382,7 @@ def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None
 
 @pytest.mark.parametrize("name", ["", "@.apps", "*.apps", "Apps", "apps.", "apps.example.com", "a|b"])
 def test_subdomains_needs_a_plain_relative_name(name: str) -> None:
-    assert "--subdomains must be" in init(f"{AWS} --subdomains='{name}'").err
+    assert "--subdomains must be" in init(f"{AWS} --subdomains='{name}'", status=2).err
 
 
 def test_subdomains_can_lie_directly_below_the_domain() -> None:
@@ -407,7 +407,7 @@ def test_two_hundred_owners_fit_and_too_many_are_refused_in_plain_words() -> Non
     owners = [f"--owner=team-{number}" for number in range(1001)]
 
     assert init(" ".join([AWS, *owners[:200]])).out.count("pattern:") == 200
-    assert "a Zone has at most 1000 rules" in init(" ".join([AWS, *owners])).err
+    assert "a Zone has at most 1000 rules" in init(" ".join([AWS, *owners]), status=2).err
 
 
 def test_a_follower_admits_teams_by_the_options_that_its_advice_names() -> None:

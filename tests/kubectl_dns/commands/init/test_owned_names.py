@@ -93,7 +93,7 @@ def test_the_advice_tells_where_teams_meet(words: str, applies: str, does_not_ap
 def test_more_exceptions_than_a_zone_can_have_are_refused() -> None:
     owners = " ".join(f"--owner=team-{number}" for number in range(501))
 
-    done = init(f"{AWS} --all-namespaces {owners}")
+    done = init(f"{AWS} --all-namespaces {owners}", status=2)
 
-    assert (done.status, done.out) == (2, "")
+    assert done.out == ""
     assert "--owner has too many names" in done.err

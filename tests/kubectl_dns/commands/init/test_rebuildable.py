@@ -41,6 +41,7 @@ def test_the_advice_has_the_chart_value_and_the_price(words: str) -> None:
 
 
 def test_an_existing_zone_needs_no_id() -> None:
+    assert "--zone-id" in init(AWS).err
     assert "--zone-id" not in init(f"{AWS} --rebuildable").err
 
 
@@ -49,7 +50,7 @@ def test_an_existing_zone_needs_no_id() -> None:
     [(BRIDGE, "is not for the provider bridge"), (f"{GOOGLE} --follows main", "is not for a follower")],
 )
 def test_the_bridge_and_followers_are_refused(options: str, words: str) -> None:
-    done = init(f"{options} --rebuildable")
+    done = init(f"{options} --rebuildable", status=2)
 
-    assert (bool(done.status), done.out) == (True, "")
+    assert done.out == ""
     assert f"--rebuildable {words}" in done.err

@@ -88,7 +88,7 @@ def test_a_lone_star_gives_all_imported_names_and_the_printed_rule_allows_exactl
     assert all(map(allows, ("shop", "www.shop", "workshop")))
     assert not any(map(allows, ("@", "*", "blog", "www-shop", "api.shop")))
     assert not allows("shop", RecordType.TXT)
-    assert "allowedRecordSets" not in import_zone(tmp_path, "dns=*").err
+    assert "allowedRecordSets" not in import_zone(tmp_path, "dns=*").expect(0).err
 
 
 @pytest.mark.parametrize("owner", ["shop=", "=www", "Shop", "a.b=www", "shop=www.example.com"])
@@ -96,4 +96,4 @@ def test_import_and_init_refuse_a_wrong_owner_in_the_same_words(tmp_path: Path, 
     imported = import_zone(tmp_path, owner)
 
     assert imported.status == 2
-    assert imported.err == init(f"{AWS} --owner={owner}").err
+    assert imported.err == init(f"{AWS} --owner={owner}", status=2).err

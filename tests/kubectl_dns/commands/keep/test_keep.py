@@ -342,4 +342,5 @@ def test_confirm_says_if_its_list_is_ahead_of_the_token(
 ) -> None:
     MemoryCluster(monkeypatch, holding(held), deleted("a"), deleted("b"))
 
-    assert ("the token covers only" in called("confirm", "dns/public", "--dry-run").err) == warns
+    printed = called("confirm", "dns/public", "--dry-run").expect(0).err
+    assert ("the token covers only" in printed) == warns

@@ -56,7 +56,7 @@ def test_an_unsigned_follower_is_one_problem_of_its_owner(monkeypatch: pytest.Mo
     RecordedCluster(monkeypatch, LEADER, WARNED, SHOP)
 
     assert called("records", "--problems", "-A").out.count("UnsignedFollower: It is not signed.") == 1
-    assert "UnsignedFollower" not in called("records", "--problems", "-n", "team-a").out
+    assert "UnsignedFollower" not in called("records", "--problems", "-n", "team-a").expect(0).out
 
 
 @pytest.mark.parametrize(("state", "count"), [("Failing", 1), ("Leaving", 0)])

@@ -169,7 +169,7 @@ def test_a_copy_is_never_pruned(monkeypatch: pytest.MonkeyPatch, plan: Plan, tmp
     RecordedCluster(monkeypatch, LEADER, FOLLOWER, ORIGINAL, COPY)
 
     assert set(plan([LEADER, FOLLOWER], "--prune", "!kept")) == {"public", "second", "www"}
-    assert planned(tmp_path, [manifest(FOLLOWER)], [manifest(FOLLOWER), manifest(COPY)]).out == ""
+    assert planned(tmp_path, [manifest(FOLLOWER)], [manifest(FOLLOWER), manifest(COPY)]).expect(0).out == ""
 
 
 @pytest.mark.parametrize("follower", [FOLLOWER, WITH_CNAMES])

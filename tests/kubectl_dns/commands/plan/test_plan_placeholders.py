@@ -26,7 +26,7 @@ def test_a_name_is_refused_only_for_known_values(
 
     ended = planned(tmp_path, [zone, changed(TENANT, spec__name=name), *more])
 
-    assert ("name is not allowed" in ended.out) is is_refused
+    assert (ended.status, "name is not allowed" in ended.out) == (1 if is_refused else 0, is_refused)
 
 
 def test_a_stored_misplaced_placeholder_gets_a_warning_and_a_new_one_is_refused(tmp_path: Path) -> None:

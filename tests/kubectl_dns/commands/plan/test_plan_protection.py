@@ -140,4 +140,7 @@ def test_a_plan_says_if_it_cannot_see_what_blocks_a_new_name(
     kind(monkeypatch, ZONE, RESERVED, *stored)
     (tmp_path / "new.yaml").write_text(yaml.safe_dump(changed(WWW, spec__ttl=60)))
 
-    assert ("kept" in called("plan", "-f", tmp_path / "new.yaml", "-n=dns").out) is is_said
+    printed = called("plan", "-f", tmp_path / "new.yaml", "-n=dns").out
+
+    assert "www.example.com A" in printed
+    assert ("kept" in printed) is is_said

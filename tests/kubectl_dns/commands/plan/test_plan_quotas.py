@@ -99,7 +99,7 @@ def test_without_a_cluster_the_manifests_are_counted(tmp_path: Path) -> None:
     cname, six = changed(protection.RENAMED, **offline.AS_CNAME), changed(protection.IPV6, metadata__name="six")
     successors = protection.WWW, changed(six, metadata__namespace="team-a")
     assert offline.planned(tmp_path, [zone, *many[:3], *successors], [zone, *many[:3], cname]).status == 0
-    assert "hold" not in offline.planned(tmp_path, [zone], [zone, *many]).out
+    assert "hold" not in offline.planned(tmp_path, [zone], [zone, *many]).expect(0).out
 
 
 @pytest.mark.parametrize(("fields", "waits"), [({}, True), ({"skipsDelay": "Immediate"}, False)])
@@ -112,7 +112,7 @@ def test_a_chosen_deletion_is_not_held_and_a_confirmed_one_has_no_delay(
     said = protection.online(tmp_path, monkeypatch, [member("spare", weight=0)], zone, chosen).out
 
     assert ("It waits" in said, "held" in said) == (waits, False)
-    assert "Held" not in called("records", "-A").out
+    assert "Held" not in called("records", "-A").expect(0).out
 
 
 @pytest.mark.slow

@@ -64,7 +64,8 @@ def test_a_member_of_another_namespace_is_a_rival(
     rival = changed(RIVAL, metadata__namespace=namespace, spec__setIdentifier="green", status__conditions=refused)
     cluster = served(monkeypatch, offering(), rival)
     cluster.objects[UNIT]["spec"]["recordSets"][0]["setIdentifier"] = "blue"
-    assert ("also wanted by" in called("restore", "--dry-run", "--timeout=0").out) == is_rival
+    printed = called("restore", "--dry-run", "--timeout=0").expect(0).out
+    assert ("also wanted by" in printed) == is_rival
 
 
 def test_an_answer_does_not_cover_a_rival_that_came_while_the_question_was_open(

@@ -58,7 +58,9 @@ def test_no_edit_is_invented_for_a_new_record_set(monkeypatch: pytest.MonkeyPatc
     TeamCluster(monkeypatch, grant(), new | {"status": new["status"] | status})
 
     assert json.loads(dns(f"history {NAME} -o=json").out)["lastEdits"] == []
-    assert Step.UNKNOWN_EDIT not in steps(dns(f"undo {NAME}"))
+    undone = dns(f"undo {NAME}").expect(2)
+    assert "found no waiting deletion or edit" in undone.err
+    assert Step.UNKNOWN_EDIT not in steps(undone)
 
 
 def test_a_long_value_is_shown_and_restored_whole(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -84,11 +84,11 @@ def test_explain_says_what_a_deletion_waits_for_and_how_to_undo_it(
 @pytest.mark.parametrize("typed", ["records", EXPLAIN, "undo www.example.com", "history"])
 def test_only_a_cut_list_or_missing_grants_raise_a_doubt(monkeypatch: pytest.MonkeyPatch, typed: str) -> None:
     TeamCluster(monkeypatch, grant())
-    whole = dns(typed).err
+    whole = dns(typed)
     TeamCluster(monkeypatch, grant(OLDER, omitted=7))
-    cut = dns(typed).err
+    cut = dns(typed).expect(whole.status).err
 
-    assert (UNSEEN in whole + cut, "leaves out" in whole) == (False, False)
+    assert (UNSEEN in whole.err + cut, "leaves out" in whole.err) == (False, False)
     assert "in Zone dns/public leaves out the oldest 7. The Zone's owner sees all" in cut
 
 
@@ -103,7 +103,9 @@ def test_a_grant_that_only_lists_deletions_allows_nothing(monkeypatch: pytest.Mo
 
     assert json.loads(dns("zones -o=json").out)["grants"] == []
     assert dns("create new.example.com A 192.0.2.1 --dry-run=client").status == 2
-    assert "may use this name" not in dns("explain new.example.com --no-dns").err
+    explained = dns("explain new.example.com --no-dns").expect(2).err
+    assert "It is not in any Zone that you may read" in explained
+    assert "may use this name" not in explained
     assert "www.example.com" in dns("records --zone example.com").out
 
 

@@ -192,7 +192,7 @@ def test_a_host_of_a_delegated_child_is_no_problem(
 
     assert len(cluster.api.keys(RECORD_SETS)) == record_sets
     assert (judge(cluster, ingress(IN_CHILD), IN_CHILD), list_warnings(cluster)) == (FINE, [])
-    assert HIDDEN not in called("records", f"--namespace={TEAM}").out
+    assert HIDDEN not in called("records", f"--namespace={TEAM}").expect(0).out
 
 
 @pytest.mark.parametrize("tenant", [TEAM, pytest.param("", marks=pytest.mark.repetition)])
@@ -220,7 +220,7 @@ def test_a_host_is_a_problem_while_its_delegation_leads_past_the_child(
     else:
         delegate()
         assert judge(cluster, ingress(IN_CHILD), IN_CHILD) == FINE
-    assert HIDDEN not in called("records", namespace).out
+    assert HIDDEN not in called("records", namespace).expect(0).out
 
 
 @pytest.mark.parametrize("is_in_the_way", [False, True])

@@ -65,8 +65,8 @@ def take(cluster: Installation, step: str) -> None:
         cluster.run(seconds=10)
 
 
-def explain_as_owner() -> str:
-    return called("explain", HOST, "--no-dns", f"--namespace={ZONE.namespace}").out
+def explain_as_owner(*, status: int) -> str:
+    return called("explain", HOST, "--no-dns", f"--namespace={ZONE.namespace}").expect(status).out
 
 
 def test_a_team_is_sent_to_the_owner_for_a_name_that_it_was_granted(install: Install) -> None:
@@ -90,7 +90,7 @@ def test_the_step_also_names_a_team_that_waits_before_the_chosen_one(install: In
     cluster = start(install, OPEN, GRANTED)
     cluster.put(ingress(HOST, OLD_ADDRESS, NEIGHBOUR), ingress(HOST, THIRD_ADDRESS, THIRD), ingress(HOST))
 
-    take(cluster, read_step(explain_as_owner()))
+    take(cluster, read_step(explain_as_owner(status=0)))
 
     assert cluster.answer(HOST) == [ADDRESS]
 
@@ -100,7 +100,7 @@ def test_the_owner_can_still_choose_while_the_deleted_record_waits(install: Inst
     cluster.put(ingress(HOST, OLD_ADDRESS, NEIGHBOUR), ingress(HOST, THIRD_ADDRESS, THIRD), ingress(HOST))
     cluster.run(cluster.api.delete(INGRESSES, ObjectKey(NEIGHBOUR, "app")))
 
-    (step,) = re.findall("To give Ingress team-a/app the name.+", explain_as_owner())
+    (step,) = re.findall("To give Ingress team-a/app the name.+", explain_as_owner(status=1))
     take(cluster, step)
 
     assert cluster.answer(HOST) == [ADDRESS]
@@ -109,10 +109,10 @@ def test_the_owner_can_still_choose_while_the_deleted_record_waits(install: Inst
 def test_the_owner_is_not_told_to_admit_the_holder_again(install: Install) -> None:
     cluster = start(install, OPEN)
     cluster.put(ingress(HOST, OLD_ADDRESS, NEIGHBOUR), ingress(HOST))
-    assert "Who can act" not in explain_as_owner()
+    assert "Who can act" not in explain_as_owner(status=0)
 
     cluster.run(cluster.api.merge_patch(ZONES, ZONE, {"spec": {"allowedRecordSets": [GRANTED]}}))
-    step = read_step(explain_as_owner())
+    step = read_step(explain_as_owner(status=1))
     assert "Ingress team-b" not in step
     take(cluster, step)
 
@@ -134,7 +134,7 @@ def test_the_owner_gets_a_hand_made_record_for_which_a_team_asked_first(install:
     cluster = start(install, OPEN, unmanaged=(stranger("app", "A", OLD_ADDRESS),))
     cluster.put(ingress(HOST), record_set(ZONE.namespace, "app", "A", OLD_ADDRESS, adoption=ADOPTS))
 
-    assert "To give RecordSet bench/app-a the name" in explain_as_owner()
+    assert "To give RecordSet bench/app-a the name" in explain_as_owner(status=1)
     own = called("explain", "recordset/app-a", "--no-dns", "--namespace=bench").out
     take(cluster, read_step(own))
 

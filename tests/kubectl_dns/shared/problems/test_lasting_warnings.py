@@ -132,9 +132,11 @@ def test_no_step_turns_on_what_is_known_to_run(install: Callable[..., Installati
 
     for tenant in ("", TEAM):
         cluster.tenant = tenant
-        assert "sources.settings.source" not in explain("ingress/left").out
-        assert "service in the chart value sources.settings.source" in explain("service/db").out
-        assert "sources.enabled" not in explain("ingress/left").out + explain("service/db").out
+        of_ingress, of_service = explain("ingress/left").out, explain("service/db").out
+        assert "Ingress team-a/left asks for it" in of_ingress
+        assert "sources.settings.source" not in of_ingress
+        assert "service in the chart value sources.settings.source" in of_service
+        assert "sources.enabled" not in of_ingress + of_service
 
     cluster.run_sources(["ingress", "service"])
     assert (cluster.answer("left.example.com"), cluster.answer("db.example.com")) == (["198.51.100.1"], [ADDRESS])

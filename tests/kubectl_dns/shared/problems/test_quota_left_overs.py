@@ -33,7 +33,7 @@ def start_with_deleted_record(install: Install) -> Installation:
 
 def read_quota(cluster: Installation) -> str:
     cluster.tenant = TEAM
-    said = called("zones", f"--namespace={TEAM}").err
+    said = called("zones", f"--namespace={TEAM}").expect(0).err
     cluster.tenant = ""
     return " ".join(said.split())
 

@@ -228,7 +228,7 @@ def test_the_list_of_records_says_that_a_refused_host_has_its_answer(install: In
     assert "another record gives the same answer" in called("records", f"--namespace={TEAM}").err
 
     cluster.put(front(OTHER_ADDRESS))
-    assert "same answer" not in called("records", f"--namespace={TEAM}").err
+    assert "same answer" not in called("records", f"--namespace={TEAM}").expect(0).err
 
 
 def test_at_cloudflare_a_record_below_the_host_does_not_end_the_wildcard(install: Install) -> None:

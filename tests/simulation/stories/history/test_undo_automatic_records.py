@@ -36,7 +36,7 @@ def test_a_ds_that_changed_with_its_child_is_left_to_the_child(seed: int) -> Non
 
         for _ in range(chance.randint(2, 3)):
             since, before = people.now, s.ds
-            assert Step.SIGNING.value not in undo_in_parent(people, since).err
+            assert Step.SIGNING.value not in undo_in_parent(people, since).expect(0).err
             s.time.wait(chance.choice([8, SETTLED]))
             if not is_manual:
                 s.blue.ask("Unsigned" if before else "Signed")
@@ -97,7 +97,7 @@ def test_no_token_is_undone_whenever_it_came_or_went(seed: int) -> None:
                 people.pause()
             s.time.wait(chance.choice([1, 8, SETTLED]))
 
-            ended = people.undo(f"--zone={ZONE} --since={chance.choice(times)}")
+            ended = people.undo(f"--zone={ZONE} --since={chance.choice(times)}").expect(0)
             assert ended.out == ""
             assert "TXT" not in ended.err
             assert "kubectl delete" not in ended.err

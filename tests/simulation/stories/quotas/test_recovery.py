@@ -74,7 +74,7 @@ def test_activate_takes_over_each_name_that_has_a_record() -> None:
             s.green.tenants.create("team-a", name, "A", series=2)
         s.time.wait(90)
 
-        assert Terminal(s.green.world).run("restore", "--dry-run").out == ""
+        assert Terminal(s.green.world).run("restore", "--dry-run").expect(0).out == ""
         s.green.recoveries.activate()
 
         assert "3 of 3 live" in s.green.recoveries.output

@@ -69,7 +69,7 @@ def test_both_families_wait_until_the_owner_takes_the_name_over(provider: str) -
         want(s, "A AAAA")
         assert (list_types(s), read_status(s, SIX)["waitsFor"]["cause"]) == ("A", "UnmanagedAddress")
         assert "192.0.9.1" not in status(s, SIX)
-        assert "no confirmation solves this" not in restore(s, "--dry-run").out
+        assert "no confirmation solves this" not in restore(s, "--dry-run").expect(0).out
         take_step(s, status(s, SIX))
         assert (answers(s), answers(s, "www", "AAAA")) == (["192.0.1.1"], ["2001:db8::1:1"])
 

@@ -104,7 +104,10 @@ def test_values_may_have_colons_and_angle_brackets(tmp_path: Path) -> None:
 
 
 def test_no_command_gives_up_encryption(tmp_path: Path) -> None:
-    assert "--offline" not in first(tmp_path, [deployment(*BIND[:2], "--rfc2136-use-tls")]).err
+    said = first(tmp_path, [deployment(*BIND[:2], "--rfc2136-use-tls")]).expect(1).err
+
+    assert "--rfc2136-use-tls: updates and transfers are signed, but not encrypted" in said
+    assert "--offline" not in said
 
 
 def test_an_option_for_a_deployment_that_is_not_there_is_an_error(tmp_path: Path) -> None:

@@ -204,4 +204,5 @@ def test_the_report_warns_of_objects_that_two_pipelines_select_for_one_zone(
 ) -> None:
     pair = (deployment(CLOUDFLARE[0], *flags.split(), name=name) for name, flags in (("a", first), ("b", second)))
 
-    assert ("cluster-provider" in translated(*pair).report) == is_warned
+    done = translated(*pair)
+    assert (done.status, "cluster-provider" in done.report) == (0, is_warned)

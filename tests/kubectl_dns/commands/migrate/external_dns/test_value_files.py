@@ -9,11 +9,12 @@ from tests.kubectl_dns.calls import called
 from tests.kubectl_dns.commands.migrate.external_dns.installations import OFFICIAL, Document, application, release
 
 
-def owners(root: Path, files: dict[str, Document], *passed: str) -> dict[str, str]:
+def owners(root: Path, files: dict[str, Document], *passed: str, status: int = 0) -> dict[str, str]:
     for name, document in files.items():
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         (root / name).write_text(yaml.safe_dump(document))
     done = called("migrate", "external-dns", "--offline", *(f"--filename={root / one}" for one in passed or files))
+    done.expect(status)
     return {one["metadata"]["name"][0]: one["spec"]["takeOver"]["txtOwnerId"] for one in yaml.safe_load_all(done.out)}
 
 
@@ -28,10 +29,12 @@ CHECKOUT: dict[str, Document] = {
 }
 
 
-@pytest.mark.parametrize("releases", [FLUX, ARGO])
-def test_values_of_two_releases_are_not_mixed(tmp_path: Path, releases: dict[str, Document]) -> None:
+@pytest.mark.parametrize(("releases", "status", "translated"), [(FLUX, 1, {"a": "a"}), (ARGO, 2, {})])
+def test_values_of_two_releases_are_not_mixed(
+    tmp_path: Path, releases: dict[str, Document], status: int, translated: dict[str, str]
+) -> None:
     assert owners(tmp_path, releases | VALUES) == {"a": "a", "b": "b"}
-    assert "b" not in owners(tmp_path, {}, *releases, "a/values.yaml")
+    assert owners(tmp_path, {}, *releases, "a/values.yaml", status=status) == translated
 
 
 @pytest.mark.parametrize("releases", [FLUX, ARGO])
@@ -42,4 +45,4 @@ def test_values_are_found_in_the_checkout(tmp_path: Path, releases: dict[str, Do
 def test_no_file_outside_the_checkout_is_read(tmp_path: Path) -> None:
     files = {"git/.git/HEAD": {}, "git/app.yaml": application(valueFiles=["$values/../a/values.yaml"])}
 
-    assert owners(tmp_path, files | VALUES, "git/app.yaml") == {}
+    assert owners(tmp_path, files | VALUES, "git/app.yaml", status=1) == {}

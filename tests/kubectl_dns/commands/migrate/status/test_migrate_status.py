@@ -509,7 +509,7 @@ def test_a_passive_cluster_reports_no_finished_switch_and_removes_no_marker(worl
 def test_the_way_back_lists_the_pipelines_records_without_a_marker(world: World) -> None:
     world.switch()
     world.record_sets.append(record_set("new", "Programmed"))
-    assert "If you go back" not in migrate("status").err
+    assert "If you go back" not in migrate("status").expect(0).err
 
     unmarked = [{"name": f"{name}.example.com", "type": "A"} for name in ("new", "of-another-pipeline")]
     world.markers |= {"unmarked": unmarked, "unmarkedCount": 2}
