@@ -81,6 +81,7 @@ class Template:
                     owner["uid"] = unit_uid
                 if kind is ZONE_UNITS:
                     _made_by(body, ObjectKey(NAMESPACE, str(metadata["name"])))
+                    _forget_ages(body)
                 yield key(kind, NAMESPACE, str(metadata["name"])), orjson.dumps(body)
 
 
@@ -88,6 +89,12 @@ def _made_by(unit: JsonObject, name: ObjectKey) -> None:
     """Have a copied ZoneUnit's state name the account as the unit of this name would."""
     state = unit["status"]["provider"]["state"]  # type: ignore[index, call-overload]
     state["account"] = account_digest(name, ACCOUNT)  # type: ignore[index, call-overload]
+
+
+def _forget_ages(unit: JsonObject) -> None:
+    """Drop the ages of young records. They have hashes of the template's names, so a start would erase them."""
+    state = unit["status"]["provider"]["state"]  # type: ignore[index, call-overload]
+    state.pop("deletionGuard", None)  # type: ignore[union-attr, call-arg, arg-type]
 
 
 async def hosted_zones(found: Stack, template: Template, names: Sequence[str]) -> dict[str, HostedZone]:
