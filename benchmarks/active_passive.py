@@ -17,13 +17,13 @@ from benchmarks.arrivals import LIMIT, Arrivals, await_programmed
 from benchmarks.machine import facts
 from benchmarks.rig import deadline, emit, progress, with_defaults
 from benchmarks.runs import summary
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.active_passive.clusters import SOURCES, Cluster, Pair, run_pair
 from e2e.active_passive.repository import GROUP
 from e2e.active_passive.site import PASSIVE, PROGRAMMED
 from e2e.bulk_objects import NAMESPACE, platform
 from e2e.claims import DNS, verdict
 from e2e.controlplane.binaries import current_etcd
-from e2e.emulators.route53.profiles import AWS
 from e2e.emulators.route53.remote import Remote
 from e2e.followers.site import with_spec
 from e2e.polling import eventually
@@ -33,9 +33,9 @@ from libdnsapi.api.meta import JsonObject
 GATEWAY, DOMAIN = "main", "bench.example.com"
 VALUES = {"sources": {"enabled": True, "settings": {"source": ["gateway-httproute"]}}}
 GREATEST_RATIO = 2
-REST_SECONDS = 10.0
+REST_SECONDS = shorten(10.0, trial=0.5)
 """Before each measurement, so that the budgets are full."""
-COMPARISON_SECONDS = 60.0
+COMPARISON_SECONDS = shorten(60.0, trial=0.5)
 """So long after an activation, the zone is compared again. That must not slow the next failover."""
 
 
@@ -78,7 +78,7 @@ def run(pair: Pair, count: int, runs: int) -> None:
     for cluster, wanted in ((active, PROGRAMMED), (passive, PASSIVE)):
         prepare(cluster, hosts, addresses[cluster])
         settle(cluster, wanted, count)
-    emulator.profile(AWS)
+    emulator.settings(**build_aws_settings())
     rows = list[JsonObject]()
     for number in range(1, runs + 1):
         progress(f"run {number} of {runs}: waiting for the last comparison")

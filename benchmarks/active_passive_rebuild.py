@@ -20,6 +20,7 @@ from benchmarks.arrivals import CREATORS, LIMIT, Arrivals, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.rig import deadline, emit, progress, with_defaults
 from benchmarks.runs import summary
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.active_passive.accounts import find_hosted_zone
 from e2e.active_passive.clusters import SOURCES, Cluster, Pair, run_pair
 from e2e.active_passive.lab import RECEIPT_LENGTH
@@ -27,7 +28,6 @@ from e2e.active_passive.repository import GROUP
 from e2e.bulk_objects import NAMESPACE, platform
 from e2e.claims import DNS, is_true
 from e2e.controlplane.binaries import current_etcd
-from e2e.emulators.route53.profiles import AWS
 from e2e.emulators.route53.remote import Remote
 from e2e.followers.site import with_spec
 from e2e.polling import eventually
@@ -40,9 +40,9 @@ from libdnsapi.api.meta import JsonObject
 DOMAIN, NETWORKING = "bench.example.com", "networking.k8s.io/v1"
 VALUES = {"global": {"clusterName": "lab"}, "sources": {"enabled": True, "settings": {"source": ["ingress"]}}}
 GREATEST_RATIO = 2
-REST_SECONDS = 15.0
+REST_SECONDS = shorten(15.0, trial=0.5)
 """Before each measurement, so that Route 53's budget of 1,500 changes is full."""
-SETTLED_SECONDS = 60.0
+SETTLED_SECONDS = shorten(60.0, trial=0.5)
 """So long a settled Zone is watched. Receipts may be written again afterwards, so the next failover meets them."""
 
 
@@ -148,7 +148,7 @@ def run(pair: Pair, count: int) -> JsonObject:
     apply_zone(old, "Manual")
     move(old, hosts, "192.0.2.1")
     settle(old, count)
-    emulator.profile(AWS)
+    emulator.settings(**build_aws_settings())
     create_ingresses(new, hosts)
 
     progress("failing over with Manual")

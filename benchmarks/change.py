@@ -17,9 +17,9 @@ from benchmarks.growth import PER_CHANGE_LIMIT, exponent
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, create_all, emit, percentiles, progress, stack, until, usages
 from benchmarks.runs import summary
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.conditions import has_condition
-from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.kube import Kube
 from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
@@ -30,13 +30,13 @@ from libdnsapi.runtime.client import KubernetesClient
 
 SIZES = (20, 100, 1000, 10000)
 SMALLEST_FITTED = 100
-CHANGES = 10
+CHANGES = shorten(10, trial=2)
 """Changes of a run. They are spread over the middle half of the zone, whose slices are full."""
-INSYNC_SECONDS = 3.0
+INSYNC_SECONDS = shorten(3.0, trial=0.5)
 """Long enough for the statuses to say that the change is pending, as they do at a real account."""
-QUIET_SECONDS = 2.0
+QUIET_SECONDS = shorten(2.0, trial=0.5)
 """So long after a change was verified, its statuses and Events are written."""
-REST_SECONDS = 15.0
+REST_SECONDS = shorten(15.0, trial=0.5)
 SERVICES = ("core", "route53", "webhook")
 CONTROL_PLANE = ("kube-apiserver", "etcd")
 VERIFIED = "ListResourceRecordSets"
@@ -183,7 +183,7 @@ class Bench:
 async def run(sizes: Sequence[int], runs: int) -> None:
     """Measure all sizes."""
     emit(facts())
-    with stack(settings_of(AWS) | {"insyncDelaySeconds": INSYNC_SECONDS}) as found:
+    with stack(build_aws_settings() | {"insyncDelaySeconds": INSYNC_SECONDS}) as found:
         client = await client_of(found)
         try:
             bench = Bench(found, client)

@@ -29,10 +29,10 @@ from benchmarks.rig import (
     usages,
 )
 from benchmarks.runs import growth
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.bulk_objects import NAMESPACE, platform, record
 from e2e.claims import DNS, is_true
 from e2e.conditions import has_condition
-from e2e.emulators.route53.profiles import AWS
 from e2e.request_counts import object_writes
 from e2e.stack.bringup import await_service
 from e2e.stack.services import CORE, ROUTE53
@@ -46,12 +46,12 @@ from libdnsapi.runtime.client import KubernetesClient
 TEMPLATE = "z0"
 SETTLED_QUIET_SECONDS = 8.0
 SETTLED_LIMIT = 1200.0
-DIGESTED_SECONDS = 3.0
+DIGESTED_SECONDS = shorten(3.0, trial=1.0)
 DIGESTED_SHARE = 0.1
 """A server that uses less of a processor than this has nothing to digest."""
-CHANGES = 12
+CHANGES = shorten(12, trial=2)
 TEMPLATE_LIMIT = 600.0
-REST_SECONDS = 20.0
+REST_SECONDS = shorten(20.0, trial=0.5)
 MINUTES = 15.0
 SCHEDULED = frozenset({"PUT route53identities/status"})
 """The write that every start makes: the identity is checked."""
@@ -111,7 +111,7 @@ class Cluster:
 
     async def start(self) -> JsonObject:
         """Start the controllers on what is settled already, and look."""
-        self.found.emulator.profile(AWS)
+        self.found.emulator.settings(**build_aws_settings())
         writes = object_writes(self.kube)
         self.found.emulator.reset_counters()
         started = time.monotonic()

@@ -19,6 +19,7 @@ from benchmarks.etcd import etcd_of, key
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, create_all, emit, stack, until, usage_of
 from benchmarks.runs import summary
+from benchmarks.trial import shorten
 from benchmarks.zone import LIMIT, Watcher
 from e2e.browser import console
 from e2e.bulk_objects import NAMESPACE, platform, record
@@ -32,7 +33,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime.informer import Informer
 
-RUNS, VISITS = 3, 3
+RUNS = shorten(3, trial=1)
+VISITS = shorten(3, trial=1)
 ZONE, NAME = f"{NAMESPACE}/zone", "r7.bench.example.com"
 PAGES = {
     "start": ("", ZONE),

@@ -21,6 +21,7 @@ from benchmarks.failover_run import MAIN, OTHER, OTHER_DOMAIN, OTHER_HOST, Failo
 from benchmarks.machine import facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
 from benchmarks.rig import deadline, emit, progress, stack, with_default_pace, without_rate_limit
+from benchmarks.trial import shorten
 from e2e.bulk_objects import NAMESPACE, platform, zone_of
 from e2e.claims import DNS, is_true
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
@@ -36,8 +37,8 @@ from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 
 SOURCE = "--source=gateway-httproute"
-REFILL_SECONDS = 10.0
-LIST_SECONDS = 15.0
+REFILL_SECONDS = shorten(10.0, trial=0.5)
+LIST_SECONDS = shorten(15.0, trial=0.5)
 """Between two lists of all RecordSets, which count in the control plane's CPU."""
 
 

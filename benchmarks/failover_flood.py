@@ -18,9 +18,9 @@ from benchmarks.failover_run import Failover
 from benchmarks.machine import describe_machine, facts
 from benchmarks.runs import summary
 from benchmarks.teams.shared_zone import add_namespace, await_statuses
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.bulk_objects import NAMESPACE
 from e2e.claims import DNS
-from e2e.emulators.route53.profiles import AWS
 from e2e.kube import Document, Kube
 from e2e.stack import sources
 from e2e.toolchain.endings import make_orderly
@@ -28,9 +28,9 @@ from libdnsapi.api.meta import JsonObject
 
 HOSTS_AN_INGRESS = 100
 FLOOD_ADDRESS = "198.51.100.1"
-PAUSE_SECONDS = 5.0
+PAUSE_SECONDS = shorten(5.0, trial=0.5)
 """Before each failover. It refills what the last one took of the account's budget."""
-FAILOVERS_AT_REST = 2
+FAILOVERS_AT_REST = shorten(2, trial=1)
 
 
 def admit_teams(kube: Kube) -> None:
@@ -100,7 +100,7 @@ def main() -> None:
         admit_teams(kube)
         with sources.sources(found, found.layout.pids, SOURCE, "--source=ingress"):
             failover.publish()
-            found.emulator.profile(AWS)
+            found.emulator.settings(**build_aws_settings())
             rows = []
             for run in range(options.runs):
                 if run:

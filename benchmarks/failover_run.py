@@ -10,7 +10,7 @@ from benchmarks.rig import Usage, counts, emit, progress, usage
 from benchmarks.routes import set_address
 from benchmarks.runs import summary
 from benchmarks.traffic import FIGURES, traffic
-from e2e.emulators.route53.profiles import AWS
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.kube import Kube
 from e2e.request_counts import object_writes
 from e2e.stack.stack import Stack
@@ -20,7 +20,7 @@ MAIN, OTHER = "main", "other"
 """The Gateway that fails over, and one with a single route in a zone of its own."""
 OTHER_DOMAIN = "other.example.com"
 OTHER_HOST = f"www.{OTHER_DOMAIN}"
-OTHER_EDIT_SECONDS = 3.0
+OTHER_EDIT_SECONDS = shorten(3.0, trial=0.5)
 """When the other Gateway gets a new address, counted from the start of the failover."""
 CONTROL_PLANE = ("kube-apiserver", "etcd")
 
@@ -93,7 +93,7 @@ class Failover:
         """
         emulator = self.found.emulator
         quick = emulator.settings()
-        emulator.profile(AWS)
+        emulator.settings(**build_aws_settings())
         address, arrivals = next(self._addresses), Arrivals(emulator)
         writes, earlier, before = object_writes(self.kube), traffic(self.kube), self.usages(program.processes)
         emulator.reset_counters()

@@ -19,7 +19,7 @@ from benchmarks.machine import facts
 from benchmarks.peer import OURS, THEIRS, peer_binary, start_peer
 from benchmarks.rig import counts, deadline, emit, stack
 from benchmarks.traffic import traffic
-from e2e.emulators.route53.profiles import AWS
+from benchmarks.trial import build_aws_settings
 from e2e.releases import stop_services
 from e2e.request_counts import object_writes
 from e2e.toolchain.endings import make_orderly
@@ -55,7 +55,7 @@ def measure_on_new_stack(rows: Rows, count: int, version: str, binary: Path | No
     with stack({}) as found, closing(found.kube()) as kube:
         setup = Failover(found, kube, prepare(kube, Shape(count, 1)))
         stop_services(found)
-        found.emulator.profile(AWS)
+        found.emulator.settings(**build_aws_settings())
         with running(found, runner_of(found.runner, version)) as processes:
             rows.add(OURS, version, measure(setup, processes))
         if binary:

@@ -16,6 +16,7 @@ from benchmarks.arrivals import LIMIT, Arrivals
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, create_all, deadline, emit, stack, usages, without_rate_limit
 from benchmarks.runs import summary
+from benchmarks.trial import shorten
 from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.claims import DNS
 from e2e.kube import Document, Kube
@@ -28,7 +29,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 
 LEADER, FOLLOWER = "bench.example.com", "bench.example.org"
-QUIET_SECONDS, REST_SECONDS = 1.5, 5.0
+QUIET_SECONDS = 1.5
+REST_SECONDS = shorten(5.0, trial=0.5)
 IDLE_SHARE = 0.1
 """Controllers that use less of a processor than this have nothing to do."""
 

@@ -12,6 +12,8 @@ from functools import partial
 import orjson
 
 from benchmarks import rig
+from benchmarks.machine import facts
+from benchmarks.trial import shorten
 from e2e import bulk_objects
 from e2e.claims import DNS, is_true
 from e2e.kube import Document, Kube
@@ -23,7 +25,8 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 
 TEAM, GRANT = "team-0", f"{bulk_objects.NAMESPACE}.zone"
-LIMIT_SECONDS, PAUSE_SECONDS = 1800, 5
+LIMIT_SECONDS = 1800
+PAUSE_SECONDS = shorten(5.0, trial=0.5)
 RULE = {
     "namespaces": {"selector": {"matchLabels": {"dns": "yes"}}},
     "records": [{"name": {"pattern": "r[0-9]+"}, "types": ["A"]}],
@@ -95,6 +98,7 @@ def main() -> None:
     parser.add_argument("--records", type=int, default=5000)
     options = parser.parse_args()
     make_orderly()
+    rig.emit(facts())
     with rig.stack({}) as found, closing(found.kube()) as kube:
         asyncio.run(_measure(found, kube, options.namespaces, options.records))
 

@@ -4,6 +4,7 @@ import os
 import platform
 from pathlib import Path
 
+from benchmarks.trial import IS_TRIAL
 from libdnsapi.api.meta import JsonObject
 
 
@@ -16,6 +17,7 @@ def facts() -> JsonObject:
         "load": [round(value, 2) for value in os.getloadavg()],
         "python": platform.python_version(),
         "system": platform.system(),
+        "trial": IS_TRIAL,
     }
 
 

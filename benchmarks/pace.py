@@ -15,8 +15,8 @@ from pydantic import JsonValue
 from benchmarks.arrivals import Arrivals, await_programmed, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.rig import deadline, emit, progress, stack, with_defaults
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
-from e2e.emulators.route53.profiles import AWS
 from e2e.stack.stack import Stack
 from e2e.toolchain.endings import make_orderly
 
@@ -25,9 +25,9 @@ DOMAIN = "bench.example.com"
 NEIGHBOURS = tuple(f"n{number}" for number in range(10))
 QUIET = "quiet"
 """The zone in which one person edits while its neighbours fill."""
-EDITS = 50
+EDITS = shorten(50, trial=2)
 PAUSE_SECONDS = 0.5
-STREAM = 60
+STREAM = shorten(60, trial=2)
 STREAM_SECONDS = 0.2
 EDIT_SECONDS = 2.0
 PROGRAMMED_AFTER = 60.0
@@ -57,7 +57,7 @@ class Bench:
         self.kube.apply_all([*platform(domain=DOMAIN), *zones, *(record(index, QUIET) for index in range(STREAM))])
         for kind in ("Zone", "RecordSet"):
             await_programmed(self.kube, kind)
-        self.found.emulator.profile(AWS)
+        self.found.emulator.settings(**build_aws_settings())
 
     def bulk(self) -> None:
         """Create all record sets of one zone and wait until they are programmed."""

@@ -18,9 +18,9 @@ from shutil import which
 from benchmarks.arrivals import Arrivals, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.rig import deadline, emit, progress, stack, with_defaults
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.bulk_objects import NAMESPACE, platform, record, zone_of
 from e2e.conditions import has_condition
-from e2e.emulators.route53.profiles import AWS
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.stack.layout import DUMMY_CREDENTIALS
@@ -34,10 +34,11 @@ from libdnsapi.api.meta import JsonObject
 OURS, THEIRS = "dnsapi", "external-dns"
 API = "dns.appthrust.io/v1alpha1"
 PEER_API = "externaldns.k8s.io/v1alpha1"
-EDITS = 10
-PAUSE_SECONDS = 3.0
+EDITS = shorten(10, trial=2)
+PAUSE_SECONDS = shorten(3.0, trial=0.5)
 """Between two edits."""
-SECOND_EDITS, SECOND_EDIT_SECONDS = 3, 5.0
+SECOND_EDITS = shorten(3, trial=1)
+SECOND_EDIT_SECONDS = shorten(5.0, trial=0.5)
 """How often one record is edited again, and how long after its last edit."""
 FIRST_TTL = 1000
 
@@ -80,7 +81,7 @@ PROGRAMS = (
 def measure(found: Stack, program: Program, records: int) -> None:
     """Create all objects of a program, then edit single ones, and print what Route 53 saw of it."""
     kube, arrivals = found.kube(), Arrivals(found.emulator)
-    found.emulator.profile(AWS)
+    found.emulator.settings(**build_aws_settings())
     found.emulator.reset_counters()
     documents = [program.document(index) for index in range(records)]
     progress(f"{program.name}: {records} objects")
@@ -147,7 +148,7 @@ def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
     eventually(lambda: http_ok(f"http://127.0.0.1:{port}/healthz"), what=f"ExternalDNS, {found.layout.log(THEIRS)}")
 
 
-def run(records: int, binary: Path, arguments: Sequence[str]) -> None:
+def run(records: int, binary: Path | None, arguments: Sequence[str]) -> None:
     """Measure both on one stack; the services of the first end before the second begins."""
     emit(facts())
     with stack({}) as bare:
@@ -158,6 +159,8 @@ def run(records: int, binary: Path, arguments: Sequence[str]) -> None:
         eventually(zones, lambda all_: all(has_condition(one, "Programmed") for one in all_), what="both hosted zones")
         ours, theirs = PROGRAMS
         measure(found, ours, records)
+        if binary is None:
+            return
         for service in SERVICES:
             daemons.stop_recorded(service.name, found.layout.pids)
         installation.definitions(kube, externaldns.definitions())
@@ -168,7 +171,7 @@ def run(records: int, binary: Path, arguments: Sequence[str]) -> None:
 def main() -> None:
     """Read the options and run."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--external-dns", type=peer_binary, default="external-dns", help="the binary")
+    parser.add_argument("--external-dns", type=peer_binary, help="the binary; without it, only dnsapi is measured")
     parser.add_argument("--arguments", type=shlex.split, default=[], help="further ones of ExternalDNS, in one string")
     parser.add_argument("--records", type=int, default=1000)
     parser.add_argument("--minutes", type=float, default=20, help="after so many, all is ended")

@@ -17,9 +17,9 @@ from types import FrameType
 import orjson
 import psutil
 
+from benchmarks.trial import build_aws_settings
 from e2e.bulk_objects import NAMESPACE
 from e2e.controlplane.binaries import current_etcd
-from e2e.emulators.route53.profiles import AWS, settings_of
 from e2e.stack.bringup import await_service, up
 from e2e.stack.services import ROUTE53, SERVICES, Runner, Service
 from e2e.stack.stack import EMULATOR, Stack
@@ -81,7 +81,7 @@ def stack(settings: JsonObject | None = None) -> Iterator[Stack]:
         directory = Path(folder)
         found = up(directory, progress)
         try:
-            found.emulator.settings(**(settings_of(AWS) if settings is None else settings))
+            found.emulator.settings(**(build_aws_settings() if settings is None else settings))
             emit({"fact": "stack", "etcd": etcd, "kubernetes": found.kube().request("GET", "/version")["gitVersion"]})
             yield found
         finally:

@@ -21,6 +21,7 @@ from pydantic import JsonValue
 from benchmarks.arrivals import await_programmed, create_side_by_side
 from benchmarks.machine import facts
 from benchmarks.rig import deadline, emit, stack
+from benchmarks.trial import shorten
 from e2e.bulk_objects import NAMESPACE, record, zone_of
 from e2e.claims import DNS
 from e2e.kube import Document, Kube
@@ -36,8 +37,10 @@ from e2e.toolchain.endings import make_orderly
 
 SERVERS: dict[str, Callable[..., NameServer]] = {"bind": Bind, "knot": Knot, "powerdns": PowerDns}
 DOMAIN = "bench.example.com"
-RECORDS, EDITS = 1000, 30
-POLL_SECONDS, PAUSE_SECONDS, REST_SECONDS = 0.01, 1.0, 65
+RECORDS = 1000
+EDITS = shorten(30, trial=2)
+POLL_SECONDS, PAUSE_SECONDS = 0.01, 1.0
+REST_SECONDS = shorten(65, trial=1)
 
 
 @dataclass(frozen=True)

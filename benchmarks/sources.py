@@ -1,7 +1,7 @@
 """`python -m benchmarks.sources [--routes N] [--server [--sizes N,N,N]]`: HTTPRoutes on 50 Gateways to RecordSets.
 
 The API server is the one in memory, so the figures are the controller's own: start-up until every RecordSet
-stands, and the time from a change of one route to its RecordSet's. Prints one JSON line. With `--server` it is a real
+stands, and the time from a change of one route to its RecordSet's. Prints JSON lines. With `--server` it is a real
 one: see `benchmarks.sources_server`.
 """
 
@@ -13,9 +13,9 @@ import sys
 import time
 from collections.abc import Callable
 
-import orjson
-
 from benchmarks import sources_server
+from benchmarks.machine import facts
+from benchmarks.rig import emit
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
@@ -95,7 +95,8 @@ def main() -> int:
     if options.server:
         asyncio.run(sources_server.run(tuple(map(int, options.sizes.split(",")))))
     else:
-        sys.stdout.write(orjson.dumps(asyncio.run(measure(options.routes))).decode() + "\n")
+        emit(facts())
+        emit({"bench": "sources", "case": "memory", **asyncio.run(measure(options.routes))})
     return 0
 
 

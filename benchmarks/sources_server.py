@@ -24,6 +24,7 @@ from benchmarks.growth import exponent
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, emit, percentiles, progress, stack, usage
 from benchmarks.routes import HTTP_ROUTES, accepted_by, gateway, install_gateway_api, pipeline, route, set_address
+from benchmarks.trial import shorten
 from e2e.bulk_objects import NAMESPACE, platform
 from e2e.kube import Document
 from e2e.request_counts import object_writes
@@ -36,10 +37,10 @@ from libdnsapi.runtime.client import KubernetesClient
 
 SIZES = (500, 1500, 5000)
 GATEWAY_COUNT = 50
-CHANGES = 60
+CHANGES = shorten(60, trial=2)
 DOMAIN = "bench.example.com"
 LIMIT_SECONDS = 600.0
-QUIET_SECONDS = 4.0
+QUIET_SECONDS = shorten(4.0, trial=1.0)
 WATCH = timedelta(minutes=2)
 
 

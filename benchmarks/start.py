@@ -17,8 +17,9 @@ from benchmarks.etcd import etcd_of
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, emit, stack, until, usages
 from benchmarks.runs import summary
+from benchmarks.trial import build_aws_settings
 from e2e.bulk_objects import NAMESPACE
-from e2e.emulators.route53.profiles import AWS, QUICK
+from e2e.emulators.route53.profiles import QUICK
 from e2e.stack.services import Runner, Service
 from e2e.toolchain import daemons
 from e2e.toolchain.endings import make_orderly
@@ -90,7 +91,7 @@ async def measure(cluster: Cluster, options: argparse.Namespace) -> None:
     for records in options.records:
         cluster.found.emulator.profile(QUICK)
         await cluster.grow(template, records // cluster.per_zone)
-        cluster.found.emulator.profile(AWS)
+        cluster.found.emulator.settings(**build_aws_settings())
         for version, runner in runners.items():
             rows = []
             for _ in range(options.runs):

@@ -23,6 +23,7 @@ import yaml
 from benchmarks.machine import facts
 from benchmarks.rig import emit
 from benchmarks.runs import growth, summary
+from benchmarks.trial import shorten
 from libdnsapi.api.dns.provider import PROVIDERS, Provider
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
@@ -42,6 +43,7 @@ from webhook.validators.snapshot import Snapshot
 
 PROVIDER_FILE = Path(__file__).parents[1] / "charts" / "dnsapi" / "charts" / "route53" / "files" / "provider.yaml"
 SIZES = (100, 1000, 10000)
+SECONDS = shorten(3.0, trial=0.2)
 """Record sets of the cluster: what a review costs must not grow with them."""
 PATH = "/validate-dns-appthrust-io-v1alpha1-recordset"
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
@@ -183,7 +185,7 @@ def main() -> None:
     """Measure, or serve for a measurement."""
     parser = argparse.ArgumentParser(prog="python -m benchmarks.webhook", description=__doc__)
     parser.add_argument("--sizes", type=int, nargs="+", default=SIZES, help="record sets of the cluster")
-    parser.add_argument("--seconds", type=float, default=3.0, help="length of each measurement")
+    parser.add_argument("--seconds", type=float, default=SECONDS, help="length of each measurement")
     parser.add_argument("--runs", type=int, default=3, help="of each measurement")
     parser.add_argument("--serve", type=Path, help=argparse.SUPPRESS)
     parser.add_argument("--claims", type=int, default=0, help=argparse.SUPPRESS)

@@ -31,6 +31,7 @@ from benchmarks.rig import (
 )
 from benchmarks.runs import summary
 from benchmarks.tracks import Sample, Tracks
+from benchmarks.trial import shorten
 from e2e.bulk_objects import NAMESPACE, platform, record
 from e2e.request_counts import object_writes
 from e2e.stack.bringup import await_service
@@ -47,10 +48,12 @@ LIMIT = 1800.0
 MINUTES = 30.0
 PAUSE_SECONDS = 1.5
 """Between two changes on an idle zone: one is verified in the meantime."""
-CALM_SHARE, CALM_SECONDS = 0.01, 5
+CALM_SHARE = shorten(0.01, trial=0.2)
+CALM_SECONDS = shorten(5, trial=1)
 """The controllers are calm when they use less than this share of one core for so long."""
-CHANGES = 36
-PROBES = 24
+CHANGES = shorten(36, trial=2)
+PROBES = shorten(24, trial=2)
+REST_SECONDS = shorten(30.0, trial=0.5)
 ROUNDS = 3
 """How often single changes are measured, on the same zone."""
 PARTS = (10, 3, 1)
@@ -254,7 +257,7 @@ class Bench:
             now = usages(self.found)
             before, spent = spent, now["core"].cpu_seconds + now["route53"].cpu_seconds
 
-    async def rest(self, seconds: float = 30) -> None:
+    async def rest(self, seconds: float = REST_SECONDS) -> None:
         """Measure a settled stack."""
         writes, before = object_writes(self.kube), usages(self.found)
         self.found.emulator.reset_counters()

@@ -4,12 +4,16 @@
 .PHONY: bench-grants bench-certificates bench-files bench-change bench-cluster bench-zones bench-webhook
 .PHONY: bench-failover-flood bench-history bench-plan bench-sources bench-console bench-followers bench-unmanaged
 .PHONY: bench-teams bench-first-address bench-switch bench-rebuild bench-namespaces bench-preview bench-rules bench-large-objects
-.PHONY: bench-large-namespace bench-plugin
+.PHONY: bench-large-namespace bench-plugin trials
 
 N ?= 10000
 ZONES ?= 200
 RECORDS ?= 100000
 # Each target passes BENCH_ARGS to its modules: `--help` lists their options, which include smaller sizes.
+
+trials: $(VENV) ## every benchmark at its smallest size, to see that it still runs; TRIAL_ARGS="-k bench-pace" for one
+	$(call say,trials of the benchmarks)
+	@$(PYTEST) $(TRIAL_ARGS) tests/benchmarks/test_trials.py
 
 bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, restart, rest; JSON lines
 	@$(PY) -m benchmarks.zone --records $(N) $(BENCH_ARGS)
@@ -17,8 +21,8 @@ bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, re
 bench-pace: $(VENV) ## N record sets and single edits at the pace of a real account, each figure with its goal; JSON lines
 	@$(PY) -m benchmarks.pace --records $(N) $(BENCH_ARGS)
 
-bench-peer: $(VENV) ## the same N record sets with ExternalDNS, whose binary EXTERNAL_DNS names; JSON lines
-	@$(PY) -m benchmarks.peer --records $(N) --external-dns "$(EXTERNAL_DNS)" $(BENCH_ARGS)
+bench-peer: $(VENV) ## N record sets and single edits, beside EXTERNAL_DNS=PATH; JSON lines
+	@$(PY) -m benchmarks.peer --records $(N) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
 
 bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTES/ZONES RUNS=3 BESIDE=COMMIT, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,BESIDE,beside) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)

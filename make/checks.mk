@@ -30,7 +30,7 @@ test-more: needs ## the main scenarios of every kind of test that `test` leaves 
 
 # The parts e2e and certificates run whole, because their audit of rights needs the requests of all scenarios in one log.
 test-repetitions: needs ## the further scenarios, seeds, versions and providers that `.ci/run` leaves out
-	@$(PARTS) --waiting e2e certificates $(addsuffix .repetitions,upgrade monitoring apiserver replacement acceptance \
+	@$(PARTS) --waiting e2e certificates $(addsuffix .repetitions,trials upgrade monitoring apiserver replacement acceptance \
 	  faults judge-everyday followers-short gitops browser dnssec-short dns-servers kubernetes-versions) \
 	  --computing $(addsuffix .repetitions,simulation unit long charts-others alerts)
 

@@ -6,7 +6,8 @@
 LONG_TESTS := tests/libdnsapi/engine/zone/test_budget.py tests/libdnsapi/engine/zone/test_faults.py \
   tests/webhook/test_fuzz.py
 # These have targets of their own.
-OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade
+OTHER_TESTS := tests/acceptance tests/apiserver tests/charts tests/dns_servers tests/faults tests/harness/stack tests/simulation tests/upgrade \
+  tests/benchmarks/test_trials.py
 UNIT_TESTS := $(addprefix --ignore=,$(OTHER_TESTS)) tests
 # `make unit` by subject.
 UNIT := unit-providers unit-core unit-route53 unit-others unit-plugin

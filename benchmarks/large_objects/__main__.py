@@ -1,7 +1,7 @@
 """`python -m benchmarks.large_objects [--shape NAME,NAME] [--only server|memory]`: the largest source objects.
 
 Prints two tables as JSON lines, with one row for each shape: what it does to a real process at a real API server, and
-how its CPU time grows in memory. Exits with 1 if a row misses a goal.
+how its CPU time grows in memory. Exits with 1 if a row misses a goal, except in a trial.
 """
 
 import argparse
@@ -11,6 +11,8 @@ from itertools import chain
 from benchmarks.large_objects import in_memory, server
 from benchmarks.machine import facts
 from benchmarks.rig import emit
+from benchmarks.trial import IS_TRIAL
+from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 from tests.sources_controller.large_shapes import SHAPES
 
@@ -42,6 +44,7 @@ def main() -> int:
         parser.error(f"the shapes are {', '.join(SHAPES)}")
     shapes = [SHAPES[name] for name in names]
 
+    make_orderly()
     emit(facts())
     emit({"fact": "goals", **MOST})
     tables = [TABLES[options.only]] if options.only else list(TABLES.values())
@@ -50,7 +53,7 @@ def main() -> int:
         misses = list_misses(row)
         has_missed |= bool(misses)
         emit({"bench": "large-objects", **row, "misses": [*misses]})
-    return 1 if has_missed else 0
+    return 1 if has_missed and not IS_TRIAL else 0
 
 
 if __name__ == "__main__":

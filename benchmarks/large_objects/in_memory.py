@@ -3,18 +3,20 @@
 import asyncio
 import gc
 import multiprocessing
+import signal
 import statistics
 import sys
 import time
 from collections.abc import Iterator, Sequence
 
+from benchmarks.trial import shorten
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.runtime import logging
 from libdnsapi.runtime.launch import ease_collection
 from tests.sources_controller.large_shapes import Shape, take_in, world_for_shapes
 
 LIMIT_SECONDS = 180.0
-RUNS = 3
+RUNS = shorten(3, trial=1)
 LONG_SECONDS = 2.0
 """A run that takes longer is steady enough without a repetition."""
 
@@ -42,7 +44,8 @@ def _median_seconds(shape: Shape, size: int) -> float:
 
 def _run_apart(shape: Shape, size: int) -> float:
     """Run in a new process, so that no run profits from the caches of another, and an endless one can be ended."""
-    with multiprocessing.get_context("fork").Pool(1) as pool:
+    # The child must not inherit our handler of SIGTERM, which cannot interrupt a long call of C code.
+    with multiprocessing.get_context("fork").Pool(1, signal.signal, (signal.SIGTERM, signal.SIG_DFL)) as pool:
         return pool.apply_async(_run, (shape, size)).get(LIMIT_SECONDS)
 
 

@@ -18,11 +18,13 @@ from benchmarks.large_objects import cluster
 from benchmarks.large_objects.server import Probe, has_empty_queues
 from benchmarks.machine import facts
 from benchmarks.rig import client_of, emit, in_parallel, progress, stack
+from benchmarks.trial import IS_TRIAL, shorten
 from e2e.bulk_objects import NAMESPACE as OTHER_NAMESPACE
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack import Stack
 from e2e.stack.sources import Sources, sources
+from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import JsonObject
 from tests.sources_controller.large_shapes import NAMESPACE, SERVED, UNSERVED
@@ -33,7 +35,7 @@ MEMORY_LIMIT_MIB = 512
 HOSTS = 30_000
 """Of a large Ingress, which then has about a megabyte."""
 STEP_LIMIT_SECONDS = 300.0
-PAUSE_SECONDS = 10.0
+PAUSE_SECONDS = shorten(10.0, trial=0.5)
 POLL_SECONDS = 0.5
 
 
@@ -178,6 +180,7 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=1800, help="how long a stage waits for the sources to finish")
     options = parser.parse_args()
 
+    make_orderly()
     emit(facts())
     has_missed = False
     with stack({}) as found, tempfile.TemporaryDirectory(prefix="dnsapi-bench-") as folder:
@@ -186,7 +189,7 @@ def main() -> int:
         for stage, figures in run_stages(found, Path(folder), options):
             has_missed |= bool(figures["misses"])
             emit({"bench": "large-namespace", "stage": stage, **figures})
-    return 1 if has_missed else 0
+    return 1 if has_missed and not IS_TRIAL else 0
 
 
 if __name__ == "__main__":

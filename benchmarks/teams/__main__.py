@@ -19,8 +19,9 @@ from benchmarks.runs import summary
 from benchmarks.teams import shared_zone
 from benchmarks.teams.neighbour import ROOM, SOME, Neighbour
 from benchmarks.teams.shared_zone import APART, EACH, PEER, SHARED, TeamRecord
+from benchmarks.trial import build_aws_settings, shorten
 from e2e.claims import DNS
-from e2e.emulators.route53.profiles import AWS, QUICK
+from e2e.emulators.route53.profiles import QUICK
 from e2e.kube import Kube
 from e2e.polling import eventually
 from e2e.stack import installation
@@ -30,8 +31,9 @@ from e2e.toolchain import daemons, externaldns
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 
-NEWCOMERS, TEAMS_AT_ONCE = 5, 100
-CALM_SECONDS = 15.0
+NEWCOMERS = shorten(5, trial=1)
+TEAMS_AT_ONCE = 100
+CALM_SECONDS = shorten(15.0, trial=0.5)
 """Long enough to refill the account's budgets."""
 
 
@@ -77,7 +79,7 @@ def measure_neighbours(found: Stack, kube: Kube, flood: int, runs: int) -> None:
     rows = defaultdict(list)
     for run in range(runs):
         shared_zone.add_namespace(kube, namespace := f"loud-{run}")
-        found.emulator.profile(AWS)
+        found.emulator.settings(**build_aws_settings())
         time.sleep(CALM_SECONDS)
         with closing(found.kube()) as own:
             for name, act in Neighbour(found, own, namespace, flood).list_acts().items():
@@ -102,7 +104,7 @@ def measure_peer(found: Stack, kube: Kube, binary: Path, options: argparse.Names
     arrivals.of((record.host, 300) for record in records)
     rows = []
     for run in range(options.runs):
-        found.emulator.profile(AWS)
+        found.emulator.settings(**build_aws_settings())
         shared_zone.add_namespace(kube, namespace := f"peer-{run}")
         time.sleep(CALM_SECONDS)
         neighbour = Neighbour(found, kube, namespace, options.flood, PEER)

@@ -7,16 +7,19 @@ from collections.abc import Callable
 
 from benchmarks.arrivals import LIMIT, Arrivals
 from benchmarks.teams.shared_zone import SHARED, TeamRecord, await_statuses, create_records
+from benchmarks.trial import shorten
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack.stack import Stack
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import GROUP
 
-SECONDS = 25.0
+SECONDS = shorten(25.0, trial=0.5)
 """How long an act without an end of its own lasts."""
-SOME = 24
-ROOM, TOO_MANY = 100, 600
+SOME = shorten(24, trial=2)
+ROOM = shorten(100, trial=5)
+TOO_MANY = shorten(600, trial=30)
+REFUSALS_SECONDS = shorten(60.0, trial=0.5)
 WEBHOOKS = ("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration")
 
 
@@ -85,7 +88,7 @@ class Neighbour:
         emulator.reset_counters()
         create_records(self.found, self._list_records(self.count + SOME, TOO_MANY))
         eventually(emulator.errors, what="a refusal")
-        time.sleep(60)
+        time.sleep(REFUSALS_SECONDS)
         return {"refused_calls": sum(emulator.errors().values())}
 
     def delete_namespace(self) -> JsonObject:
