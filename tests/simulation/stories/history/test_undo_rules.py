@@ -26,12 +26,13 @@ def test_a_team_gets_the_spec_from_before_its_last_edit(seed: int) -> None:
     s = Simulation(chance.choice(PROVIDERS))
     with closing(s.time):
         publish(s, "www")
-        assert undo_as_team(s).expect(0).out == ""
+        unedited = undo_as_team(s).expect(2)
+        assert (unedited.out, "found no waiting deletion or edit" in unedited.err) == ("", True)
 
         for series in range(2, 6):
             before = s.world.api.read(RECORD_SETS, ObjectKey.parse(WWW))["spec"]
             s.tenants.edit(WWW, series=series, size=chance.randint(1, 3), ttl=chance.choice([60, 300]))
-            assert undo_as_team(s).expect(0).out == ""  # core has not seen the edit, so the status has an older one
+            assert undo_as_team(s).expect(1).out == ""  # core has not seen the edit, so the status has an older one
             s.time.wait(chance.choice([SETTLED, 330]))
 
             assert yaml.safe_load(undo_as_team(s).out)["spec"] == before
