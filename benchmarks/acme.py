@@ -75,7 +75,7 @@ def main() -> None:
             site.kube.apply(issuer)
         stack.emulator.profile(AWS)
         stack.emulator.settings(insyncDelaySeconds=given.insync)
-        rig.emit({**vars(given), **renew(site, given.renewals)})
+        rig.emit({"bench": "certificates", **vars(given), **renew(site, given.renewals)})
 
 
 if __name__ == "__main__":

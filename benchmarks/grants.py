@@ -62,6 +62,7 @@ async def _measure(found: Stack, kube: Kube, namespaces: int, records: int) -> N
         before.update(writes)
         rig.emit(
             {
+                "bench": "grants",
                 "step": step,
                 "grant_writes": sum(count for name, count in writes.items() if name.endswith(" zonegrants")),
                 "all_writes": writes.total(),
