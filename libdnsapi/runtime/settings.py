@@ -76,6 +76,7 @@ class RuntimeSettings(BaseSettings):
         use_attribute_docstrings=True,
         validate_by_name=True,
         frozen=True,
+        defer_build=True,  # a process imports several classes of settings, and reads only one
     )
 
     kubeconfig: str = Field("", validation_alias="kubeconfig")
