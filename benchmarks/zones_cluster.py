@@ -77,6 +77,10 @@ class Cluster:
         self.account.compared.clear()
         await asyncio.sleep(1)
 
+    def serves(self, _identity: object) -> bool:
+        """Serve every identity."""
+        return True
+
     def service(self, _identity: object, **_: object) -> Route53Service:
         """Return the account's service."""
         return self._service

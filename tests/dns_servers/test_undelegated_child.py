@@ -24,13 +24,13 @@ from libdnsapi.api.names import RECONCILE_REQUEST_ANNOTATION
 from libdnsapi.runtime.clock import SystemClock
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.runtime.settings import RuntimeSettings
-from libdnsapi.testing.interceptor import Interceptor
 from libdnsapi.testing.world import ACCOUNTS
 from rfc2136_controller.dialect import Rfc2136Dialect
 from sources_controller.assembly import add_sources
 from tests.core_controller.zoneunit.objects import condition
 from tests.dns_servers.client import stranger
 from tests.rfc2136_controller.records import DOMAIN
+from tests.simulation.world.accounts import Accounts
 from tests.simulation.world.process import assemble_core, assemble_instance
 from tests.sources_controller.world import SERVICES, World, load_balancer
 
@@ -56,7 +56,7 @@ class Cluster(World):
         assemble_core(self.managers["core"])
         add_sources(self.managers["sources"], self.settings)
         for name, server in servers.items():
-            adapter = Interceptor(service(server))
+            adapter = Accounts(service(server))
             assemble_instance(f"example.net/{name}", REFERENCE["name"], Rfc2136Dialect(), adapter, self.managers[name])
 
     async def add_zone(self, name: str) -> None:

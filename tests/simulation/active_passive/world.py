@@ -13,6 +13,7 @@ from libdnsapi.engine.adapter import Service
 from libdnsapi.engine.assembly import add_zone_units, shared_caches
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.engine.settings import EngineSettings
 from libdnsapi.runtime.manager import Manager
 from libdnsapi.testing.world import ACCOUNTS, NAMES, PlainParameters
@@ -147,7 +148,7 @@ class Cluster:
 
 
 @dataclass(frozen=True)
-class _Services:
+class _Services(IdentityAdapter[Identity]):
     """Each zone has an identity of its own."""
 
     by_identity: dict[str, Service]

@@ -8,10 +8,12 @@ from dataclasses import dataclass, replace
 from functools import partial
 from hashlib import sha512
 
+from libdnsapi.api.dns.identity import Identity
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Guard, ProviderZone, RecordKey, RecordSet, Traits, ZonePolicy
 from libdnsapi.engine.dnssec import Signing, Switch
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.testing.memory import MemoryDialect, MemoryProvider
 from tests.simulation.dnssec.caches import KEY_TTL, ds_of
 from tests.simulation.world.clock import VirtualClock
@@ -151,7 +153,7 @@ class SigningProvider(MemoryProvider):
 
 
 @dataclass
-class Remote:
+class Remote(IdentityAdapter[Identity]):
     """The adapter and service of one controller. `log` gets each call that arrives, its arguments, and its start."""
 
     provider: SigningProvider

@@ -3,6 +3,7 @@
 from libdnsapi.api.dns.identity import Identity
 from libdnsapi.engine.adapter import ProviderZone, Service
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.engine.identity.adapter import IdentityAdapter
 from libdnsapi.testing.interceptor import Interceptor
 
 OTHER_ACCOUNT = "other"
@@ -26,7 +27,7 @@ class OtherAccount(Service):
     page = look_up = submit = is_over = version = tags = change_tags = delete_zone = _in_no_zone
 
 
-class Accounts(Interceptor):
+class Accounts(Interceptor, IdentityAdapter[Identity]):
     """Gives each identity the service of its account."""
 
     def service(self, identity: Identity, **_: object) -> Service:
