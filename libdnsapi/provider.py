@@ -1,7 +1,8 @@
 """All that the author of a provider imports. `docs/providers/write-one.md` has the steps.
 
-Three modules stay apart: `libdnsapi.dns.presentation` converts the values of records,
-`libdnsapi.testing.conformance` has the tests, and `libdnsapi.runtime.imports` must run before any other import.
+Three modules stay apart: `libdnsapi.dns.presentation` converts the values of records, and
+`libdnsapi.testing.conformance` has the tests. `libdnsapi.runtime.imports` is optional, and makes a start faster if it
+comes before this module.
 
 The built-in providers get nothing else, except the models of their own kinds. Each name here is promised to later
 releases, so add one only if a provider cannot do without it.
@@ -61,6 +62,7 @@ from libdnsapi.engine.budget.bucket import RateLimit
 from libdnsapi.engine.budget.metrics import AccountMetrics, BudgetGauges
 from libdnsapi.engine.budget.requests import RequestBudget
 from libdnsapi.engine.calls import CallMetrics, CountedCall, log_unexpected
+from libdnsapi.engine.cluster.secrets import IdentitySecrets
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.controller import ProviderController
 from libdnsapi.engine.dialect import ZoneFileDialect, compact_digest, parsed
@@ -126,6 +128,7 @@ __all__ = [  # noqa: RUF022 — sorted by subject
     "IdentityStatus",
     "IdentityAdapter",
     "ServiceSource",
+    "IdentitySecrets",
     "CheckedCredentials",
     "ZoneDiscovery",
     "MAX_DISCOVERED",

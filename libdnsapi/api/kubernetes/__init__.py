@@ -1,4 +1,4 @@
-"""Conventions of Kubernetes that are no kind of ours: CRD schemas, labels and selectors, Leases, and retries.
+"""Conventions of Kubernetes itself: CRD schemas, labels and selectors, Leases, and retries.
 
-The services and the plugin both follow them. The plugin imports `retries` before any model, so that stays alone.
+The services and the plugin both follow them. `retries` must not import a model, because the plugin starts with it.
 """
