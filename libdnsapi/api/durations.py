@@ -5,13 +5,15 @@ There is one grammar, that of Go's `time.ParseDuration`: a sign, and numbers wit
 
 import re
 
-_NUMBER = r"\d{1,64}(?:\.\d{0,64})?|\.\d{1,64}"
+_NUMBER = r"\d+(?:\.\d*)?|\.\d+"
 _PART = rf"({_NUMBER})(ns|us|\u00b5s|\u03bcs|ms|s|m|h|d)"
 _DURATION = rf"[-+]?(0|({_PART})+)"
 
 API_FIELD = "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$"
 """The durations that the CRD allows in `deletionDelay`. Our annotations have the same limits."""
 
+_MOST_DIGITS = 64
+"""Python refuses to read a very long integer. Go's durations have at most 19 digits that count."""
 _SECOND = 10**9
 _NANOSECONDS = {
     "ns": 1,
@@ -47,6 +49,8 @@ def read_nanoseconds(text: str) -> int | None:
         return None
     nanoseconds = 0
     for number, unit in re.findall(_PART, text):
+        if len(number) > _MOST_DIGITS:
+            return None
         whole, _, fraction = number.partition(".")
         nanoseconds += int(whole + fraction) * _NANOSECONDS[unit] // 10 ** len(fraction)
     return _read_sign(text) * nanoseconds
