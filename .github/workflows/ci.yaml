@@ -17,7 +17,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180 # `make test-all` takes about two hours on two slow cores
+    timeout-minutes: 150 # `make test-all` takes well over an hour on two slow cores
     env:
       # When the release calls this workflow, `github.workflow` is the release's name.
       EVERYTHING: ${{ github.workflow == 'ci' && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') }}
