@@ -61,7 +61,7 @@ def copy(tmp_path_factory: pytest.TempPathFactory) -> Path:
     package.mkdir()
     for name, text in FOLDER.items():
         (package / name).write_text(text)
-    table = folder / "libdnsapi" / "api" / "_providers.py"
+    table = folder / "libdnsapi" / "api" / "provider_table.py"
     head, start, rest = table.read_text().partition("\nBUILT_IN = (\n")
     table.write_text(head + start + rest.replace("\n)\n", f"\n{ROW})\n", 1))
     run(folder, sys.executable, "-c", GENERATE)

@@ -7,8 +7,8 @@ from typing import NamedTuple, get_args
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.inputs.validation import misread, modelled
-from kubectl_dns.shared.plans.omitted import OMITTED
 from kubectl_dns.shared.plans.spelling import closest
+from libdnsapi.api.advice.omitted import OMITTED
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zone import ZoneSpec

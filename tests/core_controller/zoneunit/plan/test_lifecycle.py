@@ -121,8 +121,6 @@ def names_set_in(source: str) -> Iterator[object]:
 def test_no_writer_of_ledgers_sets_a_state_field_itself() -> None:
     fields = {*StateFields.__annotations__, *map(to_camel, StateFields.__annotations__)}
     folders = ("core_controller", "libdnsapi/ledger", "kubectl_dns/commands/restore", "kubectl_dns/shared/takeovers")
-    files = [
-        ROOT / "libdnsapi/ledger/transitions.py",
-        *(one for each in folders for one in (ROOT / each).rglob("*.py")),
-    ]
-    assert [file for file in files if fields & set(names_set_in(file.read_text()))] == files[:1]
+    files = [file for folder in folders for file in (ROOT / folder).rglob("*.py")]
+    setters = [file for file in files if fields & set(names_set_in(file.read_text()))]
+    assert setters == [ROOT / "libdnsapi/ledger/transitions.py"]

@@ -5,12 +5,11 @@ from typing import Any
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
+from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, short_hash
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.providers.route53.identity import ROUTE53_IDENTITIES, HostedZoneDiscovery
 from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
 from libdnsapi.sources.pipelines.building import pipeline_of
-from libdnsapi.sources.pipelines.model import hashed
 from libdnsapi.sources.pipelines.regex_filter import RegexFilter
 from libdnsapi.sources.pipelines.zone_filter import admits_domain
 from libdnsapi.sources.pipelines.zone_ids import ZoneIDFilter
@@ -147,7 +146,7 @@ async def test_a_first_start_warns_only_about_names_whose_zone_the_provider_does
 
 
 async def test_a_pipeline_that_shares_the_zones_of_a_starting_one_waits_with_it(world: World) -> None:
-    zones = {"selector": {"matchLabels": {PIPELINE_LABEL: hashed("ClusterDNSProvider/main")}}}
+    zones = {"selector": {"matchLabels": {PIPELINE_LABEL: short_hash("ClusterDNSProvider/main")}}}
     domains = {"include": ["example.com", "example.org"]}
     world.cluster_provider("second", "", zones=zones, domainFilter=domains, sources=["service"])
     await started(world, domainFilter=domains, sources=["ingress"])

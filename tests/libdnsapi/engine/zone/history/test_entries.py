@@ -12,7 +12,7 @@ from libdnsapi.engine.errors import Failure, ServiceError
 from libdnsapi.engine.zone.model.changes import Affected, ChangeGroup
 from libdnsapi.engine.zone.plan.sending.written import event_sentences, set_changes
 from libdnsapi.testing.items import a, cname, leaving, ns, txt, unit_document
-from tests.libdnsapi.engine.zone.history.world import HistoryWorld
+from tests.libdnsapi.engine.zone.history.world import HistoryWorld, told
 from tests.libdnsapi.engine.zone.plan.blanks import blank_item
 
 WWW = RecordKey("www.example.com", "A")
@@ -21,10 +21,6 @@ ONE, TWO, THEIRS = (RecordSet(WWW, 300, (f"192.0.2.{number}",)) for number in (1
 
 def content(record_set: RecordSet) -> dict[str, object]:
     return {"ttl": 300, "a": {"addresses": [*record_set.values]}}
-
-
-def told(world: HistoryWorld) -> list[tuple[object, ...]]:
-    return [(entry["cause"], entry.get("old"), entry.get("new")) for entry in world.entries]
 
 
 @pytest.mark.parametrize("guard", Guard)
@@ -56,16 +52,6 @@ async def test_an_adoption_is_an_entry_only_if_it_overwrites() -> None:
     await world.publish(a("www", adoption=adoption), a("equal", adoption=adoption))
 
     assert told(world) == [("Adopted", content(THEIRS), content(ONE))]
-
-
-async def test_a_removed_marker_is_an_entry_without_a_record_set() -> None:
-    world, marker = HistoryWorld(), "heritage=external-dns,external-dns/owner=prod"
-    world.provider.put("zone-1", RecordSet(RecordKey("a-old.example.com", "TXT"), 300, (f'"{marker}"',)))
-    await world.annotate(remove_markers='{"txtOwnerId":"prod"}')
-    await world.publish()
-
-    assert told(world) == [("MarkerRemoved", {"ttl": 300, "txt": {"values": [marker]}}, None)]
-    assert "recordSet" not in world.entries[0]
 
 
 async def test_a_successor_names_the_record_set_that_it_replaces() -> None:

@@ -71,3 +71,7 @@ class HistoryWorld(ZoneWorld):
     @property
     def history_writes(self) -> int:
         return sum(count for (_, plural), count in self.kubernetes.writes().items() if plural == "zonehistories")
+
+
+def told(world: HistoryWorld) -> list[tuple[object, ...]]:
+    return [(entry["cause"], entry.get("old"), entry.get("new")) for entry in world.entries]
