@@ -210,7 +210,7 @@
   story: test_a_rollback_of_the_field_releases_no_ds_that_waits
 - rule: Settling assumes a high TTL before the first read
   function: engine.plan.dnssec.calls:_load_report
-  old: _dnssec.UNSEEN_TTL
+  old: dnssec.UNSEEN_TTL
   new: '0'
   provider: dnssec
   story: test_settling_counts_a_ttl_that_was_lowered_before_the_zone_was_watched
@@ -228,7 +228,7 @@
   story: test_a_zone_settles_again_if_its_signing_was_interrupted_before_the_first_ds
 - rule: A DS waits for the unseen TTLs of the former zone
   function: engine.plan.zone.dnssec_reports:_track_moves
-  old: former_until, _dnssec.UNSEEN_TTL
+  old: former_until, dnssec.UNSEEN_TTL
   new: former_until, 0
   provider: dnssec
   story: test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted
