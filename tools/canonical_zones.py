@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tools.generated import ROOT
 
-PATH = ROOT / "libdnsapi/api/providers/route53/alias_zones/_canonical.py"
+PATH = ROOT / "libdnsapi/rules/alias_zones/_canonical.py"
 _REGION = re.compile(r"(?:eusc|[a-z]{2})(?:-[a-z]+)+-\d")
 _ZONE = re.compile(r"Z[A-Z0-9]{10,31}")
 _TABLE = re.compile(r"LOAD_BALANCERS = \(\n.*?\n\)\n", re.DOTALL)

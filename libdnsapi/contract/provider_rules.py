@@ -10,9 +10,9 @@ from pydantic import ValidationError
 
 from libdnsapi.api.names import ROUTE53_PROVIDER
 from libdnsapi.api.providers.route53 import rules
-from libdnsapi.api.providers.route53.alias_zones import alias_zone
 from libdnsapi.api.providers.route53.payloads import RecordSetOptions, ZoneClassParameters
 from libdnsapi.dns.problems import Problem
+from libdnsapi.rules.alias_zones import alias_zone
 
 Spec = Mapping[str, Any]
 """The spec of a RecordSet or ZoneClass."""

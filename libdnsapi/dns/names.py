@@ -142,7 +142,7 @@ def _spelling_problem(text: str, *, underscores: bool) -> str | None:
         wrong, otherwise = "must be lower case", ""
     else:
         return None
-    better = _canonical(text)
+    better = canonical_spelling(text)
     good = _length_problem(better) is None and _labels_problem(better, underscores=underscores) is None
     return wrong + (f": write {better}" if good else otherwise)
 
@@ -153,7 +153,7 @@ def _length_problem(text: str) -> str | None:
     return f"must be at most {DOMAIN_NAME_MAX_LENGTH} characters, this has {len(text)}"
 
 
-def _canonical(text: str) -> str:
+def canonical_spelling(text: str) -> str:
     """Return the canonical spelling (lower case, Punycode, no final dot), or "" if there is none."""
     bare = text.removesuffix(".")
     if len(bare) > DOMAIN_NAME_MAX_LENGTH:

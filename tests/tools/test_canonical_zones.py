@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from libdnsapi.api.providers.route53.alias_zones._canonical import LOAD_BALANCERS
+from libdnsapi.rules.alias_zones._canonical import LOAD_BALANCERS
 from tools.canonical_zones import PATH, main, rewritten, rows_of
 
 PAGE = """

@@ -6,8 +6,8 @@ from dataclasses import replace
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet
 from kubectl_dns.readers.target import ImportTarget
 from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.providers.route53.alias_zones import alias_zone
 from libdnsapi.dns.names import is_subdomain
+from libdnsapi.rules.alias_zones import alias_zone
 
 ADDRESS_TYPES = ("A", "AAAA")
 _NO_ALIASES = "this provider has no aliases; write A and AAAA records with the addresses of {}"

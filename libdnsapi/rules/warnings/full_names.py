@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.domains import is_subdomain, relative_name
-from libdnsapi.dns.names import _canonical, record_name_problem
+from libdnsapi.dns.names import canonical_spelling, record_name_problem
 from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.policy import NAMESPACE_NOT_ALLOWED
 
@@ -17,7 +17,7 @@ FIELD = "spec.name"
 
 def meant_name(spec: RecordSetSpec, domain: str) -> str | None:
     """Return the valid relative name for a full name in any spelling. None for other names."""
-    name = _canonical(spec.name)
+    name = canonical_spelling(spec.name)
     if not is_subdomain(name, domain):
         return None
     relative = relative_name(name, domain)

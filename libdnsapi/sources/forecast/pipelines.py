@@ -9,8 +9,8 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS, ClusterDNSProvider, DNSProvider
 from libdnsapi.api.meta import KubernetesObject, ObjectKey, ResourceType
-from libdnsapi.api.providers.route53.alias_zones import alias_zone
 from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, OWNER_ANNOTATION, POLICY_ANNOTATION
+from libdnsapi.rules.alias_zones import alias_zone
 from libdnsapi.sources.forecast.reading import NAMESPACES, SourceObjects
 from libdnsapi.sources.objects.endpoints import HostKey, SourceEndpoint
 from libdnsapi.sources.objects.watches import WatchedKind

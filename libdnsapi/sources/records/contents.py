@@ -12,12 +12,12 @@ from datetime import UTC, datetime
 from libdnsapi.api.dns.bodies import MAX_VALUES, RecordContent, RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.providers.route53.alias_zones import AliasZone
 from libdnsapi.api.source_metadata.names import FOLLOWS_ALIAS_ANNOTATION
 from libdnsapi.dns.names import APEX, fqdn, record_name_problem
 from libdnsapi.dns.records import content_problems
 from libdnsapi.dns.records.caa import new_value_problems
 from libdnsapi.dns.validations import RecordSetValidation
+from libdnsapi.rules.alias_zones import AliasZone
 from libdnsapi.sources.objects.cloudflare import with_options
 from libdnsapi.sources.objects.endpoint_entries import body_of
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint, SourceKey

@@ -5,8 +5,8 @@ from functools import lru_cache
 
 from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.providers.route53.alias_zones import alias_zone
 from libdnsapi.api.source_metadata.names import DIFFERENCES_ANNOTATION
+from libdnsapi.rules.alias_zones import alias_zone
 from libdnsapi.sources.objects.annotations import Annotations
 from libdnsapi.sources.objects.claimant import PICKED
 from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, SourceEndpoint

@@ -4,9 +4,9 @@ from collections.abc import Iterable
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import JsonObject
-from libdnsapi.api.providers.route53.alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.names import APEX
+from libdnsapi.rules.alias_zones import AliasZone, alias_zone, hosted_zone_id
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import EndpointOptions, SourceEndpoint
 from libdnsapi.sources.pipelines.model import Pipeline

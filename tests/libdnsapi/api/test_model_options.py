@@ -22,7 +22,7 @@ from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.meta import WireModel
-from libdnsapi.api.route53.payloads import Vpc
+from libdnsapi.api.providers.route53.payloads import Vpc
 
 def list_models(model):
     yield model

@@ -7,7 +7,7 @@ import pytest
 
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.providers.route53.alias_zones import alias_zone
+from libdnsapi.rules.alias_zones import alias_zone
 from libdnsapi.sources.objects.annotations import Annotations
 from libdnsapi.sources.objects.endpoints import read_options
 from libdnsapi.sources.pipelines.routing import ZonePlacement

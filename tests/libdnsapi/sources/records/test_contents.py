@@ -9,7 +9,7 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.names import ROUTE53_PROVIDER
 from libdnsapi.api.providers.rfc2136.identity import RFC2136_GROUP
-from libdnsapi.api.providers.route53.alias_zones import AliasZone, alias_zone
+from libdnsapi.rules.alias_zones import AliasZone, alias_zone
 from libdnsapi.sources.objects.endpoint_entries import body_of
 from libdnsapi.sources.objects.endpoints import SourceKey
 from libdnsapi.sources.pipelines.routing import ZonePlacement

@@ -3,13 +3,8 @@
 import re
 from dataclasses import dataclass
 
-from libdnsapi.api.providers.route53.alias_zones._canonical import (
-    CLOUDFRONT,
-    CLOUDFRONT_CHINA,
-    GLOBAL_ACCELERATOR,
-    LOAD_BALANCERS,
-)
-from libdnsapi.api.providers.route53.alias_zones._endpoints import API_GATEWAYS, VPC_ENDPOINTS
+from libdnsapi.rules.alias_zones._canonical import CLOUDFRONT, CLOUDFRONT_CHINA, GLOBAL_ACCELERATOR, LOAD_BALANCERS
+from libdnsapi.rules.alias_zones._endpoints import API_GATEWAYS, VPC_ENDPOINTS
 
 DUALSTACK = "dualstack"
 _API_GATEWAYS = {f"execute-api.{region}.amazonaws.com": zone for region, zone in API_GATEWAYS}
