@@ -192,7 +192,7 @@ def test_an_equal_record_is_taken_over_while_the_other_family_goes(provider: str
         s.stranger.imitate(WWW)
         s.owner.ask_for_comparison()
         s.time.wait(30)
-        assert all(word in restore(s, "--dry-run").err for word in ("Retain", "spec.activePassive"))
+        assert all(word in restore(s, "--dry-run").err for word in ("another cluster", "deletion-policy=Retain"))
         confirm(s)
         assert (list_types(s), status(s).startswith("Programmed")) == ("A", True)
 
