@@ -18,24 +18,25 @@ LONGEST_TEXT = 2048
 
 
 async def check_full_page(
-    provider: ProviderSetup, adopt: Callable[[str], JsonObject] | None = None, *, size: int = 80
+    provider: ProviderSetup, adopt: Callable[[str], JsonObject] | None = None, *, size: int = 80, rebuilt_pages: int = 1
 ) -> None:
     """Write a page of `size` receipts, replace it in two rebuilt clusters, and delete it.
 
-    `adopt` turns the zone's id into the `spec.adoption` of the last cluster.
+    `adopt` turns the zone's id into the `spec.adoption` of the last cluster. `rebuilt_pages` is the number of pages
+    after each rebuild.
     """
     first = await _build_cluster(provider, _build_items("192.0.2.1", size))
-    assert await _count_receipts(first) == (size, 0)
+    assert await _count_receipts(first, pages=1) == (size, 0)
 
     half = size // 2
     second = await _build_cluster(provider, _build_items("192.0.2.2", half))
     assert second.zone_id == first.zone_id
-    assert await _count_receipts(second) == (half, half)
+    assert await _count_receipts(second, pages=rebuilt_pages) == (half, half)
 
     adoption = adopt(first.zone_id) if adopt else None
     third = await _build_cluster(replace(provider, adoption=adoption), _build_items("192.0.2.3", size))
     assert third.zone_id == first.zone_id
-    assert await _count_receipts(third) == (size, 0)
+    assert await _count_receipts(third, pages=rebuilt_pages) == (size, 0)
 
     # The provider's spelling of the page must not look like drift.
     third.start()
@@ -93,10 +94,12 @@ async def _read_pages(cluster: TestedZone) -> list[RecordSet]:
     return [found for key, found in standing.items() if is_page(key.name, GROUP, cluster.domain)]
 
 
-async def _count_receipts(cluster: TestedZone) -> tuple[int, int]:
-    """Return how many own and inherited receipts the zone's only page has."""
-    (record_set,) = await _read_pages(cluster)
-    (text,) = record_set.values
-    assert len(text) <= LONGEST_TEXT
-    page = read_page([record_set], hash_ledger(cluster.unit.metadata.uid))
-    return len(page.own), len(page.inherited)
+async def _count_receipts(cluster: TestedZone, *, pages: int) -> tuple[int, int]:
+    """Return how many own and inherited receipts the zone has. It must have so many pages."""
+    record_sets = await _read_pages(cluster)
+    assert len(record_sets) == pages
+    for record_set in record_sets:
+        (text,) = record_set.values
+        assert len(text) <= LONGEST_TEXT
+    receipts = read_page(record_sets, hash_ledger(cluster.unit.metadata.uid))
+    return len(receipts.own), len(receipts.inherited)

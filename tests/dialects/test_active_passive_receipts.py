@@ -51,7 +51,8 @@ async def test_google_keeps_a_full_page() -> None:
             (zone,) = emulated.world.zones.values()
             return {"managedZone": zone.body["name"]}
 
-        await check_full_page(ProviderSetup(GOOGLE, emulated.service()), adopt_by_name)
+        # A takeover is pending here when its receipt is written. Until it ends, the old receipt fills the first page.
+        await check_full_page(ProviderSetup(GOOGLE, emulated.service()), adopt_by_name, rebuilt_pages=2)
 
 
 @pytest.mark.repetition
