@@ -78,5 +78,7 @@ needs: $(VENV) ## say what this machine lacks for `test-all`, then get the progr
 	@$(PARTS) --first binaries
 
 clean: ## remove the environment, caches of tools and .local (after down)
-	@if [ -x $(PY) ]; then $(PY) -m e2e.stack down; $(PY) -m e2e.stack down --directory .local/e2e; $(PY) -m e2e.stack down --directory .local/soak; $(PY) -m e2e.stack down --directory .local/green; $(PY) -m e2e.stack down --directory .local/demo-certificate; $(PY) -m e2e.stack down --directory .local/demo-ui; fi
+	@if [ -x $(PY) ]; then for stack in .local .local/* .local/demo-switch/*; do \
+	  if [ -e "$$stack/env" ]; then $(PY) -m e2e.stack down --directory "$$stack"; fi; \
+	done; fi
 	rm -rf .venv .local .mypy_cache .ruff_cache .pytest_cache .import_linter_cache .hypothesis dist site
