@@ -191,7 +191,7 @@ class SourceEvents:
                 hosts = [entry.name for entry in entries[finding.entry : finding.entry + 1] if entry.name]
             note = word_warning(finding, hosts)
         if paths := [entry_path(index) for index in concerned_entries(finding, evaluation)[:ENTRIES_SHOWN]]:
-            regarding = regarding.model_copy(update={"field_path": paths[0]})
+            # The path is not also the Event's fieldPath: `kubectl describe` prints that before the note since 1.35.
             note = f"{', '.join(paths)}: {note}"
         type_: Literal["Normal", "Warning"] = "Warning" if finding.warning else "Normal"
         return Event(regarding, type_, finding.reason, note, action)

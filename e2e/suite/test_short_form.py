@@ -88,8 +88,7 @@ def is_refused_another_name(cluster: Cluster, tenant: Team, name: str) -> None:
     assert f"spec.endpoints[1] not-{name} A: Refused, NotAllowedByZone" in tenant.runs("dns wait", 1)
     eventually(
         lambda: {
-            (one["reason"], one["involvedObject"].get("fieldPath"))
-            for one in cluster.kube.list("v1", "Event", tenant.name)
+            (one["reason"], one["message"].partition(": ")[0]) for one in cluster.kube.list("v1", "Event", tenant.name)
         },
         lambda found: ("NotAllowedByZone", "spec.endpoints[1]") in found,
         what="the Event about the refused entry",

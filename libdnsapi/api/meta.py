@@ -158,7 +158,6 @@ class ObjectReference(WireModel):
     name: str = ""
     uid: str = ""
     resource_version: str = ""
-    field_path: str = ""
 
 
 def reference_to(resource: ResourceType, target: KubernetesObject) -> ObjectReference:

@@ -34,7 +34,7 @@ def endpoint(*entries: object) -> Document:
 def event(reason: str, note: str) -> Document:
     """Return an Event of the sources about the first entry."""
     about = {"kind": "Event", "metadata": {"namespace": "team-a", "name": "web.1"}}
-    about |= {"involvedObject": {"uid": "1", "fieldPath": "spec.endpoints[0]"}, "action": "Publish", "reason": reason}
+    about |= {"involvedObject": {"uid": "1"}, "action": "Publish", "reason": reason}
     origin = {"reportingComponent": "dnsapi-sources", "eventTime": "2026-01-01T00:00:00Z"}
     return about | origin | {"message": f"spec.endpoints[0]: {note}"}
 

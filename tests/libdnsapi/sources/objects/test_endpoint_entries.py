@@ -26,10 +26,11 @@ async def started(world: World, *entries: object) -> None:
     await world.start()
 
 
-def warnings(world: World) -> list[tuple[str, str]]:
-    """Return the field path and the note of each warning."""
+def warnings(world: World) -> list[str]:
+    """Return each warning as `kubectl describe` 1.35 prints it: a field path comes before the note."""
     events = (world.api.read(EVENTS, key) for key in world.api.keys(EVENTS))
-    return [(one["regarding"].get("fieldPath", ""), one["note"]) for one in events if one and one["type"] == "Warning"]
+    found = [(one["regarding"].get("fieldPath"), one["note"]) for one in events if one and one["type"] == "Warning"]
+    return [f"{path}: {note}" if path else note for path, note in found]
 
 
 ADDRESS, MAIL = entry("www", "A", "192.0.2.1"), entry("www", "MX", "10 mail.example.com")
@@ -68,7 +69,8 @@ async def test_a_bad_entry_keeps_its_record_blocks_no_other_and_is_named(
         "apps/www TXT": ["new"],
         "apps/new A": ["192.0.2.4"],
     }
-    assert {(path, note.partition(": ")[0]) for path, note in warnings(world)} == {("spec.endpoints[2]",) * 2}
+    paths = {(line.partition(": ")[0], line.count("spec.endpoints[")) for line in warnings(world)}
+    assert paths == {("spec.endpoints[2]", 1)}
 
 
 async def test_a_bad_entry_keeps_its_values_in_a_record_set_that_it_shares(world: World) -> None:
@@ -139,7 +141,7 @@ async def test_no_event_calls_a_refused_name_published_and_the_refusal_names_its
     )
     await world.settle()
 
-    notes = dict(warnings(world))
+    notes = dict(line.split(": ", 1) for line in warnings(world))
     assert "publishes" not in world.notes()
     assert notes.keys() == {f"spec.endpoints[{index}]" for index in (1, 2, 3)}
     assert "is not Accepted: MX is not allowed. Use another host" in notes["spec.endpoints[1]"]
