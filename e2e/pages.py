@@ -24,31 +24,32 @@ def commands(page: Path, heading: str = "") -> list[str]:
     In a block with `$ ` prompts only those lines are commands, what stands below them is output. With a `heading`,
     only its section is read.
     """
-    text = read_with_local_files(page)
     found: list[str] = []
-    for block in _blocks(_section(text, heading) if heading else text):
+    for block in _blocks(section(read_with_local_files(page), heading)):
         prompted = [line[2:] for line in _joined(block) if line.startswith("$ ")]
         found += prompted or _joined(block)
     return [_COMMENT.sub("", command).strip() for command in found if not command.startswith("#")]
 
 
-def inline(page: Path) -> list[str]:
+def inline(page: Path, heading: str = "") -> list[str]:
     """Return the commands that stand in a page's sentences, as `make`, `kubectl`, `helm` and `python -m` ones."""
-    text = _FENCE.sub("", read_with_local_files(page))
+    text = _FENCE.sub("", section(read_with_local_files(page), heading))
     found = (" ".join(code.split()) for code in re.findall(r"`([^`]+)`", text))
     return [code for code in found if _PROGRAM.match(code)]
 
 
-def pasted(page: Path) -> list[str]:
+def pasted(page: Path, heading: str = "") -> list[str]:
     """Return what people paste: the commands of blocks, and those in sentences that name what they are about."""
-    spoken = (line.replace("kubectl dns ", "kubectl-dns ") for line in inline(page))  # a plugin's name is one word
+    # A plugin's name counts as one word.
+    spoken = (line.replace("kubectl dns ", "kubectl-dns ") for line in inline(page, heading))
     whole = (line for line in spoken if sum(not word.startswith("-") for word in words(line)) > _MENTIONED)
-    return [*commands(page), *whole]
+    return [*commands(page, heading), *whole]
 
 
-def manifests(page: Path) -> list[Document]:
+def manifests(page: Path, heading: str = "") -> list[Document]:
     """Return the Kubernetes objects of a page's YAML blocks; values files and fragments are left out."""
-    texts = [fence["text"] for fence in _FENCE.finditer(page.read_text()) if fence["language"] == "yaml"]
+    fences = _FENCE.finditer(section(page.read_text(), heading))
+    texts = [fence["text"] for fence in fences if fence["language"] == "yaml"]
     documents: list[object] = [one for text in texts for one in load_documents(text)]
     return [one for one in documents if isinstance(one, dict) and {"apiVersion", "kind"} <= one.keys()]
 
@@ -68,12 +69,17 @@ def read_with_local_files(page: Path) -> str:
     return rewrite(page.read_text(), IN_COMMANDS, {"version": __version__})
 
 
-def _section(text: str, heading: str) -> str:
-    """Return the text under a heading, with its subsections. Raises LookupError."""
-    found = re.search(rf"^(#+) {re.escape(heading)}$", text, re.MULTILINE)
+def section(text: str, heading: str) -> str:
+    """Return the text under a heading, with its subsections; without a heading, all of it. Raises LookupError."""
+    if not heading:
+        return text
+    # A comment in a block of code looks like a heading.
+    prose = _FENCE.sub(lambda fence: " " * len(fence[0]), text)
+    found = re.search(rf"^(#+) {re.escape(heading)}$", prose, re.MULTILINE)
     if found is None:
         raise LookupError(f"the page has no heading {heading!r}")
-    return re.split(rf"^#{{1,{len(found[1])}}} ", text[found.end() :], maxsplit=1, flags=re.MULTILINE)[0]
+    following = re.compile(rf"^#{{1,{len(found[1])}}} ", re.MULTILINE).search(prose, found.end())
+    return text[found.end() : following.start() if following else None]
 
 
 def _blocks(text: str) -> Iterator[list[str]]:

@@ -66,3 +66,10 @@ def test_a_command_that_is_only_spoken_of_is_not_pasted(tmp_path: Path) -> None:
 
 def test_manifests_are_the_kubernetes_objects_alone(page: Path) -> None:
     assert [one["kind"] for one in manifests(page)] == ["Namespace"]
+
+
+def test_a_section_ends_at_the_next_heading_of_its_level_and_not_at_a_comment(tmp_path: Path) -> None:
+    file = tmp_path / "page.md"
+    file.write_text("## One\n\n```sh\n# a comment\nmake a\n```\n\n### Below\n\n    make b\n\n## Two\n\n    make c\n")
+
+    assert commands(file, "One") == ["make a", "make b"]
