@@ -9,6 +9,7 @@ from e2e.kube import Document, load_documents
 from e2e.pages import commands, words
 
 PAGE = Path(__file__).parents[1] / "docs" / "how-to" / "zones.md"
+TEAMS_PAGE = PAGE.with_name("many-teams.md")
 
 
 def printed() -> list[Document]:
@@ -20,10 +21,10 @@ def printed() -> list[Document]:
 
 
 def objects() -> list[Document]:
-    """Return the identity, class and Zone that the page's `init` prints, with the page's rule for a team."""
+    """Return the identity, class and Zone that the page's `init` prints, with the manual's first rule for a team."""
     found = [one for one in printed() if one["kind"] != "Namespace"]
     (zone,) = (one for one in found if one["kind"] == "Zone")
-    rule, *_ = re.findall(r"```yaml\n(spec:\n  allowedRecordSets:.*?)```", PAGE.read_text(), re.DOTALL)
+    rule, *_ = re.findall(r"```yaml\n(spec:\n  allowedRecordSets:.*?)```", TEAMS_PAGE.read_text(), re.DOTALL)
     (team,) = load_documents(rule)
     zone["spec"] |= team["spec"]
     return found

@@ -15,10 +15,10 @@ trials: $(VENV) ## every benchmark at its smallest size, to see that it still ru
 	$(call say,trials of the benchmarks)
 	@$(PYTEST) $(TRIAL_ARGS) tests/benchmarks/test_trials.py
 
-bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, restart, rest; JSON lines
+bench-zone: $(VENV) ## one zone of N=10000 record sets: bulk, single changes, a restart, memory, the load at rest; JSON lines
 	@$(PY) -m benchmarks.zone --records $(N) $(BENCH_ARGS)
 
-bench-pace: $(VENV) ## N record sets and single edits at the pace of a real account, each figure with its goal; JSON lines
+bench-pace: $(VENV) ## N record sets and single edits at the pace of a real account, also while other zones are filled, each figure with its goal; JSON lines
 	@$(PY) -m benchmarks.pace --records $(N) $(BENCH_ARGS)
 
 bench-peer: $(VENV) ## N record sets and single edits, beside EXTERNAL_DNS=PATH; JSON lines
@@ -43,22 +43,23 @@ bench-teams: $(VENV) ## one of 1,000 teams edits beside a neighbour that misbeha
 	@$(PY) -m benchmarks.teams $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
 
 SERVER ?= bind
-bench-servers: $(VENV) ## bulk, single edits and rest on a DNS server: SERVER=bind, knot or powerdns; JSON lines
+bench-servers: $(VENV) ## new records, single edits and rest on a DNS server: SERVER=bind, knot or powerdns; JSON lines
 	@$(PY) -m benchmarks.servers --server $(SERVER) $(BENCH_ARGS)
 
 bench-import: $(VENV) ## a zone file of N record sets is imported and adopted on that server; JSON lines
 	@$(PY) -m benchmarks.servers --server $(SERVER) --adopt $(N) $(BENCH_ARGS)
 
-bench-takeover: $(VENV) ## 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
+# The controller reads each name again before adopting it, so RecordSets that arrive more slowly cost more calls.
+bench-takeover: $(VENV) ## calls, writes, CPU and memory when 1,250 and 5,000 records are taken over by ExternalDNS's markers, in memory; JSON lines
 	@$(PY) -m benchmarks.takeover $(BENCH_ARGS)
 
-bench-unmanaged: $(VENV) ## N unmanaged records are listed; the calls, writes and CPU of rest and of single edits, in memory; JSON lines
+bench-unmanaged: $(VENV) ## N unmanaged records are listed; the calls, writes and CPU of the start, of rest and of single edits, in memory; JSON lines
 	@$(PY) -m benchmarks.unmanaged --records $(N) $(BENCH_ARGS)
 
-bench-protection: $(VENV) ## 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
+bench-protection: $(VENV) ## calls, writes, CPU and memory when 1,250 and 5,000 RecordSets of a protected Zone are deleted and applied again, in memory; JSON lines
 	@$(PY) -m benchmarks.protection $(BENCH_ARGS)
 
-bench-grants: $(VENV) ## ZoneGrants of 1,000 namespaces, and 5,000 deletions in one of them; JSON lines
+bench-grants: $(VENV) ## writes and size of ZoneGrants, and core's memory, with 1,000 namespaces and 5,000 deletions in one of them; JSON lines
 	@$(PY) -m benchmarks.grants $(BENCH_ARGS)
 
 bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MODEL=all-at-once, no-self-check or default (45 minutes); JSON lines
@@ -67,13 +68,13 @@ bench-certificates: $(VENV) ## 200 renewals in a protected Zone at Route 53; MOD
 bench-files: $(VENV) ## CPU and memory of `kubectl dns import` for N and 10 N records in each format; JSON lines
 	@$(PY) -m benchmarks.imports --records $(N) $(BENCH_ARGS)
 
-bench-followers: $(VENV) ## a follower of 100 and of N records: the first fill, single edits, rest and a restart; JSON lines
+bench-followers: $(VENV) ## a follower of 100 and of N records: time, CPU and requests of the first fill, single edits, rest and a restart; JSON lines
 	@$(PY) -m benchmarks.followers --sizes 100 $(N) $(BENCH_ARGS)
 
-bench-change: $(VENV) ## what one change costs in zones of four sizes, and how that grows; JSON lines
+bench-change: $(VENV) ## what one change costs in zones of 20 to 10,000 records, and how that grows; JSON lines
 	@$(PY) -m benchmarks.change $(BENCH_ARGS)
 
-bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 when the controllers start; JSON lines
+bench-cluster: $(VENV) ## a settled cluster of ZONES=200 and RECORDS=100000 from the controllers' start until every zone has had its first drift check; JSON lines
 	@$(PY) -m benchmarks.cluster --zones $(ZONES) --records $(RECORDS) $(BENCH_ARGS)
 
 bench-start: $(VENV) ## full caches, the first edit and a standby, with up to 100,000 records; RUNS=3 BESIDE=COMMIT; JSON lines

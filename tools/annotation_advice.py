@@ -67,15 +67,16 @@ ANNOTATIONS: dict[str, Marking] = {
     names.DELETION_POLICY_ANNOTATION: Marking(
         "RecordSet",
         "`Delete`, `Retain` or `Immediate`",
-        "With Retain, the record stays at the provider after a deletion ([keep records](../how-to/retain.md)). "
+        "With Retain, the record stays at the provider after a deletion "
+        "([keep records](../how-to/deletions.md#keep-a-record)). "
         "With Delete, the default, it is deleted. Immediate also skips the delay of a protected Zone. "
         "Any other value holds a deletion that is not sent yet.",
     ),
     REPLACES_ANNOTATION: Marking(
         "RecordSet",
         "the confirmation code from the warning `NotCopied`",
-        "The [override](followers.md#overrides) of a record that cannot be copied counts as equal, until that record "
-        "gets other targets.",
+        "The [override](../how-to/followers.md#overrides) of a record that cannot be copied counts as equal, "
+        "until that record gets other targets.",
     ),
     ALIAS_TYPE_ANNOTATION: Marking("RecordSet", "`A`, `AAAA`", "Core sets it on a CNAME that is the copy of an alias."),
     ORIGINAL_ANNOTATION: Marking(

@@ -23,13 +23,13 @@ HEAD = """\
 
 This page lists every command with its examples and options. `kubectl dns COMMAND --help` prints the same.
 If the plugin is new to you, [install it and try the everyday commands](../how-to/kubectl-dns.md) first.
-[Names, states and output](kubectl-dns.md) has the rules and the JSON formats, and the
-[glossary](../glossary.md) explains the words.
+[States and output](kubectl-dns.md) has the rules and the JSON formats, and the
+[glossary](../concepts.md#glossary) explains the words.
 
 In the examples, `team-a` is a team's namespace, and `dns-platform/example.com` is a Zone in the namespace
 `dns-platform`. Replace these and the other names with your own.
 
-Each command lists its exit statuses. The status 2 means that there is no answer, as after wrong usage, an unreadable
+Each command lists its exit statuses. The status 2 means that there is no result, as after wrong usage, an unreadable
 file, a lost connection or missing RBAC permissions. An interrupted command exits with 130.
 """
 SHARED_HEAD = """\
@@ -48,7 +48,7 @@ _CODE = re.compile(
     `[^`]+`                        # code already
     | (?<!\w)'[^']+'               # a quoted value, but no apostrophe
     | (?<![\w-])--?[a-z][a-z0-9-]* # an option
-    | \*                           # Markdown would read it as emphasis
+    | \*+                          # Markdown would read it as emphasis
     """,
     re.VERBOSE,
 )

@@ -79,19 +79,19 @@ WARNINGS: dict[str, Advice] = {
     WarningReason.NAMES_IN_USE: Advice(
         "A placeholder in the Zone's rules covers a wildcard's hosts, or a record that is not the team's own. A team "
         "that is named like such a host can change or end its answers.",
-        "[Reserve those names](../how-to/team-recipes.md#reserve-names), or give the teams an unused parent name.",
+        "[Reserve those names](../how-to/many-teams.md#reserve-names), or give the teams an unused parent name.",
     ),
     WarningReason.OTHER_CLUSTER_ACTIVE: Advice(
         "The Zone lacks `spec.activePassive`, but a TXT record in its zone names another cluster as active. Changes at "
         "the provider are not undone, and deletions are held.",
-        "[Add the field](active-passive.md#a-zone-without-the-field), with a group of its own if the clusters publish "
-        "different names. In the other's group, this cluster stops publishing. If no other cluster is left, delete "
-        "that record.",
+        "[Add the field](../how-to/replace-a-cluster.md#a-zone-without-the-field), with a group of its own if the "
+        "clusters publish different names. In the other's group, this cluster stops publishing. If no other cluster is "
+        "left, delete that record.",
     ),
     WarningReason.DISPLACED: Advice(
         "Another cluster with the same `global.clusterName` has taken this one's place. No change made here is "
         "published.",
-        "[Take the names back](../troubleshooting.md#dnsapiclusterdisplaced), or retire this cluster.",
+        "[Take the names back](../alerts.md#dnsapiclusterdisplaced), or retire this cluster.",
     ),
     WarningReason.NOT_REBUILDABLE: Advice(
         "The Zone has `activation: Automatic`, but its last rebuild did not get all names back, or the next would not.",
@@ -129,7 +129,7 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.UNSIGNED_FOLLOWER: Advice(
         "The leader is signed, and this follower is not. While the domain has a DS, resolvers refuse its answers.",
-        "Before you delegate to it, [remove the DS and wait](followers.md#a-signed-leader).",
+        "Before you delegate to it, [remove the DS and wait](../how-to/followers.md#a-signed-leader).",
     ),
     WarningReason.SIGNING_STALLED: Advice(
         "Signing fails, or what `spec.dnssec` asks for waits for a person.",
@@ -153,7 +153,7 @@ WARNINGS: dict[str, Advice] = {
         'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
     ),
     WarningReason.DANGLING_TARGET: Advice(
-        "The target of an alias, CNAME, MX or SRV [gives no answer](dangling-records.md).",
+        "The target of an alias, CNAME, MX or SRV [gives no answer](kubectl-dns.md#dangling-records).",
         "Publish the missing record. Or correct the target in this RecordSet, or in the object that it comes from.",
     ),
     WarningReason.KEPT_WITHOUT_ADDRESS: Advice(

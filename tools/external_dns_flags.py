@@ -90,8 +90,8 @@ of three causes:
 
 - The objects are not known. Run the command with the right to list them, or pass them with `--filename`.
 - It has assumed the wrong zone, whose domain a pattern leaves out. Run the command again while the preview exists.
-- The pattern, of at most 1,024 characters, has no room. Write Zones with [a rule for each team](../how-to/rules.md),
-  and add `--zone`.
+- The pattern, of at most 1,024 characters, has no room. Write Zones with
+  [a rule for each team](../how-to/many-teams.md), and add `--zone`.
 
 ## What is missing
 

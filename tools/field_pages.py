@@ -35,8 +35,8 @@ _GUIDES = {
     "RecordSet": "[Publish a record](../../teams/records.md)",
     "Zone": "[Zones](../../how-to/zones.md)",
     "ZoneClass": "[Zones](../../how-to/zones.md)",
-    "ClusterDNSProvider": "[Routes, Services and Ingresses](../../how-to/sources.md)",
-    "DNSProvider": "[Routes, Services and Ingresses](../../how-to/sources.md)",
+    "ClusterDNSProvider": "[Choose what is published](../../how-to/sources.md)",
+    "DNSProvider": "[Choose what is published](../../how-to/sources.md)",
 }
 _PROVIDER_SPECIFIC = {
     "RecordSet": "`spec.options` and `spec.adoption`",

@@ -54,7 +54,7 @@ HEAD = """\
 Every process serves `/metrics` beside `/healthz` and `/readyz` on its health port (chart: `healthPort`). Metrics
 that controller-runtime and client-go also have use the same names, so dashboards for Go controllers work. The chart's
 `global.podMonitor`, `global.prometheusRule` and `global.dashboards` install scraping,
-[alerts](../troubleshooting.md#alerts) and a Grafana dashboard. [Monitor](../how-to/monitor.md)
+[alerts](../alerts.md) and a Grafana dashboard. [Monitor](../how-to/monitor.md)
 says what to look at first.
 
 The labels `identity` and `budget` have the `namespace/name` of an identity object. A budget is the request rate that

@@ -17,6 +17,7 @@ from libdnsapi.api.reasons import (
     Reason,
     ReasonTable,
 )
+from libdnsapi.api.status import dnssec
 from libdnsapi.api.status.waits import WAITS
 from tools import event_advice
 from tools.api_overview import annotations_page, overview_page
@@ -103,7 +104,7 @@ def conditions_page() -> str:
     for kind, table in TABLES.items():
         parts.append(f"\n### {kind}\n\n| condition | status | reasons |\n| --- | --- | --- |\n")
         parts += [f"| {type_} | {status} | {_names(reasons)} |\n" for type_, status, reasons in _rows(table)]
-    return "".join((*parts, *_advice(), *_waits(), *_further()))
+    return "".join((*parts, *_advice(), *_waits(), *_signing_waits(), *_further()))
 
 
 def _advice() -> Iterator[str]:
@@ -130,6 +131,17 @@ def _waits() -> Iterator[str]:
     for cause, text in sorted(WAITS.items()):
         meaning = text.meaning or text.message.format("…")
         yield f"| {cause} | {text.reason} | {'yes' if text.needs_person else 'no'} | {meaning} |\n"
+
+
+def _signing_waits() -> Iterator[str]:
+    """Yield the causes in `status.dnssec.waitsFor`."""
+    yield (
+        "\n## What signing waits for\n\n"
+        "These are the causes in `status.dnssec.waitsFor` of a [signed Zone](../how-to/dnssec.md).\n\n"
+        "| cause | a person must act | message |\n| --- | --- | --- |\n"
+    )
+    for cause, text in dnssec.CAUSES.items():
+        yield f"| {cause} | {'yes' if text.needs_person else 'no'} | {text.message.format('…')} |\n"
 
 
 def _further() -> Iterator[str]:

@@ -116,7 +116,7 @@ _OF_RECORD_SETS = (
         Form.FINALIZER,
         (f"{DNS}recordset-finalizer",),
         Writer.CONTROLLER,
-        "The ledger says who owns a name, and a missing RecordSet deletes no record.",
+        "The ledger records who owns a name, and a missing RecordSet deletes no record.",
         "A team that removes the finalizer and deletes the RecordSet at once leaves its record. The record counts in "
         "the quotas, and the Zone warns with `RecordSetsMissing`.",
     ),
@@ -169,7 +169,7 @@ _OF_RECORD_SETS = (
         Writer.CONTROLLER,
         "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its checked "
         "`spec.name`. A forged `hostname` can get it `SameValues`, which says only what public DNS shows.",
-        "The history and a pipeline's status can ascribe a team's RecordSet to that pipeline.",
+        "The history and a pipeline's status can attribute a team's RecordSet to that pipeline.",
     ),
     TrustRow(
         _RECORD_SET,
@@ -211,8 +211,8 @@ _OF_SOURCE_OBJECTS = (
         Form.FIELD,
         ("spec", "status"),
         Writer.TEAM,
-        "The sources write RecordSets in the object's namespace, under its rules. A Gateway lends its names only to "
-        "the routes that it admits.",
+        "The sources write RecordSets in the object's namespace, under its rules. Only the routes that a Gateway "
+        "admits can use its names.",
         "A team learns the addresses of the nodes, and of any Gateway or Service that its objects can select.",
     ),
     TrustRow(

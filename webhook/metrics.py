@@ -17,7 +17,7 @@ class Measures:
         )
         self._seconds = Histogram(
             "dnsapi_webhook_review_duration_seconds",
-            "Time to answer an admission request.",
+            "Time to respond to an admission request.",
             ("path",),
             buckets=SECONDS,
             registry=registry,

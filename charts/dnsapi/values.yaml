@@ -60,7 +60,7 @@ global:
     enabled: false
     # Labels of the PrometheusRule. Prometheus must select them.
     labels: {}
-    # Address of docs/troubleshooting.md on your Git server. Each alert links to its section there. Empty: alerts
+    # Address of docs/alerts.md on your Git server. Each alert links to its section there. Empty: alerts
     # only name the file.
     runbookURL: ""
   dashboards:

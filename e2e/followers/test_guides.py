@@ -53,7 +53,7 @@ def prepare(site: Site, page: str, words: dict[str, str], *more: Document) -> tu
 def test_the_guide_to_a_second_provider_a_twin_and_a_second_domain(site: Site) -> None:
     alias = {"dnsName": f"{LOAD_BALANCER}.", "hostedZoneID": "Z35SXDOTRQ7X7K", "evaluateTargetHealth": False}
     api = record("api.team-a", ttl=TTL, a={"addresses": ["192.0.2.20"]})
-    private, _ = pages.manifests(HOW_TO / "private-zones.md")
+    private, _ = pages.manifests(HOW_TO / "child-zones.md", "Private zones")
     guide, _ = prepare(site, "followers.md", {}, private, api, record("shop.team-a", options={"alias": alias}))
     ports = (site.stack.emulator.dns_port, guide.servers[GOOGLE[0]])
 

@@ -1,4 +1,4 @@
-"""Runs the commands of an alert's section on the troubleshooting page."""
+"""Runs the commands of an alert's section in the manual."""
 
 import re
 import subprocess
@@ -6,7 +6,7 @@ import sys
 
 from e2e.stack.layout import ROOT
 
-PAGE = ROOT / "docs" / "troubleshooting.md"
+PAGE = ROOT / "docs" / "alerts.md"
 _READS = ("kubectl describe ", "kubectl dns records ", "kubectl dns zones ")
 
 

@@ -37,7 +37,7 @@ MISSING_ZONE_SECONDS = sum(
     doubled(_DEFAULTS.later_first, look, _DEFAULTS.drift_interval).total_seconds()
     for look in range(1, LOOKS_FOR_MISSING_ZONE)
 )
-"""How long a Zone stays if a disturbance took the answer to its hosted zone's deletion (docs/how-to/retain.md)."""
+"""How long a Zone stays if a disturbance took the response to its hosted zone's deletion (docs/reliability.md)."""
 SETTLE_SECONDS = MISSING_ZONE_SECONDS + WITHIN_SECONDS
 KINDS = ("Zone", "RecordSet", "ZoneUnit", "ZoneUnitSlice")
 CALM_SHARE = 10

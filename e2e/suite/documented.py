@@ -5,6 +5,7 @@ import re
 import yaml
 
 from e2e.kube import Document
+from e2e.pages import section
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 
@@ -25,6 +26,6 @@ PAGE = ROOT / "docs" / "how-to" / "restore.md"
 
 def examples(team: str) -> dict[str, Document]:
     """Return the manual's example of each record type, as a RecordSet of the team."""
-    rows = ROW.findall((ROOT / "docs/how-to/records.md").read_text())
+    rows = ROW.findall(section((ROOT / "docs/teams/records.md").read_text(), "Record types"))
     specs = (yaml.safe_load(f"type: {type_}\nname: {name}\nttl: 300\n{body}") for type_, name, body in rows)
     return {one["type"]: manifests.record_set(team, one["type"].lower(), {"name": "zone"}, one) for one in specs}

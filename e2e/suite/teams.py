@@ -15,7 +15,7 @@ from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.switch.reader import Reader
 
-PAGE = ROOT / "docs" / "how-to" / "history.md"
+PAGE = ROOT / "docs" / "teams" / "help.md"
 EDIT, DNS_ONLY = ("edit",), ("dnsapi-tenant-view", "dnsapi-tenant-edit")
 
 

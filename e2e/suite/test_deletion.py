@@ -52,7 +52,6 @@ def test_the_hosted_zone_of_a_deleted_zone_follows_its_class(
 def test_a_record_that_is_to_stay_is_left_for_nobody_and_can_be_taken_over(
     cluster: Cluster, team: str, domain: str
 ) -> None:
-    """Decision 16."""
     zone = manifests.zone(team, "zone", domain)
     record = manifests.a_record(team, "www", "zone")
     record["metadata"]["annotations"] = {DELETION_POLICY_ANNOTATION: "Retain"}

@@ -21,7 +21,9 @@ from e2e.suite.cluster import Cluster
 from e2e.switch.reader import Reader
 
 README = ROOT / "README.md"
-OWN_ZONES, PUBLISH_RECORDS = (ROOT / "docs" / "how-to" / page for page in ("zones.md", "records.md"))
+OWN_ZONES = first_zone.PAGE
+PUBLISH_RECORDS = ROOT / "docs" / "teams" / "records.md"
+WITHOUT_THE_PLUGIN = "Use kubectl without the plugin"
 LISTING = "kubectl get rset www -n team-a"
 
 
@@ -79,7 +81,7 @@ def test_who_follows_the_page_for_owners_of_zones_gets_name_servers(platform: li
 
 
 def test_the_owner_sees_as_a_member_of_the_team_what_the_rule_allows(platform: list[Document], desk: Path) -> None:
-    reader = Reader(desk / "kubeconfig", desk, page=OWN_ZONES)
+    reader = Reader(desk / "kubeconfig", desk, page=first_zone.TEAMS_PAGE)
     listing, allowed, refused = reader.commands("Check it as the team")
     reader.run("kubectl create rolebinding alice --namespace team-a --clusterrole edit --user alice")
     try:
@@ -92,9 +94,9 @@ def test_the_owner_sees_as_a_member_of_the_team_what_the_rule_allows(platform: l
 
 
 def test_who_follows_the_page_for_application_teams_gets_a_record(platform: list[Document], desk: Path) -> None:
-    (record,) = manifests(PUBLISH_RECORDS)
+    (record,) = manifests(PUBLISH_RECORDS, WITHOUT_THE_PLUGIN)
     (desk / "www.yaml").write_text(yaml.safe_dump(record))
 
-    outputs = [typed(command, desk) for command in commands(PUBLISH_RECORDS)]
+    outputs = [typed(command, desk) for command in commands(PUBLISH_RECORDS, WITHOUT_THE_PLUGIN)]
 
     assert "condition met" in "".join(outputs)

@@ -15,7 +15,7 @@ from e2e.suite.users import ADDRESS, ROUTE53, await_live, deployed, ingress, run
 from e2e.switch.reader import Reader
 
 pytest_plugins = ("e2e.suite.sources_process",)
-PAGE = ROOT / "docs" / "how-to" / "retain.md"
+PAGE = ROOT / "docs" / "how-to" / "zones.md"
 RECIPE = "Delete a Zone and keep all its records"
 OWNER = "e2e-leaving"
 """Stands for the page's namespace dns-platform, which other tests use."""

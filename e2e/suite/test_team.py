@@ -36,7 +36,7 @@ def test_a_team_creates_changes_deletes_and_undoes_with_its_own_rights(
     cluster.programmed(zone)
     domain = zone["spec"]["domainName"]
     name = f"www.{domain}"
-    reader = member(cluster, team, roles, tmp_path).saying({"www.example.com": name, "team-a": team})
+    reader = member(cluster, team, roles, tmp_path).saying({"docs.team-a.example.com": name, "team-a": team})
 
     shows(reader, "kubectl dns zones", domain)
     reader.run(f"kubectl dns create {name} A {OLD} --wait")
@@ -53,7 +53,7 @@ def test_a_team_creates_changes_deletes_and_undoes_with_its_own_rights(
     assert (ADDRESS in listed, "may not read all ledgers" in listed + explained) == (True, False)
     assert "was deleted at" in reader.run(f"kubectl dns history {name}")
 
-    assert "created" in reader.follow("Undo your own deletion")
+    assert "created" in reader.follow("Undo a deletion")
 
     assert cluster.programmed(created)[0]["spec"] == created["spec"]
     assert cluster.records(zone) == published

@@ -14,7 +14,7 @@ from e2e.suite.cluster import WITHIN, Cluster
 from e2e.suite.users import dns
 from libdnsapi.api.names import CONFIRM_DELETIONS_ANNOTATION, DELETION_POLICY_ANNOTATION, END_DELAY_ANNOTATION
 
-RETAIN_PAGE = ROOT / "docs" / "how-to" / "retain.md"
+ZONES_PAGE = ROOT / "docs" / "how-to" / "zones.md"
 
 
 def _published(cluster: Cluster, team: str, domain: str, **spec: Document) -> tuple[Document, Document]:
@@ -143,7 +143,7 @@ def test_an_adopted_record_outlasts_the_namespace_of_its_zone_class_and_identity
     [held] = cluster.wait([zone], lambda one: "heldDeletions" in one["status"], "the hold", WITHIN)
     assert held["status"]["heldDeletions"]["withNamespace"]
     token = ["--held", held["status"]["heldDeletions"]["token"]] if way_out == "confirm" else []
-    [command] = [line for line in commands(RETAIN_PAGE, "If the Zone's namespace is deleted") if way_out in line]
+    [command] = [line for line in commands(ZONES_PAGE, "If the Zone's namespace is deleted") if way_out in line]
     typed = command.replace("dns-platform/example.com", f"{team}/zone").partition(" > ")[0]
     ended = dns(*typed.removeprefix("kubectl dns ").split(), "--yes", *token)
 

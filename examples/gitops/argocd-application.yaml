@@ -24,5 +24,5 @@ spec:
   syncPolicy:
     automated: {prune: true}
     syncOptions: [CreateNamespace=true, ServerSideApply=true]
-    # The Provider can be refused until a pod of the webhook is ready.
+    # One sync applies the CRDs and a Provider, which can be refused until the API server serves its new CRD.
     retry: {limit: 10}

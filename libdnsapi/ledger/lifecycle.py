@@ -75,7 +75,7 @@ LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
         (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.DELAYED, _S.DELETING),
     ),
     _S.DELAYED: StateRow(
-        "The RecordSet was deleted. The record stays until it is due, or until its successor is ready.",
+        "The RecordSet was deleted. The record stays until its delay is over, or until its successor is ready.",
         (None, *_CLAIMED, _S.ORPHANED, _S.KEPT, _S.RESERVED, _S.DELETING),
     ),
     _S.DELETING: StateRow(

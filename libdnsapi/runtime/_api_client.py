@@ -2,7 +2,7 @@
 
 The library builds the request, and hands it to its aiohttp session. We give it our own session, because the library's
 follows redirects, never reads a certificate again, and has neither TCP keep-alive nor Unix sockets.
-docs/decisions/0020-kubernetes-client.md lists what this relies on.
+docs/develop/decisions.md lists what this relies on.
 """
 
 import socket

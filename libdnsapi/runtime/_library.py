@@ -1,6 +1,6 @@
 """Imports the parts of kubernetes_asyncio that we use: its `ApiClient`, and its readers of credentials.
 
-A normal import also loads all generated models; docs/decisions/0020-kubernetes-client.md has their cost. So empty
+A normal import also loads all generated models; docs/develop/decisions.md has their cost. So empty
 modules stand in for what we do not use while the rest is imported. Afterwards Python forgets all of these modules, and
 a later import of the library, such as an outside provider's, gets a complete one of its own.
 """

@@ -28,7 +28,7 @@ class Metrics:
     def _register_client(self) -> None:
         self.requests = Counter(
             "rest_client_requests",
-            "Requests to the API server by method and status code. <error>: no answer.",
+            "Requests to the API server by method and status code. <error>: no response.",
             ("code", "method"),
             registry=self.registry,
         )

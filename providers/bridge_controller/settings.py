@@ -43,7 +43,7 @@ class BridgeSettings(EngineSettings):
     identity_namespaces: NameList = ()
     """Namespaces whose identities may use this instance, and so the provider's credentials. Empty: none."""
     api_timeout: Duration = Field(timedelta(minutes=1), ge=timedelta(seconds=1))
-    """Longest wait for an answer of the provider."""
+    """Timeout for a request to the provider."""
     max_answer_bytes: int = Field(32 << 20, ge=1 << 10)
     """Maximum size of the provider's list of records, in bytes. A record set takes about 100."""
     credential_retry_interval: Duration = Field(timedelta(seconds=15), ge=timedelta(seconds=1))

@@ -22,7 +22,8 @@ from tests.acceptance.replay import Command, Terminal, matches, steps
 DOCS = ROOT / "docs"
 TUTORIAL, _, ENDING = (DOCS / "tutorial.md").read_text().partition("## 10. Clean up\n")
 TEAM_PAGES = [DOCS / "teams" / f"{name}.md" for name in ("records", "mail", "ingress", "certificate", "help")]
-TEAM_PAGES.append(DOCS / "how-to" / "dnsendpoints.md")
+DNS_ENDPOINTS = "## Many records in one DNSEndpoint\n"
+"""This last section of a page is typed after all pages, because their lists do not show its records."""
 TEAM = "team-a"
 CERTIFICATES = "cert-manager.io/v1"
 MAKE = """make() {{ (
@@ -42,6 +43,13 @@ def terminal(tmp_path: Path) -> Iterator[Terminal]:
     environment = dict(os.environ) | {"PATH": path, "KUBECONFIG": str(tmp_path / "no-cluster-yet")}
     yield Terminal(tmp_path, environment, MAKE.format(root=shlex.quote(str(ROOT)), python=shlex.quote(sys.executable)))
     Stack.down(tmp_path / ".local")
+
+
+def read_team_pages() -> list[str]:
+    """Return the whole text of a team's pages, in the order in which it is typed."""
+    records, *others = (page.read_text() for page in TEAM_PAGES)
+    record_sets, dns_endpoints = records.split(DNS_ENDPOINTS)
+    return [record_sets, *others, dns_endpoints]
 
 
 def add_other_projects(kube: Kube) -> None:
@@ -79,8 +87,8 @@ def test_the_tutorial_and_the_pages_of_a_team_show_what_their_commands_print(ter
     terminal.follow(TUTORIAL)
     with closing(Stack.open(terminal.folder / ".local").kube()) as kube:
         add_other_projects(kube)
-        for page in TEAM_PAGES:
-            terminal.follow(page.read_text(), lambda objects: play_controllers(kube, objects))
+        for text in read_team_pages():
+            terminal.follow(text, lambda objects: play_controllers(kube, objects))
     terminal.follow(ENDING)
 
     assert Stack.find(terminal.folder / ".local") is None
@@ -96,7 +104,7 @@ def test_a_replay_ends_at_the_first_command_that_differs(first: str, tmp_path: P
 
 def test_every_page_of_a_team_is_replayed() -> None:
     assert set((DOCS / "teams").iterdir()) <= set(TEAM_PAGES)
-    for text in (TUTORIAL, ENDING, *(page.read_text() for page in TEAM_PAGES)):
+    for text in (TUTORIAL, ENDING, *read_team_pages()):
         replayed = [step for step in steps(text) if isinstance(step, Command)]
         assert len(replayed) == sum(line.lstrip().startswith("$ ") for line in text.splitlines()) > 0
 

@@ -14,7 +14,7 @@ WITHOUT_HELM = commands(_INSTALL, "Without Helm")
 REFUSED_NAME = "kubectl dns create blog.example.com A 192.0.2.30 -n team-a"
 """The README's first example ends with this command. test_documented_commands.py types it too."""
 _NEEDS_PODS = {"helm": ("test",), "kubectl": ("wait", "get", "describe", "edit", "annotate")}
-_PLACEHOLDERS = frozenset({"NAME", "ZONE", "NAMESPACE", "IMAGE"})
+_PLACEHOLDERS = frozenset({"NAME", "ZONE", "NAMESPACE", "IMAGE", "REVISION"})
 
 
 def runs_on_an_api_server(command: str) -> bool:

@@ -20,7 +20,7 @@ from e2e.stack import charts, installation
 from tests.apiserver import definitions, ledger_provider
 from tests.apiserver.manifests import API, Document, changed
 
-RETAIN = Path(__file__).parents[2] / "docs" / "how-to" / "retain.md"
+DELETIONS = Path(__file__).parents[2] / "docs" / "how-to" / "deletions.md"
 WITHIN_SECONDS = 120
 """For one command: a deletion waits for the finalizers."""
 SYSTEM = "dns-system"
@@ -241,7 +241,7 @@ def test_who_follows_the_page_on_letting_go_keeps_the_record(running: Running, k
         pytest.skip("kubectl is not installed")
     running.kube.apply(running.claim("www"))
     eventually(lambda: running.reasons("RecordSet", "www"), lambda found: found == PROGRAMMED)
-    for line in commands(RETAIN, "Keep a record"):
+    for line in commands(DELETIONS, "Keep a record"):
         own = words(line.replace(" example.com ", " example-com "))
         command = [*own, "--namespace", running.namespace, "--kubeconfig", str(kubeconfig)]
         subprocess.run(command, check=True, timeout=WITHIN_SECONDS)  # noqa: S603 - a line of our own page

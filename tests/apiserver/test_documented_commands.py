@@ -31,10 +31,8 @@ from tools.release import dist
 
 ROOT = Path(__file__).parents[2]
 README = ROOT / "README.md"
-PAGES = (
-    "docs/how-to/components.md",
-    "docs/how-to/upgrade.md",
-)
+SECTIONS = {"docs/how-to/install.md": "Install components separately", "docs/how-to/upgrade.md": ""}
+"""The section of each page that is typed. Without a heading, it is the whole page."""
 REGISTRY = "localhost:5000/dns"
 EXTENSIONS = "apiextensions.k8s.io/v1"
 RELEASE = [
@@ -195,9 +193,9 @@ def test_the_readme_leads_from_a_release_and_an_existing_zone_to_an_ingress_that
             eventually(published, lambda found: found == expected, within=60, what="a record for each object")
 
 
-@pytest.mark.parametrize("page", repeated(PAGES, first=["docs/how-to/upgrade.md"]))
+@pytest.mark.parametrize("page", repeated(SECTIONS, first=["docs/how-to/upgrade.md"]))
 def test_the_commands_of_the_page_do_what_it_says(page: str, plane: ControlPlane, desk: Path) -> None:
-    lines = [*commands(ROOT / page), *inline(ROOT / page)]
+    lines = [*commands(ROOT / page, SECTIONS[page]), *inline(ROOT / page, SECTIONS[page])]
     wanted = [line for line in dict.fromkeys(lines) if runs_on_an_api_server(line)]
 
     for line in [*INSTALLED_BEFORE.get(page, ()), *wanted]:

@@ -259,7 +259,7 @@ def test_a_check_names_what_is_missing_and_the_page_that_helps(dns: Program, kub
 
     assert checked.status == 1
     assert found["api"]["result"] == "ok"
-    assert (found["webhook"]["result"], found["webhook"]["page"]) == ("fail", "troubleshooting.md#dnsapiwebhookabsent")
+    assert (found["webhook"]["result"], found["webhook"]["page"]) == ("fail", "alerts.md#dnsapiwebhookabsent")
     assert (found["dnsapi-core"]["result"], found["records"]["result"]) == ("fail", "warn")
     assert {one["id"]: one["result"] for one in partly.document["findings"]} == {
         "api": "ok",

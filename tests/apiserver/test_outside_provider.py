@@ -159,7 +159,7 @@ def test_check_misses_a_built_in_controller_only_if_a_class_needs_it(dns: Progra
     needed = checked(dns)["dnsapi-cloudflare"]
 
     assert unused["result"] == "info"
-    assert (needed["result"], needed["page"]) == ("fail", "troubleshooting.md#dnsapicloudflareabsent")
+    assert (needed["result"], needed["page"]) == ("fail", "alerts.md#dnsapicloudflareabsent")
 
 
 def test_check_fails_without_any_provider(dns: Program, kube: Kube) -> None:

@@ -27,20 +27,32 @@ from tests.apiserver.documented import FIRST_INGRESS, FIRST_PLAN, REFUSED_NAME, 
 
 ROOT = Path(__file__).parents[2]
 HOW_TO = ROOT / "docs" / "how-to"
-(RECORD,) = manifests(HOW_TO / "records.md")
+RECORDS = ROOT / "docs" / "teams" / "records.md"
+(RECORD,) = manifests(RECORDS, "Use kubectl without the plugin")
 SHOWN = ("kubectl", "jq")
 NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|filename.manifests|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
-ON_THE_STACK = frozenset([*commands(HOW_TO / "migrate.md", "From ExternalDNS"), *commands(HOW_TO / "history.md")])
-ON_THE_STACK |= frozenset(commands(first_zone.PAGE, "Check it as the team"))
-ON_THE_STACK |= frozenset(commands(HOW_TO / "dnsendpoints.md"))
-ON_THE_STACK |= frozenset(commands(HOW_TO / "many-teams.md", "Keep teams from hurting each other"))
-ON_THE_STACK |= frozenset(pasted(HOW_TO / "replace-a-cluster.md"))
-ON_THE_STACK |= frozenset(commands(HOW_TO / "retain.md", "Delete a Zone and keep all its records"))
-ON_THE_STACK |= frozenset(commands(HOW_TO / "retain.md", "If the Zone's namespace is deleted"))
-ON_THE_STACK |= frozenset(commands(HOW_TO / "rollback.md", "To 0.8.0"))
-ON_THE_STACK |= frozenset(pasted(HOW_TO / "team-recipes.md"))
+ON_THE_STACK = frozenset(
+    [
+        *commands(HOW_TO / "migrate.md"),
+        *commands(HOW_TO / "history.md"),
+        *commands(HOW_TO / "many-teams.md", "Check it as the team"),
+        *pasted(HOW_TO / "many-teams.md", "Among the subdomains of teams"),
+        *pasted(HOW_TO / "many-teams.md", "Give a name to another team"),
+        *commands(HOW_TO / "quotas.md", "Set a quota"),
+        *commands(HOW_TO / "quotas.md", "Run preview environments"),
+        *pasted(HOW_TO / "quotas.md", "More room for one team"),
+        *pasted(HOW_TO / "quotas.md", "Clean up after a team"),
+        *commands(HOW_TO / "deletions.md", "Confirm one team's deletions"),
+        *pasted(HOW_TO / "replace-a-cluster.md"),
+        *commands(HOW_TO / "zones.md", "Delete a Zone and keep all its records"),
+        *commands(HOW_TO / "zones.md", "If the Zone's namespace is deleted"),
+        *commands(HOW_TO / "upgrade.md", "To 0.8.0"),
+    ]
+)
 """The end-to-end suite types these, or the tests of the tutorial, many teams, two clusters or the rollback."""
+AT_ONCE = commands(HOW_TO / "deletions.md", "Delete at once")
+"""These need a record that waits for its deletion, and so a controller."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
 """These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)
@@ -50,8 +62,8 @@ LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
 
 def runnable(page: Path) -> list[str]:
     """Return the commands of a page that can be run here."""
-    typed_elsewhere = {*ON_THE_STACK, *FIRST_INGRESS, FIRST_PLAN, *WITHOUT_HELM, REFUSED_NAME}
-    lines = (line for line in dict.fromkeys(pasted(page)) if line not in typed_elsewhere)
+    left_out = {*ON_THE_STACK, *AT_ONCE, *FIRST_INGRESS, FIRST_PLAN, *WITHOUT_HELM, REFUSED_NAME}
+    lines = (line for line in dict.fromkeys(pasted(page)) if line not in left_out)
     mine = [line for line in lines if words(line)[0] in SHOWN and not NOT_HERE.search(line)]
     return [line for line in mine if words(line)[0] == "jq" or not runs_on_an_api_server(line) or "www" in line]
 
@@ -88,6 +100,7 @@ def desk(kube: Kube, platform: list[Document], kubeconfig: Path, tmp_path: Path)
         context["context"]["namespace"] = "elsewhere"
     (tmp_path / "kubeconfig").write_text(yaml.safe_dump(config))
     (tmp_path / "www.yaml").write_text(yaml.safe_dump(RECORD))
+    (tmp_path / "zone.yaml").write_text(yaml.safe_dump_all(platform))
     (tmp_path / "zone.json").write_text(json.dumps(LISTED))
     (tmp_path / "example.com.zone").write_text("$ORIGIN example.com.\nwww 300 IN A 192.0.2.1\n")
     (tmp_path / "examples").symlink_to(ROOT / "examples")
@@ -112,8 +125,8 @@ def test_a_command_finds_what_it_is_about_from_another_namespace(page: Path, kub
     if page.stem == "certificates":
         installation.definitions(kube, played.definitions())
         kube.apply({"apiVersion": ACME_API, "kind": "Challenge", "metadata": {"namespace": "team-a", "name": "www"}})
-    if page.stem == "dnsendpoints":
-        (endpoint,) = manifests(page)
+    if page.stem == "sources":
+        (endpoint,) = manifests(RECORDS, "Many records in one DNSEndpoint")
         installation.definitions(kube, [THEIRS])
         kube.apply(endpoint | {"metadata": {"namespace": "team-a", "name": "web"}})
     for text, name in NAMED_FILE.findall(page.read_text()):
@@ -125,7 +138,7 @@ def test_a_command_finds_what_it_is_about_from_another_namespace(page: Path, kub
         assert answer.returncode == 0, f"{line}\n{answer.stdout}{answer.stderr}"
         as_shown = answer.stderr and f"$ {line}\n{answer.stderr}" in page.read_text()
         assert answer.stdout or ">" in line or as_shown, f"{line}\n{answer.stderr}"
-    if page.stem == "dnsendpoints":  # no sources run here, so the next pages' lists of problems would show these
+    if page.stem == "sources":  # no sources run here, so the next pages' lists of problems would show these
         assert typed("kubectl delete dnsendpoints --all --all-namespaces", desk).returncode == 0
 
 

@@ -217,7 +217,7 @@ CASES: dict[str, Case] = {
         calls("Unavailable", "0+6x90") | calls("Success", "0+6x90"),
         40,
         _IDENTITY,
-        "Many calls of team/main get no answer.",
+        "Many calls of team/main get no response.",
         calls("Unavailable", "0+1x90") | calls("Success", "0+9x90"),
     ),
     "DnsapiRoute53LimitReached": Case(
@@ -284,7 +284,7 @@ CASES: dict[str, Case] = {
         _problem("QuotaReached", "shop"),
         10,
         {**_IN_ZONE, "team": "shop"},
-        "A quota of the provider keeps records of shop out of team/example. "
+        "The provider refuses records of shop in team/example, because a quota is used up. "
         "Have the quota raised, or delete records that are not needed.",
         _problem("ProviderInvalidRequest", "shop"),
     ),
@@ -413,7 +413,7 @@ CASES: dict[str, Case] = {
         _google("UnknownOutcome", "0+6x90") | _google("Success", "0+6x90"),
         40,
         _IDENTITY,
-        "Many calls of team/main get no answer.",
+        "Many calls of team/main get no response.",
         _google("Unavailable", "0+1x90") | _google("Success", "0+9x90"),
     ),
     "DnsapiCloudflareThrottled": Case(
@@ -434,7 +434,7 @@ CASES: dict[str, Case] = {
         _cloudflare("UnknownOutcome", "0+6x90") | _cloudflare("Success", "0+6x90"),
         40,
         _IDENTITY,
-        "Many calls of team/main get no answer.",
+        "Many calls of team/main get no response.",
         _cloudflare("Unavailable", "0+1x90") | _cloudflare("Success", "0+9x90"),
     ),
     "DnsapiCloudflareTokenExpires": Case(
@@ -462,7 +462,7 @@ CASES: dict[str, Case] = {
         _azure("UnknownOutcome", "0+6x90") | _azure("Success", "0+6x90"),
         40,
         _IDENTITY,
-        "Many calls of team/main get no answer.",
+        "Many calls of team/main get no response.",
         _azure("Unavailable", "0+1x90") | _azure("Success", "0+9x90"),
     ),
     "DnsapiWebhookCertificateExpires": Case(

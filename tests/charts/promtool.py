@@ -38,7 +38,7 @@ def question(name: str, case: Case, series: Series, fires: bool) -> dict[str, An
     """Return one test in promtool's form."""
     series = series | processes_of(series)
     alert = ALERTS[name]
-    link = alert["annotations"]["runbook_url"].replace("TROUBLESHOOTING", find_source("docs/troubleshooting.md"))
+    link = alert["annotations"]["runbook_url"].replace("ALERTS_PAGE", find_source("docs/alerts.md"))
     annotations = {"summary": case.summary, "runbook_url": link}
     expected = {"exp_labels": {**alert["labels"], **case.labels}, "exp_annotations": annotations}
     asked = {"alertname": name, "eval_time": f"{case.minute}m", "exp_alerts": [expected] if fires else []}

@@ -14,7 +14,7 @@ from tests.charts.conftest import ALERTS_ON, CHART, Render
 from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, switched
 from tools.metrics import names
 
-TROUBLESHOOTING = (CHART.parents[1] / "docs" / "troubleshooting.md").read_text()
+ALERTS_PAGE = (CHART.parents[1] / "docs" / "alerts.md").read_text()
 ALERTS: list[dict[str, Any]] = [
     rule for group in yaml.safe_load((CHART / "files" / "alerts.yaml").read_text())["groups"] for rule in group["rules"]
 ]
@@ -57,18 +57,18 @@ def test_each_query_that_others_could_answer_keeps_only_our_processes() -> None:
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: alert["alert"])
-def test_an_alert_links_to_its_section_on_troubleshooting(alert: dict[str, Any]) -> None:
+def test_an_alert_links_to_its_section_on_alerts(alert: dict[str, Any]) -> None:
     name, severity = alert["alert"], alert["labels"]["severity"]
 
-    assert alert["annotations"]["runbook_url"] == f"TROUBLESHOOTING#{name.lower()}"
+    assert alert["annotations"]["runbook_url"] == f"ALERTS_PAGE#{name.lower()}"
     assert severity in {"warning", "critical"}
-    assert f"\n### {name}\n\n*{severity.capitalize()}.* " in TROUBLESHOOTING
+    assert f"\n### {name}\n\n*{severity.capitalize()}.* " in ALERTS_PAGE
 
 
 def test_every_section_is_of_an_alert() -> None:
     names = {alert["alert"] for alert in ALERTS}
 
-    assert {*re.findall(r"^### (Dnsapi\w+)$", TROUBLESHOOTING, re.MULTILINE)} == names
+    assert {*re.findall(r"^### (Dnsapi\w+)$", ALERTS_PAGE, re.MULTILINE)} == names
 
 
 def test_the_dashboard_asks_for_metrics_that_are_served() -> None:
@@ -111,17 +111,17 @@ def test_the_rules_reach_the_prometheus_operator_with_links_to_the_pages(render:
         alert["expr"].replace("NAMESPACE", "dns-system").replace("INSTANCE", INSTANCE) for alert in ALERTS
     ]
     assert [alert["labels"] for alert in rendered] == [alert["labels"] for alert in ALERTS]
-    assert rendered[0]["annotations"]["runbook_url"] == "https://x.test/r/../troubleshooting.md#dnsapinoleader"
+    assert rendered[0]["annotations"]["runbook_url"] == "https://x.test/r/../alerts.md#dnsapinoleader"
     assert rule["metadata"]["labels"]["release"] == "prometheus"
 
 
 @pytest.mark.parametrize(
     ("value", "page"),
     [
-        ("https://git.test/dnsapi/docs/troubleshooting.md", "https://git.test/dnsapi/docs/troubleshooting.md"),
-        ("https://site.test/troubleshooting/", "https://site.test/troubleshooting/"),
-        ("https://git.test/dnsapi/docs/runbooks", "https://git.test/dnsapi/docs/troubleshooting.md"),
-        ("https://git.test/dnsapi/docs/runbooks/", "https://git.test/dnsapi/docs/troubleshooting.md"),
+        ("https://git.test/dnsapi/docs/alerts.md", "https://git.test/dnsapi/docs/alerts.md"),
+        ("https://site.test/alerts/", "https://site.test/alerts/"),
+        ("https://git.test/dnsapi/docs/runbooks", "https://git.test/dnsapi/docs/alerts.md"),
+        ("https://git.test/dnsapi/docs/runbooks/", "https://git.test/dnsapi/docs/alerts.md"),
     ],
 )
 def test_alerts_link_to_the_page_also_from_a_stored_address_of_the_former_folder(

@@ -18,7 +18,6 @@ BLOCKS = [
     for block in re.findall(r"```json\n(.*?)```", (ROOT / "docs/providers/route53.md").read_text(), re.DOTALL)
 ]
 PERMISSIONS, CONDITION, PRIVATE, DNSSEC, KEY_POLICY, TRUST = BLOCKS
-GUIDE = (ROOT / "docs" / "how-to" / "many-teams.md").read_text()
 NAMES = ("api", "docs", "mail", "shop", "www")
 YAML = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 

@@ -1,4 +1,4 @@
-"""ARCHITECTURE.md and the pages of the features name only files and functions that exist."""
+"""ARCHITECTURE.md and the pages of internals name only files and functions that exist."""
 
 import ast
 import re
@@ -10,11 +10,12 @@ import pytest
 from tests.docs.pages import ROOT
 
 ARCHITECTURE = ROOT / "ARCHITECTURE.md"
-FEATURES = sorted((ROOT / "docs" / "internals").glob("*.md"))
-every_page = pytest.mark.parametrize("page", [ARCHITECTURE, *FEATURES], ids=lambda page: page.name)
+INTERNALS = [ROOT / "docs" / "develop" / name for name in ("records.md", "features.md")]
+every_page = pytest.mark.parametrize("page", [ARCHITECTURE, *INTERNALS], ids=lambda page: page.name)
 
 PATH = re.compile(r"`([\w*]+(?:/[\w.*-]*)+|\w+\.py)`")
 NAME_IN_FILE = re.compile(r"`([\w.]+)`\s+in\s+`([\w/]+\.py)`")
+SUBJECT = re.compile(r"^## (.+)$", re.MULTILINE)
 DRAWN_TREE = re.compile(r"^    \S+/\n(?:        .*\n)+", re.MULTILINE)
 
 
@@ -67,7 +68,17 @@ def test_each_line_of_a_drawn_tree_exists() -> None:
     assert [path for path in paths if not path.exists()] == []
 
 
-def test_the_architecture_page_links_to_each_feature() -> None:
-    linked = re.findall(r"\]\(docs/internals/(\w+\.md)\)", ARCHITECTURE.read_text())
+@pytest.mark.parametrize("page", INTERNALS, ids=lambda page: page.name)
+def test_each_feature_names_a_function_with_its_file(page: Path) -> None:
+    _, *features = SUBJECT.split(page.read_text())
+    texts = dict(zip(features[::2], features[1::2], strict=True))
 
-    assert set(linked) == {page.name for page in FEATURES}
+    assert texts
+    assert [heading for heading, text in texts.items() if not NAME_IN_FILE.search(text)] == []
+
+
+@pytest.mark.parametrize("page", INTERNALS, ids=lambda page: page.name)
+def test_the_architecture_page_links_to_each_feature(page: Path) -> None:
+    linked = re.findall(rf"^\| \[(.+?)\]\(docs/develop/{page.name}#", ARCHITECTURE.read_text(), re.MULTILINE)
+
+    assert linked == SUBJECT.findall(page.read_text())

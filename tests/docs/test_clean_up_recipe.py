@@ -13,11 +13,12 @@ from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION
 from tests.apiserver.manifests import changed
-from tests.docs.pages import GUIDE, ROOT, YAML, make_records, translate
+from tests.docs.many_teams import GUIDE, read_section
+from tests.docs.pages import YAML, make_records, translate
 from tests.kubectl_dns.many_teams import publish, share_zone
 from tests.simulation.world.world import ZONE
 
-RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## Clean up after a team")[2]
+RECIPE = read_section("quotas.md", "Clean up after a team")
 LABELS = {"example.com/dns": "true", "example.com/preview": "true"}
 
 

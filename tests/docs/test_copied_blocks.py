@@ -42,4 +42,6 @@ def test_a_broken_command_is_found(script: str) -> None:
 
 
 def test_the_site_begins_with_the_example_of_the_readme() -> None:
-    assert blocks(ROOT / "docs" / "index.md")[0] == blocks(ROOT / "README.md")[0]
+    _make_targets, example, *_ = blocks(ROOT / "README.md")
+
+    assert blocks(ROOT / "docs" / "index.md")[0] == example

@@ -13,7 +13,8 @@ from e2e.pages import words
 from kubectl_dns.inputs.options import ConnectionOptions
 from kubectl_dns.start.main import program
 from libdnsapi.api.dns.zone import ZONES
-from tests.docs.pages import GUIDE, NAMES, make_records, translate
+from tests.docs.many_teams import GUIDE
+from tests.docs.pages import NAMES, make_records, translate
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.world.world import ZONE
 

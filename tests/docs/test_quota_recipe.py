@@ -9,11 +9,12 @@ import yaml
 
 from e2e.pages import words
 from libdnsapi.api.dns.zone import ZONES
-from tests.docs.pages import GUIDE, NAMES, ROOT, YAML, make_records, translate
+from tests.docs.many_teams import GUIDE, read_section
+from tests.docs.pages import NAMES, YAML, make_records, translate
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.world.world import ZONE
 
-RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## More room for one team")[2]
+RECIPE = read_section("quotas.md", "More room for one team")
 
 
 @pytest.mark.slow

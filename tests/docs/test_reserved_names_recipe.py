@@ -10,13 +10,14 @@ from kubectl_dns.commands.check.findings import names_in_use
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
-from tests.docs.pages import GUIDE, ROOT, make_records, translate
+from tests.docs.many_teams import GUIDE, read_section
+from tests.docs.pages import make_records, translate
 from tests.golden.cluster import claim
 from tests.kubectl_dns.many_teams import add_namespace, publish, share_zone
 from tests.simulation.helpers import answers
 from tests.simulation.world.world import ZONE
 
-RECIPE = (ROOT / "docs" / "how-to" / "team-recipes.md").read_text().partition("## Reserve names")[2]
+RECIPE = read_section("many-teams.md", "Among the subdomains of teams")
 YAML = re.compile(r"```yaml\n(.*?)```", re.DOTALL)
 NEXT_COMPARISON = 15 * 60
 

@@ -25,7 +25,9 @@ FOREIGN = dict.fromkeys(("@", *NEIGHBOURS), "A") | BELOW
 FOREIGN |= {f"{name}.{team}": type_ for name, type_ in BELOW.items() for team in NEIGHBOURS}
 
 
-@pytest.mark.parametrize(("file", "more"), [("docs/how-to/zones.md", {"www"}), ("examples/rfc2136/zone.yaml", set())])
+@pytest.mark.parametrize(
+    ("file", "more"), [("docs/how-to/many-teams.md", {"www"}), ("examples/rfc2136/zone.yaml", set())]
+)
 def test_a_team_gets_exactly_the_names_below_its_own_and_those_listed(file: str, more: set[str]) -> None:
     text = (ROOT / file).read_text()
     block = re.search(r"```yaml\n(spec:\n  allowedRecordSets:.*?)```", text, re.DOTALL)

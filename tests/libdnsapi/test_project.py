@@ -9,14 +9,14 @@ ADDRESS = "https://github.com/Example-Org/dnsapi"
 
 def test_nothing_follows_from_an_empty_address() -> None:
     assert [find_fault(""), find_registry(""), find_site(""), find_release_files("1.2.3", "")] == [""] * 4
-    assert find_source("docs/faq.md", "") == "docs/faq.md"
+    assert find_source("docs/index.md", "") == "docs/index.md"
 
 
 def test_the_registry_the_files_and_the_pages_follow_from_the_address() -> None:
     assert find_fault(ADDRESS) == ""
     assert find_registry(ADDRESS) == "ghcr.io/example-org"
     assert find_release_files("1.2.3", ADDRESS) == f"{ADDRESS}/releases/download/v1.2.3"
-    assert find_source("docs/faq.md", ADDRESS) == f"{ADDRESS}/blob/HEAD/docs/faq.md"
+    assert find_source("docs/index.md", ADDRESS) == f"{ADDRESS}/blob/HEAD/docs/index.md"
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from tests.simulation.story import Story
 
 
 class Cause(NamedTuple):
-    """Each has a story in test_known_faults.py, and a row in docs/reference/edge-cases.md."""
+    """Each has a story in test_known_faults.py, and a row in docs/reliability.md."""
 
     name: str
     promise: str

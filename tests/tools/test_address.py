@@ -63,7 +63,7 @@ def test_only_without_an_address_pages_say_that_nothing_is_published(unpublished
     def find_pages(root: Path) -> list[str]:
         return [str(file) for file, text in read_texts(root).items() if NOT_PUBLISHED.search(" ".join(text.split()))]
 
-    assert {"README.md", "docs/faq.md", "docs/how-to/install.md"} <= set(find_pages(unpublished))
+    assert {"README.md", "docs/comparison.md", "docs/how-to/install.md"} <= set(find_pages(unpublished))
     assert find_pages(published) == [], "give the sentence a published form in tools/passages.toml"
 
 
@@ -141,15 +141,15 @@ def test_alerts_and_notes_link_to_the_repository(published: Path) -> None:
 
     printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout  # noqa: S603 — our own command
 
-    assert f"runbook_url: {SOURCE}/docs/troubleshooting.md#dnsapinoleader\n" in printed
+    assert f"runbook_url: {SOURCE}/docs/alerts.md#dnsapinoleader\n" in printed
     assert f"({SOURCE}/docs/how-to/uninstall.md)" in printed.partition("NOTES:")[2]
 
 
 def test_an_edited_passage_is_named(unpublished: Path, tmp_path: Path) -> None:
     copy = shutil.copytree(unpublished, tmp_path / "copy")
-    (copy / "docs" / "faq.md").write_text("# FAQ\n")
+    (copy / "docs" / "comparison.md").write_text("# Comparison\n")
 
-    with pytest.raises(ValueError, match=r"docs/faq\.md no longer has the passage .* tools/passages\.toml"):
+    with pytest.raises(ValueError, match=r"docs/comparison\.md no longer has the passage .* tools/passages\.toml"):
         address.files("", copy)
 
 

@@ -24,7 +24,7 @@ from e2e.stack.layout import ROOT
 from e2e.toolchain.helm import find_helm, find_oldest_helm
 from tests.apiserver.manifests import NAMESPACE, RECORD_SET, ZONE, ZONE_UNIT
 
-PAGE = ROOT / "docs/how-to/rollback.md"
+PAGE = ROOT / "docs/how-to/upgrade.md"
 (ROLLBACK,) = (line for line in commands(PAGE) if line.startswith("helm rollback"))
 ROUTE53, ROUTE53_FILE = "route53.dns.appthrust.io", "charts/route53/files/provider.yaml"
 SERVICE = re.compile(r'service:\n.*\n.*\n +path: "(.*)"\n +port: 443')

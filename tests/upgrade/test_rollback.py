@@ -20,7 +20,7 @@ from tests.golden.backends import Cloudflare
 from tests.golden.cluster import at_rest, made
 from tests.golden.sites import Site, create_zones, serving
 
-PAGE = ROOT / "docs" / "how-to" / "rollback.md"
+PAGE = ROOT / "docs" / "how-to" / "upgrade.md"
 *_, LAST = releases.BY_VERSION
 SECURE = everyday.make_secure_ingress("example.org")
 CNAME = ("example.org", "CNAME", "0a1b.cfargotunnel.com")

@@ -3,17 +3,17 @@
 from fnmatch import fnmatch
 
 SKIPPED = (
-    "decisions/*",
-    "internals/*",
+    "develop/decisions.md",
+    "develop/features.md",
+    "develop/records.md",
     "repository/ARCHITECTURE.md",
     "repository/CHANGELOG.md",
     "repository/CONTRIBUTING.md",
 )
 BOOSTS = {
+    "develop/testing.md": 0.2,
     "reference/api.md": 0.2,
     "reference/fields/internal/*": 0.2,
-    "reference/measurements.md": 0.2,
-    "reference/simulation.md": 0.2,
     "reference/*": 1.0,
     "teams/*": 3.0,
     "*": 2.0,
@@ -23,7 +23,7 @@ KEYWORDS = {
     "how-to/kubectl-dns.md": ("CLI", "dry run", "diff"),
     "how-to/many-teams.md": ("multitenancy", "tenants"),
     "how-to/migrate.md": ("migration",),
-    "how-to/private-zones.md": ("split-horizon",),
+    "how-to/sources.md": ("split-horizon",),
     "providers/route53.md": ("route53", "AWS"),
     "providers/google.md": ("GCP",),
     "providers/rfc2136.md": ("rfc2136", "BIND", "Knot", "PowerDNS"),

@@ -11,7 +11,7 @@ _OUTCOMES = {"Throttled": "Throttled", "Denied": "AccessDenied", "Unavailable": 
 
 
 def alert_group(package: ProviderPackage) -> JsonObject:
-    """Return the group of rules. It has the placeholders NAMESPACE, INSTANCE and TROUBLESHOOTING. Raises ValueError."""
+    """Return the group of rules. It has the placeholders NAMESPACE, INSTANCE and ALERTS_PAGE. Raises ValueError."""
     common, own = _common(package), package.packaging.alerts
     rules = []
     for name in common | own:
@@ -65,7 +65,7 @@ def _about_calls(package: ProviderPackage) -> dict[str, Alert]:
         "Unavailable": _alert(
             f"{_state(package, 'Unavailable')} or {_rate(package, 'Unavailable')} / {all_calls} > 0.25",
             "15m",
-            f"Many calls of {_IDENTITY} get no answer.",
+            f"Many calls of {_IDENTITY} get no response.",
         ),
     }
 
@@ -109,5 +109,5 @@ def _rule(name: str, alert: Alert) -> JsonObject:
         "expr": alert.expr,
         **({"for": alert.wait} if alert.wait else {}),
         "labels": {"severity": alert.severity},
-        "annotations": {"summary": alert.summary, "runbook_url": f"TROUBLESHOOTING#{name.lower()}"},
+        "annotations": {"summary": alert.summary, "runbook_url": f"ALERTS_PAGE#{name.lower()}"},
     }

@@ -13,7 +13,7 @@ _ADVICE = {
         "Apply it again when it is gone. Unless its Zone is protected, the record goes with it; the annotation "
         f"{DELETION_POLICY_ANNOTATION}: Retain prevents that."
     ),
-    "Zone": "To get it back with its records, see docs/reference/missing.md#a-zone-is-deleted-by-mistake.",
+    "Zone": "To get it back with its records, see docs/troubleshooting.md#a-zone-is-deleted-by-mistake.",
 }
 
 

@@ -47,10 +47,10 @@ spec:
                   53.
 
 
-                  Zones are bound to this exact text: after an edit they get no more updates. Prefer a name that
-                  can follow the
+                  Zones are bound to this name or address: with another one they get no more updates. Prefer a name
+                  that can follow
 
-                  primary when it moves.'
+                  the primary when it moves.'
                 maxLength: 255
                 minLength: 1
                 type: string

@@ -235,7 +235,7 @@ spec:
                         provider. `old` is their content.'
                     unconfirmed:
                       type: boolean
-                      description: 'True: the provider gave no clear answer, so the write may have failed. If it
+                      description: 'True: the provider gave no clear reply, so the write may have failed. If it
                         is sent again, an entry follows.'
                   required:
                   - time

@@ -8,12 +8,12 @@ metadata:
     {{- include "dnsapi.labelsAnd" (dict "root" . "more" .Values.global.prometheusRule.labels) | nindent 4 }}
 spec:
   groups:
-    {{- $page := .Values.global.prometheusRule.runbookURL | default "docs/troubleshooting.md" }}
+    {{- $page := .Values.global.prometheusRule.runbookURL | default "docs/alerts.md" }}
     {{- /* Older format: values up to 0.8.0 name the folder docs/runbooks, which lay beside the page. */}}
-    {{- if not (contains "troubleshooting" (base $page)) }}
-    {{- $page = printf "%s/../troubleshooting.md" (trimSuffix "/" $page) }}
+    {{- if not (contains "alerts" (base $page)) }}
+    {{- $page = printf "%s/../alerts.md" (trimSuffix "/" $page) }}
     {{- end }}
-    {{- $text := .Files.Get "files/alerts.yaml" | replace "TROUBLESHOOTING" $page }}
+    {{- $text := .Files.Get "files/alerts.yaml" | replace "ALERTS_PAGE" $page }}
     {{- range ($text | replace "NAMESPACE" .Release.Namespace | fromYaml).groups }}
     {{- $component := trimPrefix "dnsapi." .name }}
     {{- $isEnabled := dig $component "enabled" false $.Values.AsMap }}

@@ -59,7 +59,7 @@ def test_the_first_screen_shows_the_example_and_the_console(tab: Page, address: 
 def test_the_search_has_no_decisions_or_internals(site: Path) -> None:
     index = json.loads((site / "search" / "search_index.json").read_text())
     places = [entry["location"] for entry in index["docs"]]
-    unwanted = ("decisions/", "internals/")
+    unwanted = ("develop/decisions/", "develop/features/", "develop/records/")
 
     assert "how-to/migrate/" in places
     assert [place for place in places if place.startswith(unwanted)] == []

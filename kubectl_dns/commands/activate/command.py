@@ -62,7 +62,7 @@ def command(  # noqa: PLR0913 — one argument an option
     value. So has each other row. The last question is about the switch. Without a terminal, run --dry-run, and give the
     confirmation codes that it prints to --confirm.
 
-    Exit status: 0 active and live; 1 the answer was no, a Zone or row was left out, or the output says that the switch
+    Exit status: 0 active and live; 1 you declined, a Zone or row was left out, or the output says that the switch
     is not complete; 2 an error; 4 timed out.
     """
     patience = seconds("--timeout", timeout)

@@ -84,7 +84,7 @@ def _webhook(cluster: Cluster, namespace: str) -> Finding:
         cluster.request("POST", path, probe)
     except RequestError as error:
         if error.status == INVALID:
-            return Finding("webhook", ExplanationResult.OK, "it answers")
+            return Finding("webhook", ExplanationResult.OK, "it responds")
         if error.status >= SERVER_FAULT:
             message = f"the API server cannot reach it: {error.message}. {_OPEN_THE_PORT}"
             return Finding("webhook", ExplanationResult.FAIL, message, manual.WEBHOOK_UNREACHABLE)
@@ -116,7 +116,7 @@ def zones(cluster: Cluster) -> Finding:
         message += f". Of the other Zones, {others.message}"
     namespace, name = lost[0].key
     hint = spell_kubectl("describe", f"zones.{GROUP}", name, "--namespace", namespace)
-    return Finding("zones", ExplanationResult.FAIL, message, "reference/missing.md", hint)
+    return Finding("zones", ExplanationResult.FAIL, message, manual.ZONE_MISSING, hint)
 
 
 def _is_lost(zone: Zone) -> bool:
@@ -169,7 +169,7 @@ def following(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             continue
         has_message = progress.status is not None and progress.status.message is not None
         if progress.is_behind or has_message:
-            yield Finding("follower", ExplanationResult.WAIT, progress.as_line(zone), "reference/followers.md")
+            yield Finding("follower", ExplanationResult.WAIT, progress.as_line(zone), "how-to/followers.md")
         else:
             yield Finding("follower", ExplanationResult.OK, progress.as_line(zone))
 
@@ -182,7 +182,7 @@ def protection(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             names.append(f"{zone.key} (set it in its pipeline)" if zone_facts.is_managed(zone) else str(zone.key))
     if names:
         message = f"{output.count(len(names), 'Zone has', 'Zones have')} no spec.protection: {join_first(names)}"
-        yield Finding("protection", ExplanationResult.INFO, message, "reference/protection.md")
+        yield Finding("protection", ExplanationResult.INFO, message, "how-to/deletions.md")
 
 
 def names_in_use(cluster: Cluster, namespace: str) -> Iterator[Finding]:
@@ -201,7 +201,7 @@ def open_rules(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             message = f"{zone_facts.title(zone)}: {warning}"
             if zone_facts.is_managed(zone):
                 message += " This rule comes from its pipeline's spec.allowedNamespaces and spec.allowedRecords."
-            yield Finding("team-rules", ExplanationResult.WAIT, message, "how-to/rules.md")
+            yield Finding("team-rules", ExplanationResult.WAIT, message, "how-to/many-teams.md")
 
 
 def missing_quotas(cluster: Cluster, namespace: str) -> Iterator[Finding]:
@@ -214,7 +214,7 @@ def missing_quotas(cluster: Cluster, namespace: str) -> Iterator[Finding]:
             names.append(f"{zone.key} (set it in its pipeline)" if zone_facts.is_managed(zone) else str(zone.key))
     if names:
         message = f"no quota limits a team, so one can fill the zone. Add spec.quotas to {join_first(names)}"
-        yield Finding("no-quota", ExplanationResult.INFO, message, "how-to/many-teams.md")
+        yield Finding("no-quota", ExplanationResult.INFO, message, "how-to/quotas.md")
 
 
 def _held(found: Sequence[Zone]) -> Finding | None:
@@ -268,7 +268,7 @@ def records(cluster: Cluster, namespace: str, *, ask: bool = False) -> Iterator[
     if full := [problem for problem in troubles.items if problem.reason == Reason.QUOTA_EXCEEDED]:
         teams = join_first(sorted({problem.subject.namespace for problem in full}))
         message = f"RecordSets of {teams} wait. {full[0].subject}: {full[0].message}"
-        yield Finding("quotas", ExplanationResult.WAIT, f"{message} {QUOTA_REMEDY}", "how-to/many-teams.md")
+        yield Finding("quotas", ExplanationResult.WAIT, f"{message} {QUOTA_REMEDY}", "how-to/quotas.md")
     yield from _find_missing_setup(troubles)
     if troubles.unseen:
         yield Finding("unseen", ExplanationResult.UNKNOWN, " ".join(troubles.unseen))

@@ -124,7 +124,7 @@ def _wrong_config(solver: IssuerSolver, zones: dict[ObjectKey, Zone]) -> Iterato
     if record.is_delegated and not selector.has_names:
         yield "whoever may write config.recordName can order any name. Select by dnsNames or dnsZones"
     if record.zone is None or record.zone.namespace is None:
-        yield "set config.zoneRef with its namespace, or a stranger's Zone can get the challenges"
+        yield "set config.zoneRef with its namespace, or another team's Zone can get the challenges"
         return
 
     key = record.zone.key("")

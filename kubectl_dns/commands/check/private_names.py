@@ -23,4 +23,4 @@ def findings(pairs: Iterable[Pair]) -> Iterator[Finding]:
             f"the public Zone {zone} still publishes names of a private Zone: {', '.join(sorted(names[zone]))}. "
             "To withdraw a name, delete its RecordSets in the public Zone"
         )
-        yield Finding("private-names", ExplanationResult.INFO, message, "how-to/private-zones.md")
+        yield Finding("private-names", ExplanationResult.INFO, message, "how-to/child-zones.md")

@@ -35,7 +35,7 @@ def findings(cluster: Cluster) -> Iterator[Finding]:
         elif error.status != NOT_FOUND:
             yield Finding(UNAVAILABLE.id, ExplanationResult.UNKNOWN, error.message)
     else:
-        yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it answers")
+        yield Finding(UNAVAILABLE.id, ExplanationResult.OK, "it responds")
         yield _check_controller(cluster)
         from kubectl_dns.commands.check import issuers  # noqa: PLC0415 — slow imports that only certificates need
 

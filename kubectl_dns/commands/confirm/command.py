@@ -72,7 +72,7 @@ def command(  # noqa: PLR0913 — one argument an option
     valid for the deletions that --dry-run has shown. With --only or --release-rest, it stays valid while teams delete
     more records, and those later deletions stay held.
 
-    Exit status: 0 confirmed or listed, or nothing waits; 1 the answer was no, or these deletions cannot be confirmed
+    Exit status: 0 confirmed or listed, or nothing waits; 1 you declined, or these deletions cannot be confirmed
     with NAME or --only; 2 an error, such as an outdated token; 4 timed out.
     """
     is_partial = bool(only) or release_rest

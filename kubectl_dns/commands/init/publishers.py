@@ -39,7 +39,7 @@ def _describe_open_rule(request: ZoneRequest) -> Iterator[str]:
     for team in request.owners:
         if ALL_NAMES in team.patterns:
             yield f"WARNING: ** reserves no name, so every namespace can take a host name before {team.namespace}."
-    page = manual.page("how-to/many-teams.md")
+    page = manual.page("how-to/quotas.md")
     yield f"No quota limits a team, so one can fill the zone. Add spec.quotas, disposable for previews: see {page}."
 
 
@@ -47,7 +47,7 @@ def _describe_subdomains(request: ZoneRequest, parent: str) -> Iterator[str]:
     yield (
         f"Each namespace with the label {teams.name_label(request.domain)}=true may publish at and below "
         f"NAMESPACE.{fqdn(parent, request.domain)}. Whoever may create or label a namespace chooses its "
-        f"names. To limit each team, add spec.quotas: see {manual.page('how-to/many-teams.md')}."
+        f"names. To limit each team, add spec.quotas: see {manual.page('how-to/quotas.md')}."
     )
     if parent == APEX:
         yield "WARNING: a namespace called www or mail gets that name, so use @ only in a zone that is just for teams."

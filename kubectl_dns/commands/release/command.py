@@ -41,7 +41,7 @@ def command(
 
     You need the RBAC permission to patch all kinds of dnsapi, ZoneUnits too. The role dnsapi-platform does not have it.
 
-    Exit status: 0 done; 1 some objects could not be read or released; 2 the answer was no, or another error.
+    Exit status: 0 done; 1 some objects could not be read or released; 2 you declined, or another error.
     """
     if any(namespace) == all_namespaces:
         raise CommandError("give either --namespace or --all-namespaces")

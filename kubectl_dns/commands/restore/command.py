@@ -90,7 +90,7 @@ def command(  # noqa: PLR0913 — one argument an option
     change, and asks whether to finish the restore. Finishing also frees the names of RecordSets that no longer exist.
     Their records stay at the provider.
 
-    Exit status: 0 done; 1 something was left out, or the answer was no; 2 an error; 4 timed out.
+    Exit status: 0 done; 1 something was left out, or you declined; 2 an error; 4 timed out.
     """
     patience = seconds("--timeout", timeout)
     if sum((file is not None, in_cluster, adopt_matching)) > 1:

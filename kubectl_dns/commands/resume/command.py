@@ -23,7 +23,7 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
     It warns if a deleted RecordSet has the annotation `deletion-policy`, but its record would be deleted anyway. On a
     terminal, it then asks.
 
-    Exit status: 0 resumed; 1 the answer was no; 2 an error.
+    Exit status: 0 resumed; 1 you declined; 2 an error.
     """
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)

@@ -261,7 +261,7 @@ class Explanation:
         if self.own_action is not None and reason == self.record.summary.reason:
             return self.own_action
         if reason is Reason.EXTERNAL_RESOURCE_NOT_FOUND and self.zone_missing:
-            page = manual.page("reference/missing.md")
+            page = manual.page(manual.ZONE_MISSING)
             return Action(ZONE_OWNER, f"Follow the message in the status of Zone {self.record.zone}, and see {page}.")
         return Action(ACTORS[reason], complete_advice(_OWN_ADVICE.get(reason, ADVICE[reason].action)))
 

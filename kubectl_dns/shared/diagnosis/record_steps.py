@@ -91,7 +91,7 @@ def _explain_zone(record: ClaimedRecord, zone: Zone | None) -> Step:
         message = f"{title} is paused since {since}: nothing is changed at the provider"
         return Step("zone", ExplanationResult.INFO, message)
     if zone.metadata.deleting and summary.reason in _ONLY_WAITS:
-        way_back = f"For the way back, see {manual.page('reference/missing.md')}"
+        way_back = f"For the way back, see {manual.page(manual.ZONE_DELETED)}"
         return Step("zone", ExplanationResult.WARN, f"{title} is being deleted, and waits for its records. {way_back}")
     if summary.state is State.LIVE:
         return Step("zone", ExplanationResult.OK, f"{zone.spec.domain_name}, {title}")

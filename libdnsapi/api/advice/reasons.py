@@ -106,7 +106,7 @@ ADVICE: dict[Reason, Advice] = {
         "Correct the content, or write it for the current version.",
     ),
     _R.PROVIDER_CONVERSION_UNAVAILABLE: Advice(
-        "The Provider's conversion webhook does not answer. The last accepted version stays published.",
+        "The Provider's conversion webhook does not respond. The last accepted version stays published.",
         "Check the webhook's Service, certificate and `caBundle`.",
     ),
     _R.PROVIDER_STORAGE_VERSION_NOT_RESOLVED: Advice(
@@ -224,7 +224,7 @@ ADVICE: dict[Reason, Advice] = {
         "Correct the value that the message names. If it names a quota, have that raised or remove other records.",
     ),
     _R.PROVIDER_UNAVAILABLE: Advice(
-        "The provider does not answer or limits requests. The controller tries again.",
+        "The provider does not respond or limits requests. The controller tries again.",
         "Wait. If this persists, check the network.",
     ),
     _R.INVALID_REGION: Advice("`region` is not a known AWS region.", "Correct `spec.region`."),

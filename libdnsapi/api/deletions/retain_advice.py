@@ -1,7 +1,6 @@
 """The sentences that name the way to keep records. Advice to delete a Zone or its RecordSets ends with one of them."""
 
-_PAGE = "docs/how-to/retain.md"
-ZONE_RECIPE = f"{_PAGE}#delete-a-zone-and-keep-all-its-records"
+ZONE_RECIPE = "docs/how-to/zones.md#delete-a-zone-and-keep-all-its-records"
 
 KEEP_ZONE_RECORDS = f"Deleting a RecordSet deletes its record. To keep the records, follow {ZONE_RECIPE}."
 

@@ -101,7 +101,7 @@ class HistoryEntry(WireModel):
     drifted: bool | None = None
     """True: an edit or deletion found that somebody had changed the record at the provider. `old` is their content."""
     unconfirmed: bool | None = None
-    """True: the provider gave no clear answer, so the write may have failed. If it is sent again, an entry follows."""
+    """True: the provider gave no clear reply, so the write may have failed. If it is sent again, an entry follows."""
 
 
 class HistoryGap(WireModel):

@@ -53,7 +53,7 @@ STATES: Mapping[str, StateRow] = {
         "Signing fails, so resolvers may refuse the zone.",
         "the provider recovers, or Unsigned is asked for; if a key was lost, the key returns or you set `ds-removed`",
     ),
-    SigningState.UNKNOWN: StateRow(None, "The signing of the zone cannot be read.", "the provider answers again"),
+    SigningState.UNKNOWN: StateRow(None, "The signing of the zone cannot be read.", "the provider responds again"),
 }
 
 
@@ -134,7 +134,9 @@ CAUSES: Mapping[SigningCause, CauseRow] = {
         "you stop signing, or set the follower to Standby.",
         needs_person=True,
     ),
-    SigningCause.CACHED_KEYS: CauseRow("The retired key stays in it, because resolvers may lack the new key until {}."),
+    SigningCause.CACHED_KEYS: CauseRow(
+        "The retired key stays in the DS, because resolvers may lack the new key until {}."
+    ),
     SigningCause.PARENT_ROLLOVER: CauseRow(
         "The parent's DS still has the retired key. Edit it, unless its rdata.fromZone names this Zone."
     ),

@@ -283,7 +283,9 @@ WAITS: Mapping[WaitCause, WaitText] = {
         needs_person=True,
     ),
     WaitCause.DELETION_DELAY: WaitText(
-        _DEFERRED, "The RecordSet was deleted in a protected Zone. Its record is left as it is until it is due."
+        _DEFERRED,
+        "The RecordSet was deleted in a protected Zone. Its record is left as it is until it is due.",
+        meaning="The RecordSet was deleted in a protected Zone. Its record stays until the deletion delay ends.",
     ),
     # Core reports the next four, and also SUCCESSOR and MEMBER if it refuses the other RecordSet itself.
     WaitCause.CONTROLLER: WaitText(_PENDING, "Waiting for the provider controller to delete it from DNS."),

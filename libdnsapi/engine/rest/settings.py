@@ -33,5 +33,5 @@ class RestSettings(EngineSettings):
     request_burst: int = Field(10, ge=2, le=1000)
     """Requests at once to the provider for each API token."""
     api_timeout: Duration = Field(timedelta(seconds=30), ge=timedelta(seconds=1))
-    """Longest wait for an answer of the provider."""
+    """Timeout for a request to the provider."""
     api_url: ApiUrl

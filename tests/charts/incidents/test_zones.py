@@ -59,7 +59,7 @@ def test_a_deleted_hosted_zone_is_critical_although_a_team_has_a_conflict(
         prometheus.expect_for(6, MISSING)
 
         found = findings.zones(Terminal(s.world))
-        assert (found.result, found.page) == ("fail", "reference/missing.md")
+        assert (found.result, found.page) == ("fail", "troubleshooting.md#The zone cannot be found")
 
 
 @pytest.mark.repetition

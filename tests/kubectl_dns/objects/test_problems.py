@@ -185,14 +185,18 @@ def test_reconcile_says_why_the_provider_cannot_be_read(
 
 def test_hints_name_sections_that_the_manual_has() -> None:
     sources = "".join(file.read_text() for file in (ROOT / "kubectl_dns").rglob("*.py"))
-    paths = {manual.WEBHOOK_UNREACHABLE, manual.WEBHOOK_SELECTORS}
+    paths = {manual.WEBHOOK_UNREACHABLE, manual.WEBHOOK_SELECTORS, manual.ZONE_MISSING, manual.ZONE_DELETED}
     paths.update(map(manual.locate_alert, re.findall(r'locate_alert\("(\w+)"\)', sources)))
     for row in BUILT_IN:
         alerts = ("Absent", "Unavailable" if row.has_instances else "Denied")
         paths.update(map(InstalledProvider(row.group, ()).page, alerts))
-    headings = re.findall(r"^#+ (.+)$", (ROOT / "docs" / "troubleshooting.md").read_text(), re.MULTILINE)
+    sections = {
+        f"{page}#{heading}"
+        for page in ("alerts.md", "troubleshooting.md")
+        for heading in re.findall(r"^#+ (.+)$", (ROOT / "docs" / page).read_text(), re.MULTILINE)
+    }
 
-    assert paths <= {f"troubleshooting.md#{heading}" for heading in headings}
+    assert paths <= sections
 
 
 def test_hints_name_pages_that_the_manual_has() -> None:

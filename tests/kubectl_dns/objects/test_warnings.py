@@ -95,7 +95,7 @@ def test_check_names_the_repair_of_a_webhook_that_cannot_be_called(monkeypatch: 
     cluster = MemoryCluster(monkeypatch, faults=[Fault("/", 500, "x509: certificate signed by unknown authority")])
     found = findings._webhook(cluster, "a")
 
-    assert manual.page(found.page) == 'the manual\'s page "Troubleshooting", section DnsapiWebhookUnreachable'
+    assert manual.page(found.page) == 'the manual\'s page "Alerts", section DnsapiWebhookUnreachable'
 
 
 @pytest.mark.parametrize(

@@ -14,8 +14,8 @@ ADDRESS = "https://github.com/Example-Org/dnsapi"
         ("how-to/upgrade.md", 'the manual\'s page "Upgrade"', "how-to/upgrade.md"),
         (
             manual.locate_alert("DnsapiDrift"),
-            'the manual\'s page "Troubleshooting", section DnsapiDrift',
-            "troubleshooting.md#dnsapidrift",
+            'the manual\'s page "Alerts", section DnsapiDrift',
+            "alerts.md#dnsapidrift",
         ),
         (
             manual.WEBHOOK_SELECTORS,

@@ -10,7 +10,7 @@ from tools.manual.repository import with_site_links
         ("index.md", "[a](../CHANGELOG.md)", "[a](repository/CHANGELOG.md)"),
         ("repository/CHANGELOG.md", "[a](docs/how-to/zones.md#b)", "[a](../how-to/zones.md#b)"),
         ("repository/CHANGELOG.md", "[a](SECURITY.md)", "[a](SECURITY.md)"),
-        ("repository/CHANGELOG.md", "[a](docs/decisions)", "a (`docs/decisions` in the repository)"),
+        ("repository/CHANGELOG.md", "[a](docs/develop)", "a (`docs/develop` in the repository)"),
         ("index.md", "[the\nexamples](../examples/)", "the\nexamples (`examples` in the repository)"),
         ("index.md", "[`tools/drift.py`](../tools/drift.py)", "`tools/drift.py` (in the repository)"),
     ],

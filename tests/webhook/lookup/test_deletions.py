@@ -88,7 +88,7 @@ async def test_a_refusal_says_that_its_steps_delete_records_and_how_to_keep_them
 ) -> None:
     found = await refusal(cluster(claim, zones=(deleted,)), deleted)
     assert deletion_step in found
-    assert "follow docs/how-to/retain.md#delete-a-zone-and-keep-all-its-records." in found
+    assert "follow docs/how-to/zones.md#delete-a-zone-and-keep-all-its-records." in found
 
 
 async def test_who_deletes_a_zone_that_the_provider_has_lost_learns_the_way_back_first() -> None:

@@ -134,7 +134,7 @@ def test_a_provider_in_use_is_not_deleted(snapshot: Snapshot) -> None:
     assert message(answer.problems) == (
         "Provider example.dns.appthrust.io is still used by 3 objects, such as Zone app/example-com; "
         "delete or move them first. Deleting a RecordSet deletes its record. To keep the records, follow "
-        "docs/how-to/retain.md#delete-a-zone-and-keep-all-its-records."
+        "docs/how-to/zones.md#delete-a-zone-and-keep-all-its-records."
     )
 
 

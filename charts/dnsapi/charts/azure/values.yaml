@@ -118,7 +118,7 @@ settings:
   requestsPerSecond: null
   # Azure requests at once for each subscription and client id. Default: 160.
   requestBurst: null
-  # Longest wait for an answer of Azure. Default: 30s.
+  # Timeout for a request to Azure. Default: 30s.
   apiTimeout: null
   # Namespaces whose identities may use the controller's own credentials (credentials.runtime); * is any text. Workload
   # identity also needs azure.workload.identity/use: "true" in podLabels.

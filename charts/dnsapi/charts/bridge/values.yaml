@@ -112,7 +112,7 @@ settings:
   credentialCheckInterval: null
   # Time between two checks of failed credentials. Default: 15s.
   credentialRetryInterval: null
-  # Longest wait for an answer of the webhook provider. Default: 1m.
+  # Timeout for a request to the webhook provider. Default: 1m.
   apiTimeout: null
   # Maximum size of the webhook provider's list of records, in bytes. A record set takes about 100. Default: 33554432.
   maxAnswerBytes: null

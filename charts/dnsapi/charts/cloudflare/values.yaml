@@ -118,5 +118,5 @@ settings:
   requestsPerSecond: null
   # Requests at once to Cloudflare for each API token. Default: 10.
   requestBurst: null
-  # Longest wait for an answer of Cloudflare. Default: 30s.
+  # Timeout for a request to Cloudflare. Default: 30s.
   apiTimeout: null

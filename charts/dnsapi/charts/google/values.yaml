@@ -117,7 +117,7 @@ settings:
   requestsPerSecond: null
   # Requests at once to Cloud DNS for each project. Default: 10.
   requestBurst: null
-  # Longest wait for an answer of Cloud DNS. Default: 30s.
+  # Timeout for a request to Cloud DNS. Default: 30s.
   apiTimeout: null
   # Namespaces whose identities may use the controller's own credentials (credentials.runtime); * is any text.
   runtimeIdentityNamespaces: []

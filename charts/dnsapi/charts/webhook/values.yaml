@@ -3,7 +3,7 @@
 
 # Name of the objects; empty means <release>-webhook.
 fullnameOverride: ""
-# Number of pods. All of them answer. If none runs, nobody can write Zones and RecordSets.
+# Number of pods. All of them serve requests. If none runs, nobody can write Zones and RecordSets.
 replicas: 2
 
 image:
@@ -88,7 +88,7 @@ tls:
     # The issuer: {kind: Issuer, name: internal} or {kind: ClusterIssuer, name: internal}.
     issuerRef: {}
 
-# Seconds that the API server waits for an answer.
+# Seconds that the API server waits for a response.
 timeoutSeconds: 10
 
 # Users, groups and service accounts (system:serviceaccount:<namespace>:<name>) that may write ZoneUnits and
@@ -101,6 +101,6 @@ settings:
   logLevel: info
   # Serve /debug on the health port, for local callers only. It shows queues, caches, lease, tasks and recent errors.
   debugPage: false
-  # Time that a stopping pod still answers, until all nodes know that it is gone. This time plus 10 seconds must be
+  # Time that a stopping pod still serves requests, until all nodes know that it is gone. This time plus 10 seconds must be
   # shorter than terminationGracePeriodSeconds.
   drain: 5s

@@ -29,6 +29,6 @@ def names_in_use_advice(snapshot: UnitSnapshot, zone: Zone) -> Iterator[Advice]:
         step = "Add these names to name.except, beside that placeholder's pattern"
     message = (
         f"A placeholder in {rule} covers names that others use, such as {', '.join(examples)}. A team that is "
-        f"named like one of them can change or end its answers. {step}; see docs/how-to/team-recipes.md#reserve-names."
+        f"named like one of them can change or end its answers. {step}; see docs/how-to/many-teams.md#reserve-names."
     )
     yield Advice(WarningReason.NAMES_IN_USE, message)

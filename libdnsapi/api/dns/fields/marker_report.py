@@ -62,7 +62,7 @@ class MarkerReport(WireModel):
     """One owner's TXT markers of ExternalDNS, as of the last comparison with the provider."""
 
     request: str = Field(max_length=MAX_REQUEST)
-    """The value of the annotation that this answers."""
+    """The value of the annotation that this result belongs to."""
     removing: bool | None = None
     """True if this reports on remove-markers. The removal is done when count equals keptCount."""
     count: int = Field(ge=0)

@@ -88,8 +88,8 @@ class Rfc2136IdentitySpec(WireModel):
     server: str = Field(min_length=1, max_length=255, pattern=SERVER_PATTERN, json_schema_extra=_SERVER)
     """The primary server of the zones: a host name or address, with a port if that is not 53.
 
-    Zones are bound to this exact text: after an edit they get no more updates. Prefer a name that can follow the
-    primary when it moves.
+    Zones are bound to this name or address: with another one they get no more updates. Prefer a name that can follow
+    the primary when it moves.
     """
     tsig: Tsig
     """The key that signs updates, queries and zone transfers."""

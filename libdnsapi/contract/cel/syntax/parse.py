@@ -1,6 +1,6 @@
 """Parses with cel-python, and converts its tree to our own nodes.
 
-The first call builds the parser's tables, which takes about 0.2 s. docs/decisions/0007-cel-closures.md says why
+The first call builds the parser's tables, which takes about 0.2 s. docs/develop/decisions.md says why
 cel-python's evaluators are not used.
 """
 

@@ -21,7 +21,7 @@ def test_only_the_zone_that_lets_everybody_delegate_is_named() -> None:
     assert finding.result == "wait"
     assert "dns/widened" in finding.message
     assert "lets every namespace delegate another team's name with NS" in finding.message
-    assert "Write safe rules" in manual.page(finding.page)
+    assert "Many teams in one Zone" in manual.page(finding.page)
 
 
 EVERYBODY = build_open_rule()["namespaces"]

@@ -372,7 +372,7 @@ def test_the_statements_about_the_kms_key_are_those_of_the_manual() -> None:
 
 
 def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None:
-    guide = (ROOT / "docs" / "how-to" / "many-teams.md").read_text()
+    guide = (ROOT / "docs" / "how-to" / "many-teams.md").read_text().partition("## Give each namespace a subdomain")[2]
     (shown,) = yaml.safe_load(guide.split("```")[1].removeprefix("yaml"))["spec"]["allowedRecordSets"]
     shown["records"][0]["types"] += ["MX", "SRV", "CAA", "HTTPS"]
 

@@ -12,6 +12,8 @@ from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.commands.init.options import AWS, CLOUDFLARE, init, printed
 from tools.generated import ROOT
 
+GUIDE = ROOT / "docs" / "how-to" / "many-teams.md"
+
 
 def list_allowed_types(options: str, namespace: str, name: str) -> set[str]:
     zone = Zone.model_validate(printed(f"{AWS} {options}")["Zone"])
@@ -39,7 +41,7 @@ def test_an_owner_keeps_its_further_types_beside_all_namespaces() -> None:
 
 
 def test_the_guide_shows_the_rule_for_all_namespaces() -> None:
-    section = (ROOT / "docs" / "how-to" / "zones.md").read_text().partition("### Admit every namespace")[2]
+    section = GUIDE.read_text().partition("## Admit every namespace")[2]
     shown = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
 
     assert printed(f"{AWS} --all-namespaces")["Zone"]["spec"]["allowedRecordSets"] == shown["spec"]["allowedRecordSets"]
@@ -54,7 +56,7 @@ def test_the_proxy_is_a_setting_of_the_pipeline_and_changes_no_other_object() ->
 
 
 def test_the_guide_shows_the_exceptions_of_reserved_names() -> None:
-    section = (ROOT / "docs" / "how-to" / "zones.md").read_text().partition("### Reserve some names")[2]
+    section = GUIDE.read_text().partition("### In the rule for every namespace")[2]
     options = section.split("```")[1].partition("--all-namespaces")[2].partition(">")[0]
     shown = yaml.safe_load(section.split("```")[3].removeprefix("yaml"))
 

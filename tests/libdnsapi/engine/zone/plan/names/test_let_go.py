@@ -1,4 +1,4 @@
-"""An item leaves the ledger without its deletion being asked for: its record set stays, for nobody (decision 16)."""
+"""An item leaves the ledger without its deletion being asked for: its record set stays, for nobody."""
 
 from datetime import timedelta
 
