@@ -2,6 +2,7 @@
 
 import json
 import shutil
+import sys
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -30,8 +31,8 @@ class Pods:
                     ports[name] = int(argument.partition("=")[2])
         self.prometheus.scrape(ports)
 
-    def start(self, service: Service, name: str, source: Path, *options: str) -> None:
-        """Start another pod of a service, with the code and the chart of a checkout."""
+    def start(self, service: Service, name: str, source: Path, *options: str, python: str = sys.executable) -> None:
+        """Start another pod of a service, with the code and the chart of a checkout, and the libraries of `python`."""
         layout = self.stack.layout
         values = json.loads((layout.directory / "values.json").read_text())
         rendered = charts.render(values, layout.directory / f"{name}.json", source)
@@ -40,6 +41,7 @@ class Pods:
             ports=replace(self.stack.runner.ports, health={name: free_ports(1)[0]}),
             chart_arguments={name: [*rendered.arguments(service.component), *options]},
             source=source,
+            python=python,
         )
         shutil.copy(layout.kubeconfig(service.name), layout.kubeconfig(name))
         pod = replace(service, own_name=name)

@@ -1,5 +1,6 @@
 """One installation is healthy, has many incidents at once, and stops. A real Prometheus watches all of it."""
 
+import sys
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -97,10 +98,11 @@ def _roll_back_and_upgrade(pods: Pods, folder: Path) -> None:
     """Replace the controllers by those of the last release and back, as a Deployment does: the new pod starts first."""
     releases.unpack([*releases.BY_VERSION.values()][-1], folder / "release")
     replaced = [CORE.name, ROUTE53.name]
-    for version, source in (("released", folder / "release"), ("today", ROOT)):
+    versions = (("released", folder / "release", releases.find_python()), ("today", ROOT, sys.executable))
+    for version, source, python in versions:
         started = [f"core-{version}", f"route53-{version}"]
-        pods.start(CORE, started[0], source)
-        pods.start(ROUTE53, started[1], source, f"--max-delete-count={MOST_DELETIONS}")
+        pods.start(CORE, started[0], source, python=python)
+        pods.start(ROUTE53, started[1], source, f"--max-delete-count={MOST_DELETIONS}", python=python)
         pods.stop(*replaced)
         for pod in started:
             _await_settled_leader(pods.prometheus, pod)
