@@ -6,6 +6,7 @@ import re
 import pytest
 import yaml
 
+from e2e.pages import section
 from kubectl_dns.readers.found import Provider
 from kubectl_dns.readers.target import ImportTarget, given_owner
 from kubectl_dns.shared.accounts.providers.route53 import actions_without
@@ -372,7 +373,7 @@ def test_the_statements_about_the_kms_key_are_those_of_the_manual() -> None:
 
 
 def test_subdomains_prints_the_rule_of_the_guide_after_those_of_owners() -> None:
-    guide = (ROOT / "docs" / "how-to" / "many-teams.md").read_text().partition("## Give each namespace a subdomain")[2]
+    guide = section((ROOT / "docs" / "how-to" / "many-teams.md").read_text(), "Give each namespace a subdomain")
     (shown,) = yaml.safe_load(guide.split("```")[1].removeprefix("yaml"))["spec"]["allowedRecordSets"]
     shown["records"][0]["types"] += ["MX", "SRV", "CAA", "HTTPS"]
 

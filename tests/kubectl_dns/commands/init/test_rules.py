@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from e2e.pages import section
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.zone import AllowedRecordSetsRule, Zone
 from libdnsapi.rules.access.policy import policy_refusal, zone_refusal
@@ -41,8 +42,8 @@ def test_an_owner_keeps_its_further_types_beside_all_namespaces() -> None:
 
 
 def test_the_guide_shows_the_rule_for_all_namespaces() -> None:
-    section = GUIDE.read_text().partition("## Admit every namespace")[2]
-    shown = yaml.safe_load(section.split("```")[1].removeprefix("yaml"))
+    text = section(GUIDE.read_text(), "Admit every namespace")
+    shown = yaml.safe_load(text.split("```")[1].removeprefix("yaml"))
 
     assert printed(f"{AWS} --all-namespaces")["Zone"]["spec"]["allowedRecordSets"] == shown["spec"]["allowedRecordSets"]
 
@@ -56,9 +57,9 @@ def test_the_proxy_is_a_setting_of_the_pipeline_and_changes_no_other_object() ->
 
 
 def test_the_guide_shows_the_exceptions_of_reserved_names() -> None:
-    section = GUIDE.read_text().partition("### In the rule for every namespace")[2]
-    options = section.split("```")[1].partition("--all-namespaces")[2].partition(">")[0]
-    shown = yaml.safe_load(section.split("```")[3].removeprefix("yaml"))
+    text = section(GUIDE.read_text(), "In the rule for every namespace")
+    options = text.split("```")[1].partition("--all-namespaces")[2].partition(">")[0]
+    shown = yaml.safe_load(text.split("```")[3].removeprefix("yaml"))
 
     assert printed(f"{AWS} --all-namespaces {options}")["Zone"]["spec"]["allowedRecordSets"][-1:] == shown
 
