@@ -44,7 +44,7 @@ spec:
           securityContext: {runAsNonRoot: true, fsGroup: 65532, seccompProfile: {type: RuntimeDefault}}
           containers:
             - name: backup
-              image: registry.example/dns/dnsapi-cli:0.9.0
+              image: registry.example/dns/dnsapi-cli:0.10.0
               workingDir: /backup
               command:
                 - sh

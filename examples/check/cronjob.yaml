@@ -40,7 +40,7 @@ spec:
           securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
           containers:
             - name: check
-              image: registry.example/dns/dnsapi-cli:0.9.0
+              image: registry.example/dns/dnsapi-cli:0.10.0
               command:
                 - sh
                 - -c

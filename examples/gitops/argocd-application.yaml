@@ -11,10 +11,10 @@ spec:
   sources:
     - repoURL: registry.example/dns/charts
       chart: dnsapi-crds
-      targetRevision: 0.9.0
+      targetRevision: 0.10.0
     - repoURL: registry.example/dns/charts
       chart: dnsapi
-      targetRevision: 0.9.0
+      targetRevision: 0.10.0
       helm:
         valuesObject:
           global:

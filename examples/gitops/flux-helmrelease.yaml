@@ -23,7 +23,7 @@ spec:
   chart:
     spec:
       chart: dnsapi-crds
-      version: 0.9.0
+      version: 0.10.0
       sourceRef: {kind: HelmRepository, name: dnsapi}
 ---
 apiVersion: helm.toolkit.fluxcd.io/v2
@@ -39,7 +39,7 @@ spec:
   chart:
     spec:
       chart: dnsapi
-      version: 0.9.0
+      version: 0.10.0
       sourceRef: {kind: HelmRepository, name: dnsapi}
   dependsOn: [{name: dnsapi-crds}]
   values:

@@ -3,6 +3,6 @@ apiVersion: v2
 name: rfc2136
 description: The provider controller that programs ZoneUnits at DNS servers that take dynamic updates. Part of the chart dnsapi, and installable alone.
 type: application
-version: 0.9.0
-appVersion: "0.9.0"
+version: 0.10.0
+appVersion: "0.10.0"
 kubeVersion: ">=1.31.0-0"
