@@ -44,6 +44,18 @@ ifneq ($(filter test test-more test-repetitions test-all,$(MAKECMDGOALS)),)
 .PHONY: $(VENV)
 endif
 
+# These goals start an API server. Say at once if there is none, because the environment would fail with a compiler's error.
+ifneq ($(filter demo demo-% demos up binaries programs stack-programs test test-%,$(MAKECMDGOALS)),)
+ifeq ($(KUBEBUILDER_ASSETS)$(shell uname -sm),Darwin x86_64)
+# Under Rosetta, only the kernel's version names the real processor.
+ifneq ($(findstring ARM64,$(shell uname -v)),)
+$(error The local stack cannot run under Rosetta. Run: arch -arm64 make $(MAKECMDGOALS))
+endif
+$(error The local stack cannot run on an Intel Mac, because conda-forge has no Kubernetes API server for it. \
+  Run this command in a Linux virtual machine or container)
+endif
+endif
+
 $(VENV): pyproject.toml uv.lock | $(UV)
 	$(call say,Python environment .venv)
 	@python=$$($(FIND_PYTHON)) && "$(UV)" sync --frozen --all-extras --quiet --python "$$python"

@@ -10,10 +10,11 @@ from pathlib import Path
 from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.gobuild import GoProgram
 from e2e.toolchain.lookup import Program
-from e2e.toolchain.programs import KUBERNETES_VERSIONS
+from e2e.toolchain.programs import choose_kubernetes_package
 
 _VARIABLE = "KUBEBUILDER_ASSETS"
-_ETCD = Program("etcd", CondaPackage("etcd", "etcd", ">=3.4,<3.7"), _VARIABLE)
+# conda-forge has no 3.5 or 3.6, and its builds for Arm begin with 3.7.
+_ETCD = Program("etcd", CondaPackage("etcd", "etcd", ">=3.4,<4"), _VARIABLE)
 _CURRENT_ETCD = GoProgram("etcd", Path(__file__).parent / "etcd", ".")
 
 
@@ -44,5 +45,8 @@ def current_etcd() -> Path:
 
 def _find_kubernetes(name: str) -> Path:
     asked = os.environ.get("DNSAPI_KUBERNETES", "").removeprefix("v")
-    versions = f"{asked}.*" if asked else KUBERNETES_VERSIONS
-    return Program(name, CondaPackage(name, "kubernetes-server", versions), _VARIABLE).find()
+    if asked:
+        package = CondaPackage(name, "kubernetes-server", f"{asked}.*")
+    else:
+        package = choose_kubernetes_package(name, "kubernetes-server")
+    return Program(name, package, _VARIABLE).find()

@@ -27,11 +27,11 @@ class Etcd:
     def __init__(self, plane: ControlPlane) -> None:
         """Read the command line with which etcd was started."""
         self._plane = plane
-        _, *arguments = json.loads((plane.directory / "etcd.pid").read_text())["command"]
+        program, *arguments = json.loads((plane.directory / "etcd.pid").read_text())["command"]
         self._flags = {name: value for name, _, value in (each.partition("=") for each in arguments)}
         self._tls = ssl.create_default_context(cafile=self._flags["--trusted-ca-file"])
         self._tls.load_cert_chain(self._flags["--cert-file"], self._flags["--key-file"])
-        self._tool = _restorer(self._call("maintenance/status")[0]["version"])
+        self._tool = find_restorer(Path(program), self._call("maintenance/status")[0]["version"])
 
     def revision(self) -> int:
         """Return the revision of the last write."""
@@ -80,8 +80,12 @@ class Etcd:
             return [json.loads(line) for line in answer if line.strip()]
 
 
-def _restorer(version: str) -> Path:
+def find_restorer(etcd: Path, version: str) -> Path:
     """Return the program that restores snapshots for this etcd: `etcdctl` up to 3.5, then `etcdutl`."""
-    if version.startswith(("3.4.", "3.5.")):
-        return Program("etcdctl", CondaPackage("etcdctl", "etcd", f"=={version}"), "ETCDCTL").find()
-    return Program("etcdutl", ETCDUTL, "ETCDUTL").find()
+    name = "etcdctl" if version.startswith(("3.4.", "3.5.")) else "etcdutl"
+    # conda-forge's package and etcd's own archives have the tool of the same version.
+    if etcd.with_name(name).is_file():
+        return etcd.with_name(name)
+    if name == "etcdctl":
+        return Program(name, CondaPackage(name, "etcd", ">=3.4,<3.6"), "ETCDCTL").find()
+    return Program(name, ETCDUTL, "ETCDUTL").find()

@@ -8,14 +8,21 @@ OLDEST_KUBERNETES = "1.31"
 """The oldest minor version that dnsapi promises to run on."""
 NEWEST_KUBERNETES = "1.36.3"
 NEWEST_HELM = "4.3.2"
-"""Tests take the newest versions that conda-forge has, up to these."""
-KUBERNETES_VERSIONS = f">={OLDEST_KUBERNETES},<={NEWEST_KUBERNETES}"
+"""Tests take the newest versions that conda-forge has, up to these. A platform without one gets a newer version."""
 TRAEFIK_VERSION = "3.7.1"
 
-HELM = Program("helm", CondaPackage("helm", "kubernetes-helm", f">=4,<={NEWEST_HELM}"), "HELM")
-OLDEST_HELM = Program("helm3", CondaPackage("helm", "kubernetes-helm", "==3.17.3"), "HELM3")
-KUBECTL = Program("kubectl", CondaPackage("kubectl", "kubernetes-client", KUBERNETES_VERSIONS), "KUBECTL")
-TRAEFIK = Program("traefik", CondaPackage("traefik", "traefik", f"=={TRAEFIK_VERSION}"), "TRAEFIK")
+
+def choose_kubernetes_package(program: str, package: str) -> CondaPackage:
+    """Return the source of a program of Kubernetes, in any version that dnsapi supports."""
+    return CondaPackage(program, package, f">={OLDEST_KUBERNETES}", preferred=f"<={NEWEST_KUBERNETES}")
+
+
+HELM = Program("helm", CondaPackage("helm", "kubernetes-helm", ">=4,<5", preferred=f"<={NEWEST_HELM}"), "HELM")
+OLDEST_HELM = Program("helm3", CondaPackage("helm", "kubernetes-helm", "3.17.*", preferred="==3.17.3"), "HELM3")
+KUBECTL = Program("kubectl", choose_kubernetes_package("kubectl", "kubernetes-client"), "KUBECTL")
+TRAEFIK = Program(
+    "traefik", CondaPackage("traefik", "traefik", ">=3.7,<4", preferred=f"=={TRAEFIK_VERSION}"), "TRAEFIK"
+)
 
 JQ = Program("jq", DebianProgram("usr/bin/jq", ("jq",)), "JQ", ("jq",))
 PEBBLE = Program("pebble", DebianProgram("usr/bin/pebble", ("pebble",)), "PEBBLE", ("pebble",))

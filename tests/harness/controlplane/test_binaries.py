@@ -6,6 +6,7 @@ import pytest
 
 from e2e.controlplane import find_binaries
 from e2e.controlplane.binaries import current_etcd
+from e2e.controlplane.snapshots import find_restorer
 from e2e.toolchain.conda import CondaPackage
 from e2e.toolchain.gobuild import GoProgram
 from tests.harness.toolchain.downloads import program
@@ -53,3 +54,10 @@ def test_a_benchmark_keeps_the_etcd_that_the_user_chose(tmp_path: Path, monkeypa
     monkeypatch.setenv("KUBEBUILDER_ASSETS", str(own.parent))
 
     assert current_etcd() == own
+
+
+@pytest.mark.parametrize(("version", "tool"), [("3.4.16", "etcdctl"), ("3.7.5", "etcdutl")])
+def test_a_snapshot_is_restored_by_the_tool_that_came_with_etcd(version: str, tool: str, tmp_path: Path) -> None:
+    etcd, *_ = (program(tmp_path / "bin" / name) for name in ("etcd", "etcdctl", "etcdutl"))
+
+    assert find_restorer(etcd, version) == tmp_path / "bin" / tool

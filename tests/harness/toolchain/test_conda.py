@@ -35,6 +35,11 @@ def test_the_newest_package_that_fits_is_installed_once_for_all_its_programs(cha
     assert MANAGER.get().read_text() == "manager 1.34.3"
 
 
+@pytest.mark.parametrize(("preferred", "taken"), [("<1.34", "1.33.4"), ("1.35.*", "1.37.0"), ("<1.30", "1.37.0")])
+def test_a_preferred_version_is_taken_if_the_channel_has_one(preferred: str, taken: str) -> None:
+    assert CondaPackage("api", "server", ">=1.31", preferred).get().read_text() == f"api {taken}"
+
+
 def test_two_versions_lie_side_by_side() -> None:
     newest = API.get()
     older = CondaPackage("api", "server", "1.33.*").get()
@@ -42,8 +47,8 @@ def test_two_versions_lie_side_by_side() -> None:
     assert (newest.read_text(), older.read_text()) == ("api 1.34.3", "api 1.33.4")
 
 
-def test_a_version_that_the_channel_lacks_is_named() -> None:
-    with pytest.raises(ProgramError, match=r"No candidates were found for server 1\.35"):
+def test_a_version_that_the_channel_lacks_is_named_with_the_platform() -> None:
+    with pytest.raises(ProgramError, match=r"No candidates were found for server 1\.35.*This Python is built for \w+"):
         CondaPackage("api", "server", "1.35.*").get()
 
 
