@@ -1,6 +1,6 @@
 """An earlier version of this project, taken out of its history, and a local stack that it starts itself.
 
-It runs with today's control plane programs, but with the libraries of the last release: newer ones may not fit it.
+It runs with today's control plane programs, but with libraries of its own time: newer ones may not fit it.
 """
 
 import json
@@ -44,6 +44,8 @@ SEVENTH = "35d221d0dd72f7f3b5ee9b898e6999a3857b8fda"
 """0.7.0, the first version with pipelines of level 3 and small ledger objects."""
 EIGHTH = "a0e57ab494a7019e0d94b4fbc0ba0e5d98db7ed3"
 """0.8.0, the first version with receipts, and the last one in which pipelines have levels."""
+NINTH = "c18899d0d9fb8c46a2db7e5bb1f3a0ee96e5e5df"
+"""0.9.0, the first version with `except` in rules, and with new records that wait for dependent names."""
 BY_VERSION = {
     "0.1.0": FIRST,
     "0.2.0": SECOND,
@@ -53,8 +55,13 @@ BY_VERSION = {
     "0.6.0": SIXTH,
     "0.7.0": SEVENTH,
     "0.8.0": EIGHTH,
+    "0.9.0": NINTH,
 }
 """Tests have the version in their id, so that `pytest -k 0.5.0` chooses those of one release."""
+*_, LAST = BY_VERSION.values()
+"""The commit of the last release."""
+_BEFORE_EIGHTH = (FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH)
+"""They run with the libraries of 0.8.0, so that one environment serves them all."""
 OPTIONAL = {one.name: Service(one.name, one.package) for one in BUILT_IN if one.name != ROUTE53.component}
 """The providers' controllers that a stack starts without."""
 CLOUDFLARE, RFC2136 = OPTIONAL["cloudflare"], OPTIONAL["rfc2136"]
@@ -82,7 +89,7 @@ def unpack(version: str, folder: Path) -> None:
     subprocess.run(["tar", "-x", "-C", str(folder)], input=packed.stdout, check=True)  # noqa: S603, S607 — our own files
 
 
-def find_python(version: str = EIGHTH) -> str:
+def find_python(version: str = LAST) -> str:
     """Return a Python with the libraries that a version has locked. They are installed into the cache once."""
     lock = _git("rev-parse", f"{version}:uv.lock").stdout.decode().strip()  # a name such as HEAD moves
     folder = cache_root() / "libraries" / f"{lock}-{sys.implementation.cache_tag}"
@@ -108,10 +115,11 @@ def stack_of(version: str, directory: Path) -> Iterator[Stack]:
     """
     source, running = directory / "source", directory / "stack"
     unpack(version, source)
+    python = find_python(EIGHTH if version in _BEFORE_EIGHTH else version)
     try:
-        _bring_up(source, running, directory / "programs")
+        _bring_up(python, source, running, directory / "programs")
         found = Stack.open(running)
-        yield replace(found, runner=replace(found.runner, source=source, python=find_python()))
+        yield replace(found, runner=replace(found.runner, source=source, python=python))
     finally:
         Stack.down(running)
 
@@ -211,7 +219,7 @@ def _with_todays_code(stack: Stack) -> Stack:
     return replace(stack, runner=replace(stack.runner, source=ROOT, python=sys.executable))
 
 
-def _bring_up(source: Path, running: Path, programs: Path) -> None:
+def _bring_up(python: str, source: Path, running: Path, programs: Path) -> None:
     found = find_binaries()
     programs.mkdir()
     for name, path in (
@@ -226,7 +234,7 @@ def _bring_up(source: Path, running: Path, programs: Path) -> None:
     # Since 0.5.0, a stack needs this option to have the sources. Earlier ones do not know it.
     options = ["--for-tests"] if "--for-tests" in (source / "e2e/stack/__main__.py").read_text() else []
     answer = subprocess.run(  # noqa: S603 — our own command
-        [find_python(), "-m", "e2e.stack", "up", "--directory", str(running), *options],
+        [python, "-m", "e2e.stack", "up", "--directory", str(running), *options],
         cwd=source,
         env=environment,
         capture_output=True,

@@ -1,7 +1,7 @@
 """A cluster as most people have it, and the Zones with quotas and roles that 0.6.0 added.
 
 - `route53` and `cloudflare` are exactly what the release's `init --pipeline` prints. The pipelines of 0.6.0 have
-  level 2 and list no Services. Those of 0.7.0 and 0.8.0 have level 3 and list them.
+  level 2 and list no Services. Those of 0.7.0 and 0.8.0 have level 3 and list them. Since 0.9.0, they have no level.
 - Route 53 has a stranger's record, which the Zone's inventory lists. In 0.7.0 it has a second one, `by-hand`, beside
   which the release has published a team's AAAA.
 - One Ingress has a wildcard only in `spec.tls`, which only level 2 publishes. A Service asks for a name.

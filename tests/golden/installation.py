@@ -106,7 +106,7 @@ class Installation(World):
 
 @asynccontextmanager
 async def installation(name: str, folder: Path, sites: Collection[str]) -> AsyncIterator[Installation]:
-    """Take over a moment of `RELATED`, `EVERYDAY` or `DEFAULTS`. Only the controllers of these sites run."""
+    """Take over a moment that `related_scenes` reads. Only the controllers of these sites run."""
     scenes = related_scenes(name)
     found = Installation(next(iter(scenes.values())))
     async with AsyncExitStack() as running:

@@ -15,10 +15,10 @@ from libdnsapi.api.dns.history_pages import entries_of, gaps_of
 from tests.golden.scenes import (
     ANSWERED,
     HELD,
-    LAST,
     MOMENTS,
     PROTECTED_MOMENTS,
     RECORDED,
+    SINCE_SIXTH,
     TOKEN,
     UNANSWERED,
     WAITING,
@@ -102,7 +102,7 @@ async def test_what_is_settled_is_left_alone_also_by_drift_checks(world: TakenOv
     assert not world.calls.writes
     # The conflict with a stranger's record gets the advice of this release, in one write of its slice.
     expected_writes = int(has_open_call) + int(world.message("taken") != old_advice)
-    if any_folder.startswith(("191826bc", "35d221d0", LAST)):
+    if any_folder.startswith(SINCE_SIXTH):
         assert world.kubernetes.writes().total() == expected_writes
     if any_folder.startswith("dc81bcef"):
         assert world.unit.status.zone.unmanaged_record_sets is not None  # that release did not count them

@@ -1,7 +1,7 @@
 """`python -m tests.golden.record_providers [SITE...]` runs the last release, and writes what it stores at each site.
 
 `scenes.py` describes the moments. Each site has a cluster of its own, so that its Zone has the name that the worlds
-of the tests use. `pipelines`, `everyday`, `defaults`, `signed` and `followers` are clusters with several sites.
+of the tests use. `pipelines`, `everyday`, `withheld`, `signed` and `followers` are clusters with several sites.
 `printed` is the output of `init` and `migrate`.
 """
 
@@ -21,18 +21,17 @@ from e2e.claims import DNS, title
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack.layout import SYSTEM_NAMESPACE
-from e2e.stack.services import ROUTE53
 from e2e.stack.stack import Stack
 from e2e.toolchain import daemons
 from libdnsapi.api.names import ACME_CHALLENGE_LABEL
-from tests.golden import defaults, everyday, followers, pipelines, printed, sites
 from tests.golden import dnssec as signed
+from tests.golden import everyday, followers, pipelines, printed, sites, withheld
 from tests.golden.backends import Backend, Route53, with_options
-from tests.golden.cluster import GRANTS, HISTORIES, Kinds, at_rest, await_word, claim, made
+from tests.golden.cluster import GRANTS, HISTORIES, IDENTITIES, Kinds, at_rest, await_word, claim, made
 from tests.golden.relay import GARBLED, Relay
 from tests.golden.scenes import ANSWERED, GUARD, HELD, HERE, RECORDED, TOKEN, UNANSWERED, WAITING, Call
 
-RELEASE, FOLDER = releases.EIGHTH, "a0e57ab4"
+RELEASE, FOLDER = releases.NINTH, "c18899d0"
 ZONE = (DNS, "Zone", "dns", "example-com")
 
 
@@ -218,19 +217,15 @@ def record_everyday() -> None:
         _write_sites("everyday", kube, found, everyday.KINDS)
 
 
-def record_defaults() -> None:
-    """Record the cluster that relies on the release's defaults, before and after the upgrade steps."""
-    with _run_sites(defaults.DOMAINS, defaults.SPECS) as (unnamed, kube, found):
-        stack = with_options(unnamed, ROUTE53, f"--cluster-name={defaults.CLUSTER_NAME}")  # receipts need a name
-        daemons.stop_recorded(ROUTE53.name, stack.layout.pids)
-        releases.start_services(stack)
-        for moment in defaults.moments(stack, kube, found):
-            identities = sorted({site.identity_kind for site in found})
-            objects = at_rest(kube, (GRANTS, HISTORIES, *identities, *defaults.KINDS))
+def record_withheld() -> None:
+    """Record the cluster with `except`, records that wait for dependent names, and probes."""
+    with _run_sites(withheld.DOMAINS, withheld.SPECS) as (stack, kube, found):
+        for moment in withheld.moments(stack, kube, found):
+            objects = at_rest(kube, (GRANTS, HISTORIES, *IDENTITIES, *withheld.KINDS))
             zones = {site.name: site.backend.recorded() for site in found}
             (migrated,) = kube.list(DNS, "Zone", SYSTEM_NAMESPACE)
-            zones[migrated["metadata"]["name"]] = Route53(stack, defaults.MIGRATED).recorded()
-            _write(f"defaults/{moment}", {"recordedAt": _now(), "objects": objects, "zones": zones})
+            zones[migrated["metadata"]["name"]] = Route53(stack, withheld.MIGRATED).recorded()
+            _write(f"withheld/{moment}", {"recordedAt": _now(), "objects": objects, "zones": zones})
 
 
 def record_printed() -> None:
@@ -245,7 +240,7 @@ if __name__ == "__main__":
     recorders = {kind.name(): partial(record, kind) for kind in kinds if f"{FOLDER}/{kind.name()}" in RECORDED}
     recorders["pipelines"] = record_pipelines
     recorders["everyday"] = record_everyday
-    recorders["defaults"] = record_defaults
+    recorders["withheld"] = record_withheld
     recorders["printed"] = record_printed
     recorders["signed"] = partial(record_related, signed.DOMAINS, signed.SPECS, signed.moments)
     recorders["followers"] = partial(record_related, followers.DOMAINS, followers.SPECS, followers.moments)

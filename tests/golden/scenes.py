@@ -62,17 +62,29 @@ _SITES = ("route53", "cloudflare", "rfc2136", "google", "azure", "bridge", "rout
 _PRIVATE_SITES = ("route53-private", "google-private", "azure-private")
 EVERYDAY_AT_LEVEL_2 = "191826bc/everyday"
 EVERYDAY_AT_LEVEL_3 = "35d221d0/everyday"
-LAST_EVERYDAY = "a0e57ab4/everyday"
-EVERYDAY = (EVERYDAY_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3, LAST_EVERYDAY)
-"""The cluster of `everyday.py`, as 0.6.0, 0.7.0 and 0.8.0 stored it."""
+LAST_EVERYDAY = "c18899d0/everyday"
+EVERYDAY = (EVERYDAY_AT_LEVEL_2, EVERYDAY_AT_LEVEL_3, "a0e57ab4/everyday", LAST_EVERYDAY)
+"""The cluster of `everyday.py`, as 0.6.0 to 0.9.0 stored it."""
 UNTOUCHED = "a0e57ab4/defaults/untouched"
 PREPARED = "a0e57ab4/defaults/prepared"
 DEFAULTS = (UNTOUCHED, PREPARED)
 """The cluster of `defaults.py`, before and after its owner took the upgrade steps with 0.8.0."""
-PRINTED = HERE / "a0e57ab4" / "printed"
-"""The output of `init` and `migrate` of 0.8.0, as `printed.py` wrote it down."""
-LAST = "a0e57ab4"
+WITHHELD_MOMENTS = ("preview", "switched", "searching", "ended")
+"""The cluster of `withheld.py`. Its pipeline `split` migrates a public Zone with a private child:
+
+- preview: `payroll`, `wiki` and `crm` have probes, which only compare.
+- switched: the probe of `payroll` has taken its record, that of `wiki` is refused, and that of `crm` is gone.
+- searching: the provider's controller has stopped, so the new probe of `hr` has no answer.
+- ended: the pipeline has lost `takeOver`, so the probes of `wiki` and `hr` take a last look. The Ingress of `payroll`
+  was deleted and has returned, and a probe asks for its waiting record. The controller has answered none of them.
+"""
+WITHHELD = {moment: f"c18899d0/withheld/{moment}" for moment in WITHHELD_MOMENTS}
+PRINTED = {"0.8.0": HERE / "a0e57ab4" / "printed", "0.9.0": HERE / "c18899d0" / "printed"}
+"""The output of `init` and `migrate` by version, as `printed.py` wrote it down."""
+LAST, LAST_VERSION = "c18899d0", "0.9.0"
 """The last release. Today's controllers have nothing to add to what it stored."""
+SINCE_SIXTH = ("191826bc", "35d221d0", "a0e57ab4", LAST)
+"""The folders of 0.6.0 and later releases."""
 WITH_PIPELINES = ("9310aacc", "1ac4775a", "dc81bcef")
 """The releases whose folder has a cluster with pipelines, and private zones."""
 RECORDED = {
@@ -80,7 +92,7 @@ RECORDED = {
     **{f"9310aacc/{site}": MOMENTS for site in _SITES},
     **{f"{release}/{site}": (*MOMENTS, *PROTECTED_MOMENTS) for release in ("1ac4775a", "dc81bcef") for site in _SITES},
     **{f"{release}/{site}": ("settled",) for release in WITH_PIPELINES for site in _PRIVATE_SITES},
-    **{f"{release}/route53": (*MOMENTS, *PROTECTED_MOMENTS) for release in ("191826bc", "35d221d0", LAST)},
+    **{f"{release}/route53": (*MOMENTS, *PROTECTED_MOMENTS) for release in SINCE_SIXTH},
 }
 """The moments in each folder. A folder is named after a release's commit and a site.
 
@@ -118,11 +130,11 @@ def repeated_scenes(names: Iterable[str]) -> list[object]:
     """Return folders or scenes as parameters.
 
     Between the oldest and the last release of a provider, only Route 53's unsettled moments reach lines of their own.
-    At Route 53, the last release stands in for 0.5.0 to 0.7.0.
+    At Route 53, the last release stands in for 0.5.0 to 0.8.0.
     """
     every = list(names)
     at_other_providers = r"(9310aacc|1ac4775a)/(?!route53(/|$))"
-    at_route53 = r"(dc81bcef|191826bc|35d221d0)/route53(/|$)"
+    at_route53 = r"(dc81bcef|191826bc|35d221d0|a0e57ab4)/route53(/|$)"
     between = re.compile(rf"({at_other_providers}|{at_route53})(?!(.*/)?settled$)")
     return repeated(every, first=[name for name in every if not between.match(name)])
 
@@ -183,7 +195,7 @@ def pipeline_scene(release: str) -> Scene:
 
 
 def related_scenes(name: str) -> dict[str, Scene]:
-    """Read a moment of `RELATED`, `EVERYDAY` or `DEFAULTS`. Each site's scene has all objects, and its own zone."""
+    """Read a moment of a cluster with several Zones. Each site's scene has all objects, and its own zone."""
     document = json.loads((HERE / f"{name}.json").read_text())
     objects = [(_KINDS[one["kind"]], one) for one in document["objects"]]
     recorded_at = datetime.fromisoformat(document["recordedAt"])

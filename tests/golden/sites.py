@@ -21,13 +21,10 @@ from tests.golden.scenes import LACKING
 PLAIN = tuple(one for one in record.PROGRAMMED if "adoption" not in one["spec"])
 MANY = claim("many", a={"addresses": [f"198.51.100.{number}" for number in range(1, 13)]})
 GENERIC = claim("sip", "SRV", at="_sip._tcp", rdata={"values": ["10 5 5060 sip.example.net."]})
-BACKENDS = {
+_SINCE_THIRD = (Route53, Cloudflare, DnsServer, Google, Azure, Bridge, SharedRoute53, PrivateRoute53)
+BACKENDS = dict.fromkeys(releases.BY_VERSION.values(), _SINCE_THIRD) | {
     releases.FIRST: (Route53,),
     releases.SECOND: (Route53, Cloudflare, DnsServer),
-    **dict.fromkeys(
-        (releases.THIRD, releases.FOURTH, releases.FIFTH, releases.SIXTH, releases.SEVENTH, releases.EIGHTH),
-        (Route53, Cloudflare, DnsServer, Google, Azure, Bridge, SharedRoute53, PrivateRoute53),
-    ),
 }
 """What runs side by side in a cluster of each release."""
 ALONE = (PrivateGoogle, PrivateAzure)
@@ -53,6 +50,11 @@ class Site:
         return self.release not in {releases.FIRST, releases.SECOND}
 
     @property
+    def since_ninth(self) -> bool:
+        commits = list(releases.BY_VERSION.values())
+        return commits.index(self.release) >= commits.index(releases.NINTH)
+
+    @property
     def provider(self) -> Document:
         return {"name": f"{self.backend.service.component}.dns.appthrust.io", "version": "v1alpha1"}
 
@@ -66,7 +68,7 @@ class Site:
         found["spec"] |= {"provider": self.provider, "zoneClassRef": {"namespace": "platform", "name": self.name}}
         if self.backend.zone_adoption:
             found["spec"]["adoption"] = self.backend.zone_adoption
-        if self.backend.variant == "shared":
+        if self.backend.variant == "shared" or self.since_ninth:  # else a team cannot adopt
             found["metadata"]["annotations"] = {"dns.appthrust.io/allow-adoption": "true"}
         return found
 
@@ -116,7 +118,8 @@ class NamedSite(Site):
     @property
     def zone(self) -> Document:
         found = super().zone
-        return found | {"metadata": found["metadata"] | {"name": self.name}, "spec": found["spec"] | self.spec}
+        metadata = {"namespace": "dns", "name": self.name}  # without a permission to adopt
+        return found | {"metadata": metadata, "spec": found["spec"] | self.spec}
 
 
 def serving(stack: Stack, kube: Kube, sites: Sequence[Site]) -> Stack:

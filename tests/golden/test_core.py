@@ -11,11 +11,11 @@ from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.testing.faults import WRITES
 from tests.core_controller.zoneunit.world import World
 from tests.golden.scenes import (
-    LAST,
     LEDGER_KINDS,
     PROTECTED_MOMENTS,
     RECORDED,
     SCENES,
+    SINCE_SIXTH,
     TOKEN,
     UNANSWERED,
     WAITING,
@@ -112,7 +112,7 @@ async def test_nothing_is_wanted_and_only_what_waits_gets_new_words_once(name: s
     assert now.keys() == before.keys()
     assert {key.name for key in now if now[key] != before[key]} <= set(untold)
     assert {event.regarding.name for event in world.recorder.events} <= set(untold)
-    if name.startswith(("dc81bcef", "191826bc", "35d221d0", LAST)):
+    if name.startswith(("dc81bcef", *SINCE_SIXTH)):
         await world.renew()
         assert {request.key.name for request in world.api.requests if request.verb in WRITES} <= set(untold)
 

@@ -33,9 +33,10 @@ ACTIVE = everyday.Active.name()
 PASSIVE = everyday.Passive.name()
 THE_MX = {"cloudflare": ["example"]}
 """The one change after an upgrade from level 2: the MX that a DNSEndpoint asks for beside the CNAME of the apex."""
-SENT_AT_FIRST = {EVERYDAY_AT_LEVEL_2: THE_MX, EVERYDAY_AT_LEVEL_3: {}, LAST_EVERYDAY: {}}
+AFTER_LEVEL_2 = [scene for scene in EVERYDAY if scene != EVERYDAY_AT_LEVEL_2]
+SENT_AT_FIRST = {scene: {} for scene in EVERYDAY} | {EVERYDAY_AT_LEVEL_2: THE_MX}
 
-at_level_2 = pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_2], first=[]))
+at_level_2 = pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_2])
 at_level_3 = pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_3])
 
 
@@ -50,7 +51,7 @@ async def cluster(scene: str, tmp_path: Path) -> AsyncIterator[Cluster]:
         yield opened
 
 
-@pytest.mark.parametrize("scene", repeated([EVERYDAY_AT_LEVEL_3, LAST_EVERYDAY], first=[LAST_EVERYDAY]))
+@pytest.mark.parametrize("scene", repeated(AFTER_LEVEL_2, first=[LAST_EVERYDAY]))
 async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sent(cluster: Cluster) -> None:
     kinds = (RECORD_SETS, *LEDGER_KINDS, CLUSTER_DNS_PROVIDERS)
     specs = cluster.read_specs(*kinds)
@@ -68,7 +69,7 @@ async def test_stored_pipelines_publish_exactly_what_they_did_and_nothing_is_sen
     assert not [plural for _, plural in cluster.world.api.writes() if plural == ZONE_INVENTORIES.plural]
 
 
-@pytest.mark.parametrize("scene", [EVERYDAY_AT_LEVEL_2])
+@at_level_2
 async def test_a_pipeline_of_level_2_adds_only_the_mx_beside_the_cname(cluster: Cluster) -> None:
     records, marks = cluster.sources.records(), cluster.read_marks()
     assert everyday.PUBLISHED_AT_LEVEL_2.items() <= records.items()

@@ -13,6 +13,7 @@ from tests.golden.scenes import (
     RELATED,
     SCENES,
     WITH_PIPELINES,
+    WITHHELD,
     Scene,
     pipeline_scene,
     related_scenes,
@@ -41,7 +42,7 @@ def validator(kind: str) -> jsonschema_rs.Draft4Validator:
 def read_all_scenes() -> list[Scene]:
     scenes = [read() for read in SCENES.values()]
     scenes += map(pipeline_scene, WITH_PIPELINES)
-    for name in (*RELATED, *EVERYDAY, *DEFAULTS):
+    for name in (*RELATED, *EVERYDAY, *DEFAULTS, *WITHHELD.values()):
         scenes.append(next(iter(related_scenes(name).values())))  # each site's scene has all objects
     return scenes
 

@@ -68,15 +68,26 @@ class Cluster:
 
     def read_marks(self) -> dict[tuple[str, str], JsonObject]:
         """Return the proof that dnsapi owns a record, by the namespace and name of its RecordSet."""
+        return {
+            (entry["recordSetNamespace"], entry["recordSetName"]): entry["provider"]["state"]
+            for entry in self._list_entries()
+            if "state" in entry.get("provider", {})
+        }
+
+    def list_adoption_tokens(self, key: ObjectKey) -> list[str]:
+        """Return the tokens with which the Zone's owner can end the wait of a RecordSet."""
+        return [
+            entry["adoptable"]["token"]
+            for entry in self._list_entries()
+            if ObjectKey(entry["recordSetNamespace"], entry["recordSetName"]) == key
+        ]
+
+    def _list_entries(self) -> list[JsonObject]:
         entries = []
         for kind in LEDGER_KINDS:
             for key in self.world.api.keys(kind):
                 entries += self.world.api.read(kind, key)["status"].get("recordSets", [])
-        return {
-            (entry["recordSetNamespace"], entry["recordSetName"]): entry["provider"]["state"]
-            for entry in entries
-            if "state" in entry.get("provider", {})
-        }
+        return entries
 
 
 @asynccontextmanager

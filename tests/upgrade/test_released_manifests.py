@@ -1,4 +1,4 @@
-"""The examples of 0.8.0, its example provider, and the output of its `init` and `migrate` work in a new cluster."""
+"""A release's examples, its example provider, and the output of its `init` and `migrate` work in a new cluster."""
 
 import sys
 from collections.abc import Iterator
@@ -12,6 +12,7 @@ from e2e import releases
 from e2e.claims import DNS, title, verdict
 from e2e.kube import Document, Kube, KubeError, load_documents
 from e2e.polling import eventually
+from e2e.repetitions import repeated
 from e2e.stack import installation, values
 from e2e.stack.bringup import up
 from e2e.stack.layout import ROOT
@@ -24,7 +25,7 @@ from e2e.toolchain import daemons
 from tests.golden import everyday
 from tests.golden.backends import Backend, Route53
 from tests.golden.cluster import await_word
-from tests.golden.scenes import PRINTED
+from tests.golden.scenes import LAST_VERSION, PRINTED
 
 OLD, NEW = "192.0.2.1", "192.0.2.2"
 VALUES = values.merged(values.FOR_TESTS, {"route53": {"settings": {"runtimeIdentityNamespaces": []}}})
@@ -38,11 +39,12 @@ OTHER_PROVIDERS = dict.fromkeys(releases.OPTIONAL.values(), Backend.values) | {
 
 @dataclass(frozen=True)
 class Cluster:
-    """Today's stack with the Providers of all providers. `examples` is the folder of the release."""
+    """Today's stack with the Providers of all providers. `examples` and `printed` are folders of the release."""
 
     stack: Stack
     kube: Kube
     examples: Path
+    printed: Path
 
     def apply(self, *files: Path) -> list[Document]:
         return self.kube.apply_all(found for file in files for found in load_documents(file.read_text()))
@@ -52,9 +54,9 @@ class Cluster:
         Implementer(self.kube, (NEW,)).implement(self.kube.apply(ingress))
 
 
-@pytest.fixture
-def cluster(tmp_path: Path) -> Iterator[Cluster]:
-    releases.unpack(releases.EIGHTH, tmp_path / "source")
+@pytest.fixture(params=repeated(PRINTED, first=[LAST_VERSION]))
+def cluster(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Cluster]:
+    releases.unpack(releases.BY_VERSION[request.param], tmp_path / "source")
     try:
         stack = up(tmp_path / "stack", print, chosen=VALUES)
         releases.start_services(releases.with_services(stack, {releases.SOURCES: {}}))
@@ -62,7 +64,7 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
             kube.apply(manifests.namespace("platform"))  # the chart has Roles there
             releases.with_services(stack, OTHER_PROVIDERS)
             everyday.install_dns_endpoints(stack, kube)
-            yield Cluster(stack, kube, tmp_path / "source" / "examples")
+            yield Cluster(stack, kube, tmp_path / "source" / "examples", PRINTED[request.param])
     finally:
         Stack.down(tmp_path / "stack")
 
@@ -80,7 +82,7 @@ def check_admission(cluster: Cluster) -> None:
     installation.definitions(cluster.kube, [kind])
     cluster.kube.apply(provider)
 
-    files = [*cluster.examples.rglob("*.yaml"), *PRINTED.glob("*.yaml")]
+    files = [*cluster.examples.rglob("*.yaml"), *cluster.printed.glob("*.yaml")]
     objects = [(file, found) for file in files for found in read_our_objects(file)]
     namespaces = {found["metadata"].get("namespace") for _, found in objects} - {None}
     cluster.kube.apply_all(map(manifests.namespace, namespaces))
@@ -120,7 +122,7 @@ def publish_with_example_provider(cluster: Cluster, folder: Path) -> None:
 
 
 def publish_with_output_of_init(cluster: Cluster) -> None:
-    applied = cluster.apply(PRINTED / "init-route53.yaml")
+    applied = cluster.apply(cluster.printed / "init-route53.yaml")
     cluster.expose("web", "web.team-a.example.com")
 
     (printed_zone,) = (found for found in applied if found["kind"] == "Zone")
@@ -136,13 +138,13 @@ def take_over_with_output_of_migrate(cluster: Cluster) -> None:
     zone.put(marked)
     cluster.expose("shop", "shop.example.net")
 
-    cluster.apply(PRINTED / "migrate-route53.yaml")
+    cluster.apply(cluster.printed / "migrate-route53.yaml")
     cluster.kube.merge_patch(EXTERNAL_DNS, "ClusterDNSProvider", "", "external-dns", {"spec": {"preview": None}})
 
     eventually(zone.records, (marked | {("shop", "A"): Record(NEW, 300)}).__eq__, what="the takeover")
 
 
-def test_the_manifests_of_0_8_0_are_admitted_and_publish(cluster: Cluster, tmp_path: Path) -> None:
+def test_the_manifests_of_a_release_are_admitted_and_publish(cluster: Cluster, tmp_path: Path) -> None:
     """One test, because a stack is slow to start."""
     check_admission(cluster)
     publish_quickstart(cluster)
