@@ -55,6 +55,41 @@ jobs:
             .local/**/*.log
           include-hidden-files: true
           if-no-files-found: ignore
+  # The README's first command as a new user runs it, without a cache. Each platform has other packages at conda-forge.
+  demo:
+    name: demo (${{ matrix.runner }})
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, ubuntu-24.04-arm]
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.14"
+      - run: make demo
+      - if: failure()
+        run: tail -n 50 .local/logs/*.log .local/controlplane/logs/*.log
+  # Users may install the package with the newest Python. This runner's glibc is new enough for the wheel of orjson.
+  newest-python:
+    if: github.workflow == 'ci' && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    env:
+      UV_PYTHON: "3.15" # otherwise make takes the Python of .python-version
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.15"
+      - run: make demo
+      - run: make unit-plugin
   # What an image holds: known vulnerabilities, and licences. The lock file pins every package by hash.
   supply-chain:
     runs-on: ubuntu-24.04

@@ -69,10 +69,12 @@ def test_the_oldest_kubernetes_is_the_one_that_the_charts_take(chart: str) -> No
 def test_the_package_the_images_and_the_workflow_have_one_python() -> None:
     version = (ROOT / ".python-version").read_text().strip()
     images = {found for file in ROOT.glob("Dockerfile.*") for found in pinned(file.name, r"FROM python:([\d.]+)-")}
+    jobs = yaml.safe_load((ROOT / ".github/workflows/ci.yaml").read_text())["jobs"]
+    del jobs["newest-python"]
 
     assert images == {version}
     assert pinned("pyproject.toml", r'requires-python = ">=([\d.]+)"') == {version}
-    assert pinned(".github/workflows/ci.yaml", r'python-version: "([\d.]+)"') == {version}
+    assert set(re.findall(r"python-version: '([\d.]+)'", yaml.safe_dump(jobs))) == {version}
     assert f"| Python | {version} and newer" in PAGE
     assert version in row("`ci.yaml`")
 

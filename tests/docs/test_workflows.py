@@ -191,6 +191,24 @@ def test_everything_runs_in_one_workflow() -> None:
     assert {".ci/run", "make test-all", "make demos"} <= {step.get("run") for step in job["steps"]}
 
 
+def test_the_demo_runs_on_macos_and_on_arm_linux() -> None:
+    job = jobs(ROOT / ".github/workflows/ci.yaml")["demo"]
+    mac, linux = job["strategy"]["matrix"]["runner"]
+
+    assert re.fullmatch(r"macos-\d+", mac), "the runners with a suffix may have Intel processors"
+    assert re.fullmatch(r"ubuntu-[\d.]+-arm", linux)
+    assert {"run": "make demo"} in job["steps"]
+
+
+def test_the_demo_and_the_plugin_run_each_night_on_the_newest_python_that_the_package_names() -> None:
+    job = jobs(ROOT / ".github/workflows/ci.yaml")["newest-python"]
+    *_, newest = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text())
+
+    assert "github.event_name == 'schedule'" in job["if"]
+    assert job["env"]["UV_PYTHON"] == newest
+    assert [step["run"] for step in job["steps"] if "run" in step] == ["make demo", "make unit-plugin"]
+
+
 def test_what_an_image_holds_is_checked_and_silence_is_no_answer() -> None:
     (file,) = [one for one in FILES if one.name == "ci.yaml"]
     text = "\n".join(scripts(file))
