@@ -15,7 +15,9 @@ jobs:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with: {ref: "${{ github.base_ref }}", path: .old}
-      - run: pipx install 'dnsapi[cli] @ git+https://HOST/PATH'
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with: {python-version: "3.14"}
+      - run: pipx install --python python3.14 'dnsapi[cli] @ git+https://HOST/PATH'
       - run: |
           (umask 077; printf '%s' "$KUBECONFIG_CONTENT" > "$RUNNER_TEMP/kubeconfig")
           export KUBECONFIG="$RUNNER_TEMP/kubeconfig"
