@@ -344,5 +344,5 @@ class LedgerObject:
 
     @cached_property
     def findings(self) -> dict[Hashable, object]:
-        """The results of searches in the unsettled items. Only `unsettled.py` uses them."""
+        """The results of searches in the items, by the function that searched."""
         return {}

@@ -1,10 +1,14 @@
 """Finds the names of a zone that lie below a name, and those that point to it. Pure."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
+from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns.name_order import NameOrder
 from libdnsapi.dns.targets import Target, list_all_targets
 from libdnsapi.engine.adapter import Dialect, RecordSet
+from libdnsapi.engine.zone.model.items import Item
+from libdnsapi.engine.zone.model.ledger import Objects, at_names
+from libdnsapi.engine.zone.model.record_sets import Seen
 from libdnsapi.rules.ownership.pointers import Pointers
 
 Records = Mapping[str, tuple[RecordSet, ...]]
@@ -14,6 +18,19 @@ def read_targets(record_set: RecordSet, dialect: Dialect) -> tuple[Target, ...]:
     """Return the names that a CNAME, MX, SRV, NS or alias points to."""
     key = record_set.key
     return list_all_targets(key.name, key.type, record_set.values, dialect.targets(record_set))
+
+
+def add_repairs(seen: Seen, items: Iterable[Item]) -> list[RecordSet]:
+    """Return the record sets at a name, and what its items are about to write in place of their published ones.
+
+    Somebody may have deleted or changed a published record. What depends on it must not use that moment.
+    """
+    record_sets = list(seen)
+    for item in items:
+        is_kept_up = item.facts.mark is not None and item.allowed and not item.leaving and not item.preview
+        if is_kept_up and item.desired is not None:
+            record_sets.append(item.desired)
+    return record_sets
 
 
 class NameIndex:
@@ -47,14 +64,20 @@ class NameIndex:
                 self._names.add(name)
         return self._names.below(top)
 
-    def find_pointers(self, domain: str, dialect: Dialect) -> Pointers:
-        """Return which names point to which."""
+    def find_pointers(
+        self, domain: str, dialect: Dialect, objects: Objects, items: Mapping[ObjectKey, Item]
+    ) -> Pointers:
+        """Return which names point to which, as they are and as a repair would leave them."""
         if self._pointers is None:
             self._pointers = Pointers(domain)
-            self._unindexed = set(self._records)
+            self._unindexed = {*self._records, *(item.name for item in items.values())}
+        if not self._unindexed:
+            return self._pointers
+
+        items_by_name = at_names(self._unindexed, objects, items)
         for name in self._unindexed:
             targets: list[Target] = []
-            for record_set in self._records.get(name, ()):
+            for record_set in add_repairs(self._records.get(name, ()), items_by_name.get(name, ())):
                 targets += read_targets(record_set, dialect)
             self._pointers.put(name, targets)
         self._unindexed = set()

@@ -361,3 +361,14 @@ def test_a_waiting_record_costs_no_call() -> None:
             return sum(call.args[0] in ("read", "write") for call in send.call_args_list)
 
     assert count_calls("mx.apps", "a.b.apps") == count_calls() > 0
+
+
+def test_a_confirmation_covers_only_the_address_that_the_owner_saw() -> None:
+    with zone_with(*MAIL) as s:
+        claim = want(s, "mx.apps")
+        s.owner.list_takeovers()
+        s.tenants.edit(claim, series=6)
+        s.time.wait(10)
+        s.owner.confirm_takeovers()
+        s.time.wait(60)
+        assert answers(s, "mx.apps") == []

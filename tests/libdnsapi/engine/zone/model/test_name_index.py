@@ -29,7 +29,7 @@ def test_the_index_follows_reads(seed: int) -> None:
 
         top = random.choice(NAMES)
         assert sorted(index.list_names_below(top)) == sorted(name for name in records if name.endswith(f".{top}"))
-        pointers = index.find_pointers("example.com", DIALECT)
+        pointers = index.find_pointers("example.com", DIALECT, {}, {})
         links = {(origin, name) for name in pointers.list_targets(top) for origin in pointers.list_origins(name)}
         all_links = {(origin, value[3:-1]) for origin, (mx,) in records.items() for value in mx.values}
         assert links == {link for link in all_links if f".{link[1]}".endswith(f".{top}")}
