@@ -117,7 +117,8 @@ def note_obstacles(objects: Objects, ownership: Ownership) -> None:
 
 def _may_hold_up(old: Claim, new: Claim, ownership: Ownership) -> bool:
     competes = new.key.group == old.key.group or ownership.excludes(new.key, old.key)
-    is_let_in = new.namespace == old.namespace or new.placed_at < inf
+    # Another namespace's RecordSet that waits for a person extends no delay.
+    is_let_in = new.namespace == old.namespace or (new.placed_at < inf and not new.waits_for_other_names)
     is_live = new.condition("Programmed")["status"] == new.condition("Accepted")["status"] == "True"
     return competes and is_let_in and new.released_at == inf and not is_live
 

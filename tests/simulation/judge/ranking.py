@@ -26,6 +26,7 @@ def is_outranked(part: KeyWrite, old: Claim, new: Claim) -> bool:
         or Excuse.NAME_STILL_TAKEN.covers(any(_has_name_until(rival) > due_at(old, objects) for rival in rivals))
         or Excuse.ANOTHER_SUCCESSOR_WON.covers(any(_comes_first(claim, old, new) for claim in successors))
         or Excuse.ORDER_BEFORE_GAP.covers(_must_go(part, old) and _is_blocked(part, new, rivals))
+        or Excuse.SUCCESSOR_NEEDS_A_PERSON.covers(_needs_a_person(part, new))
         or Excuse.ANOTHER_SUCCESSOR_WON.covers(_must_go(part, old) and _has_older_rival(part, old, new))
     )
 
@@ -70,13 +71,17 @@ def _must_go(part: KeyWrite, old: Claim) -> bool:
     return old.may_be_immediate or not is_protected(old, part.objects) or old.wait_ended_at <= part.write.sent_at
 
 
-def _is_blocked(part: KeyWrite, new: Claim, rivals: list[Claim]) -> bool:
-    """Return True if the provider refuses a claim, or another waiting record keeps it out or has its key."""
+def _needs_a_person(part: KeyWrite, new: Claim) -> bool:
     is_refused = new.condition("Programmed")["reason"] in {"ProviderConflict", *REFUSALS}
     lacks_delegation = new.key.type == "DS" and not at(part.write.after, Key(new.key.name, "NS"))
+    return is_refused or lacks_delegation
+
+
+def _is_blocked(part: KeyWrite, new: Claim, rivals: list[Claim]) -> bool:
+    """Return True if another waiting record keeps a claim out, or has its key."""
     waiting = (rival for rival in rivals if rival.gone_at == inf and rival.namespace != new.namespace)
     lacks_key = new.placed_at == inf and any(str(earlier) == str(new) for earlier in part.objects.released)
-    return is_refused or lacks_delegation or lacks_key or any(_may_be_delayed(part, rival) for rival in waiting)
+    return lacks_key or any(_may_be_delayed(part, rival) for rival in waiting)
 
 
 def _may_be_delayed(part: KeyWrite, claim: Claim) -> bool:

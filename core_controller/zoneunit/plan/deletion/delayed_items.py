@@ -100,8 +100,8 @@ def _awaits_manifests(name: NameState, item: RecordSetItem) -> bool:
 
 
 def _is_offered_in_vain(name: NameState, item: RecordSetItem) -> bool:
-    """Return True if a record without a delay goes to another namespace, whose RecordSet the provider refuses."""
-    if item.successor_namespace == item.key.namespace or not name.snapshot.has_no_delay(item):
+    """Return True if a record goes to another namespace, whose RecordSet the provider refuses."""
+    if item.successor_namespace == item.key.namespace:
         return False
     live = (facts for facts in name.group.claims if not facts.claim.metadata.deleting)
     return any(facts.claim.key == successor_of(item) and provider_refuses(facts) for facts in live)
@@ -164,10 +164,10 @@ def decide_for_successors(
 def _decide_without_successor(name: NameState, place: PlacedItem, item: RecordSetItem) -> RecordSetItem:
     """Restart an item's delay, request its deletion, or wait."""
     snapshot = name.snapshot
-    was_offered = item.successor_namespace != item.key.namespace  # to another namespace, whose RecordSet has gone
+    was_offered = item.successor_namespace != item.key.namespace  # to another namespace, which cannot take it
     if was_offered and is_to_keep(name, item):
         return transitions.revoke(item, snapshot.now)  # the request to keep it would not cover a new delay
-    if was_offered and snapshot.has_no_delay(item):
+    if was_offered and (snapshot.has_no_delay(item) or _is_offered_in_vain(name, item)):
         item = transitions.forget_successor(item)  # another team must not keep a record in DNS that has to go now
 
     # The successor went before it replaced the record. The old delay may be long over, and the team needs time to

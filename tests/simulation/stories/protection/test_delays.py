@@ -341,3 +341,36 @@ def test_one_confirmation_empties_a_zone_in_which_a_record_waited_already() -> N
         s.owner.delete_zone()
         s.time.wait(120)
         assert not s.world.zone.id
+
+
+@pytest.mark.parametrize("asks_first", [True, False])
+def test_a_deleted_delegation_goes_to_the_team_that_waits_for_it(asks_first: bool) -> None:
+    with Simulation("route53", protected=True) as s:
+        s.tenants.create("team-b", "lab", "NS", series=3)
+        s.time.wait(60)
+        if asks_first:
+            s.tenants.create("team-a", "lab", "NS", series=4)
+        s.tenants.delete("team-b/lab-ns")
+        s.time.wait(10)
+        s.tenants.create("team-a", "lab", "NS", series=4)
+        s.time.wait(420)
+        assert answers(s, "lab", "NS") == ["ns-4-1.example.net"]
+
+
+@pytest.mark.parametrize("obstacle", ["an unmanaged name", "the provider"])
+def test_another_team_that_waits_for_a_person_extends_no_delay(obstacle: str) -> None:
+    with Simulation("route53", protected=True) as s:
+        s.owner.allow(".+")
+        publish(s, "shop")
+        if obstacle == "the provider":
+            s.provider.refuse("shop", 600)
+        else:
+            s.stranger.point("www", "CNAME", "shop")
+            s.owner.ask_for_comparison()
+        s.tenants.create("team-b", "shop", "A", series=2)
+        s.time.wait(60)
+        s.tenants.delete("team-a/shop-a")
+        s.time.wait(290)
+        assert answers(s, "shop") == ["192.0.1.1"]
+        s.time.wait(90)
+        assert (answers(s, "shop"), s.waiting) == ([], [])
