@@ -19,6 +19,8 @@ WEBHOOK_RETRY = 30
 """Seconds in which the sources notice that the webhook is back."""
 POLICY_RETRY = 60
 """Seconds in which the controllers notice that a policy engine admits their writes again."""
+DENIED_RETRY = 600
+"""Seconds in which the engine notices that the provider accepts its credentials again."""
 BEFORE_LIST = 2
 """The most seconds between the end of an expired watch and the next list."""
 
@@ -34,6 +36,11 @@ class FaultyCalls:
 
     def lose_call(self, route: Route, *, skip: int = 0) -> None:
         self._fail(route, skip, Failure.UNKNOWN_OUTCOME if route == "write" else Failure.UNAVAILABLE, after=False)
+
+    def deny(self, seconds: float, *routes: Route) -> None:
+        """Refuse all these calls for a time, as with wrong credentials."""
+        self._network.denied_until |= dict.fromkeys(routes, self._network.clock.monotonic() + seconds)
+        self._network.out_of_order(seconds + DENIED_RETRY)
 
     def lose_answer(self, *, skip: int = 0) -> None:
         self._fail("write", skip, Failure.UNKNOWN_OUTCOME, after=True)

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any, Literal
 
+from libdnsapi.engine.errors import Failure, ServiceError
 from tests.simulation.world.admission import Admission
 from tests.simulation.world.budget import ReadBudget
 from tests.simulation.world.clock import VirtualClock
@@ -44,6 +45,7 @@ class Network:
         """For each process: from when to when one of its watches delivered nothing."""
         self.failed_pages: list[float] = []
         """When a write of the history failed."""
+        self.denied_until: dict[Route, float] = {}
         self.late_until = -inf
         """When the last request without a sender arrives."""
         self.intercept: Intercept | None = None
@@ -65,6 +67,8 @@ class Network:
 
     async def send(self, route: Route, request: Request) -> Any:  # noqa: ANN401 — the request's answer
         await asyncio.sleep(ONE_WAY[route])
+        if self.clock.monotonic() < self.denied_until.get(route, -inf):
+            raise ServiceError(Failure.ACCESS_DENIED, "The credentials are wrong.")
         await self._meet(route, request, after=False)
         try:
             return await request()

@@ -106,3 +106,20 @@ def test_an_old_deletion_does_not_count_for_a_new_record_set_of_the_same_name() 
         s.tenants.retain("team-a/shop-a-b")
         s.time.wait(40)
         s.tenants.adopt("team-a", "shop", "A", twin="")
+
+
+def test_two_edits_and_a_deletion_while_reads_lag_leave_no_orphan() -> None:
+    """The read shows the content from before both edits."""
+    with Simulation("route53") as s:
+        s.tenants.create("dns", "mail", "AAAA", series=3)
+        s.time.wait(60)
+        s.provider.lag(20)
+        s.tenants.create("team-a", "mail", "AAAA", series=4)
+        for series in (1, 2):
+            s.tenants.edit("dns/mail-aaaa", series=series)
+            s.time.wait(2.5)
+        s.tenants.delete("dns/mail-aaaa")
+        s.time.wait(2.5)
+        s.tenants.delete("team-a/mail-aaaa")
+        s.time.wait(100)
+        assert answers(s, "mail", "AAAA") == []

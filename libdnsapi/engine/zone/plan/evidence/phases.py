@@ -148,8 +148,14 @@ class Progress:
             return False
         if not content and fingerprints.has_old_values(observed, prints, dialect):
             return True
-        is_result = not prints or dialect.digest(observed) == content
-        return not is_result and fingerprints.is_before(observed, prints, dialect)
+        digest = dialect.digest(observed)
+        if not prints or digest == content:
+            return False
+
+        # Reads can lag behind several changes. The mark has the content from before the first, but not its ids.
+        mark = self.item.facts.mark
+        is_as_marked = mark is not None and mark.digest == digest and not fingerprints.has_ids(observed)
+        return is_as_marked or fingerprints.is_before(observed, prints, dialect)
 
     def _shows_values(self, write: Write) -> bool:
         """Return True if a provider that adjusts TTLs has applied a write.
