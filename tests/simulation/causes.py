@@ -14,10 +14,14 @@ class Cause(NamedTuple):
     promise: str
     steps: tuple[str, ...]
     """Patterns of the steps without which it cannot happen."""
+    finding: str = ""
+    """A pattern for the judge's words, if the promise has many rules."""
 
     def explains(self, story: Story, error: BrokenPromiseError) -> bool:
         """Return True if the story has each of these steps, and keeps all promises without the last."""
-        if error.promise != self.promise or not all(re.search(pattern, str(story)) for pattern in self.steps):
+        if error.promise != self.promise or not re.search(self.finding, str(error)):
+            return False
+        if not all(re.search(pattern, str(story)) for pattern in self.steps):
             return False
         others = [step for step in story.steps if not re.search(self.steps[-1], str(step))]
         return Story(story.provider, story.options, others).play() is None
@@ -38,4 +42,16 @@ RELEASED_DELEGATION = Cause(
     "It ends",
     (r"parent\.delegate", r'backups\.recover\("velero', r"(blue|green)\.delete\("),
 )
-CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION)
+REVERTED_RETURN = Cause(
+    "A stranger reverts the first write of a RecordSet that came back",
+    "It ends",
+    (r"tenants\.(create|apply_again)|gitops\.", r"stranger\.write_at_call"),
+    "still says .*which no RecordSet of this Zone owns",
+)
+REPEATED_MOVE = Cause(
+    "A restart repeats a move to a child Zone that a mistyped object has not finished",
+    "It ends",
+    (r"pipeline\.add_zones", r"mistyped=True"),
+    "a restart of the sources led to a write",
+)
+CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION, REVERTED_RETURN, REPEATED_MOVE)

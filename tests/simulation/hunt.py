@@ -10,19 +10,17 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Executor, ProcessPoolExecutor, wait
 from functools import partial
-from itertools import count, cycle, islice, repeat
+from itertools import count, islice, repeat
 from math import inf
 from random import Random
 
 from libdnsapi.ledger.lifecycle import LIFE_CYCLE, TRANSITIONS
 from tests.simulation.authors.kinds import KINDS, SHORT
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.search import ALL_KINDS, SMALL_WORLDS, Failure, Search, search
+from tests.simulation.search import ALL_KINDS, Failure, Search, search
 
 SHORTENING = 30
 """Seconds that a long run spends on making the story of one finding shorter."""
-BETWEEN_LONG = ("short", SMALL_WORLDS, "short-races", "short-restores", SMALL_WORLDS, "short-orders", "short-races")
-"""One of these follows each long story. Long ones get most of the time, because they find most faults."""
 
 
 class Tally:
@@ -69,12 +67,12 @@ def group_failures(failures: Iterable[Failure]) -> list[list[Failure]]:
 
 
 def schedule(seed: int) -> Iterator[tuple[str, int]]:
-    """Yield kinds and seeds. A brief run does not get to all long kinds, so their order differs between runs."""
-    long = [each for each in KINDS if each not in SHORT]
-    Random(seed).shuffle(long)  # noqa: S311 — no secret
+    """Yield kinds and seeds. A brief run does not get to all kinds, so their order differs between runs."""
+    kinds = [kind for kind in KINDS if kind not in SHORT]
+    Random(seed).shuffle(kinds)  # noqa: S311 — no secret
     # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
-    seeds = {kind: count(seed) for kind in ALL_KINDS}
-    return ((kind, next(seeds[kind])) for pair in zip(cycle(long), cycle(BETWEEN_LONG)) for kind in pair)
+    for number in count(seed):
+        yield from zip(kinds, repeat(number))
 
 
 def collect_rarely() -> None:
@@ -99,7 +97,7 @@ def main(arguments: list[str]) -> int:
         "--minutes", type=float, default=10, help="0 plays one story, and makes it as short as possible"
     )
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
-    parser.add_argument("--provider", choices=ALL_KINDS, help="the kind of story; default: all, in turn")
+    parser.add_argument("--provider", choices=ALL_KINDS, help="the kind of story; default: all long ones, in turn")
     parser.add_argument("--stories", type=int, help="play this many stories, however long they take")
     options = parser.parse_args(arguments)
     stories = zip(repeat(options.provider), count(options.seed)) if options.provider else schedule(options.seed)

@@ -1,15 +1,15 @@
 """A long run tells findings apart, and goes on after each."""
 
 from concurrent.futures import ThreadPoolExecutor
-from itertools import islice
+from itertools import islice, product
 from math import inf
 from pathlib import Path
 
 import pytest
 
-from tests.simulation.authors.kinds import KINDS
+from tests.simulation.authors.kinds import KINDS, SHORT
 from tests.simulation.authors.short import OrdersAuthor
-from tests.simulation.hunt import BETWEEN_LONG, Tally, group_failures, play, schedule
+from tests.simulation.hunt import Tally, group_failures, play, schedule
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
@@ -50,10 +50,10 @@ def test_each_exception_in_the_table_has_a_rule_that_makes_it() -> None:
     assert [each.name for each in Excuse if f"Excuse.{each.name}" not in source] == []
 
 
-def test_a_run_plays_every_kind_with_consecutive_seeds() -> None:
-    stories = [*islice(schedule(7), 2 * len(KINDS) * (1 + len(BETWEEN_LONG)))]
-    assert {(kind, seed) for kind in KINDS for seed in (7, 8)} <= set(stories)
-    assert len(set(stories)) == len(stories)
+def test_a_run_plays_every_long_kind_with_consecutive_seeds() -> None:
+    long_kinds = KINDS.keys() - SHORT.keys()
+    stories = islice(schedule(7), 2 * len(long_kinds))
+    assert sorted(stories) == sorted(product(long_kinds, (7, 8)))
 
 
 def test_consecutive_seeds_play_all_orders_of_all_sets_of_moves() -> None:

@@ -2,7 +2,15 @@
 
 import pytest
 
-from tests.simulation.causes import CAUSES, LOST_DELEGATION, RELEASED_DELEGATION, UNREADABLE_KEYS, Cause
+from tests.simulation.causes import (
+    CAUSES,
+    LOST_DELEGATION,
+    RELEASED_DELEGATION,
+    REPEATED_MOVE,
+    REVERTED_RETURN,
+    UNREADABLE_KEYS,
+    Cause,
+)
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.judge.judge import BrokenPromiseError
 from tests.simulation.mutations import MUTATIONS
@@ -49,6 +57,36 @@ STORIES = {
             step("blue.delete"),
             step("backups.recover", "velero"),
             step("rest"),
+        ],
+    ),
+    REVERTED_RETURN: Story(
+        "rfc2136",
+        {"protected": True},
+        [
+            step("tenants.create", "team-a", "api", "TXT", series=1),
+            step("time.wait", 60),
+            step("stranger.write_at_call", "edit", "write", after=True, series=1),
+            step("tenants.delete", "team-a/api-txt"),
+            step("time.wait", 45),
+            step("tenants.create", "team-a", "api", "TXT", series=2),
+            step("time.wait", 15),
+        ],
+    ),
+    REPEATED_MOVE: Story(
+        "route53",
+        {"pipeline": "cluster"},
+        [
+            step("teams.apply", "Ingress/team-a/web", hosts="shop.sub", balancer="dual"),
+            step("time.wait", 60),
+            step("stranger.create_child"),
+            step("pipeline.add_zones"),
+            step("time.wait", 60),
+            step("teams.apply", "Ingress/team-a/web", balancer="cdn"),
+            step("teams.apply", "Service/team-a/app", hosts="shop.sub", balancer="two"),
+            step("time.wait", 60),
+            step("teams.apply", "Ingress/team-a/web", mistyped=True),
+            step("time.wait", 60),
+            step("stranger.delegate_child"),
         ],
     ),
 }

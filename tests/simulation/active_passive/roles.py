@@ -58,8 +58,9 @@ def check_page(ledger: Ledger, key: Key, write: Write) -> Iterator[Finding]:
         if is_early and not is_same_round and not was_restarted:
             yield PAGES, f"{ledger} wrote pages twice within {interval} s"
     is_new = write.sent_at < ledger.active_since + BOOTSTRAP
-    is_hurried = is_new or not _has_own_receipts(ledger, write.after)
-    ledger.page_writes.append((write.sent_at, key, SHORT_INTERVAL if is_hurried else MINUTE))
+    ledger.page_writes.append((write.sent_at, key, SHORT_INTERVAL if is_new else MINUTE))
+    if not _has_own_receipts(ledger, write.after):  # the next ones are the first again
+        ledger.page_writes[:] = [(sent_at, page, SHORT_INTERVAL) for sent_at, page, _ in ledger.page_writes]
 
 
 def _has_own_receipts(ledger: Ledger, records: Records) -> bool:

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
 
@@ -21,8 +22,9 @@ from libdnsapi.api.meta import NAMESPACES, ObjectKey, ResourceType
 from libdnsapi.api.names import KEEP_RECORDS_ANNOTATION, SHARED_TAG
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import allow
+from tests.kubectl_dns.commands.init.options import AWS, printed
 from tests.simulation.actors.contents import DELEGATING_TYPES, TYPES, owner_name
-from tests.simulation.actors.tenants import NAMESPACE_GRACE
+from tests.simulation.actors.tenants import NAMESPACE_GRACE, Tenants
 from tests.simulation.judge.choices import note_choice
 from tests.simulation.judge.quota_disposables import QUOTA
 from tests.simulation.world.terminal import Terminal
@@ -144,10 +146,21 @@ class Owner:
             conditions = [each | {"observedGeneration": generation} for each in found["status"]["conditions"]]
             await api.merge_patch(resource, key, {"status": {"conditions": conditions}}, subresource="status")
 
-    def allow(self, *patterns: str) -> None:
+    def allow(self, *patterns: str, exceptions: Sequence[str] = ()) -> None:
         """Let other namespaces write these names, with one rule for each pattern."""
         rules = [allow(pattern, *ALLOWED) for pattern in patterns]
+        for rule in rules if exceptions else ():
+            rule["records"][0]["name"]["except"] = list(exceptions)
         self._world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": rules}})
+
+    def init(self, options: str) -> None:
+        """Apply the rules that `kubectl dns init` prints. Only team-a gets the label for --subdomains."""
+        world = self._world
+        if "--subdomains" in options:
+            Tenants(world).label("team-a", disposable=False)
+            world.patch(NAMESPACES, ObjectKey("", "team-a"), {"metadata": {"labels": {f"{world.domain}/dns": "true"}}})
+        rules = printed(f"{AWS} {options}", world.domain)["Zone"]["spec"]["allowedRecordSets"]
+        world.patch(ZONES, self._key, {"spec": {"allowedRecordSets": rules}})
 
     def allow_disposable(self, *, allowed: bool = True) -> None:
         """Let the namespaces with the label of previews be disposable."""

@@ -9,6 +9,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey
 from tests.simulation.actors import contents
 from tests.simulation.judge.quota_disposables import LABEL
+from tests.simulation.judge.rules import NAME_LABEL
 from tests.simulation.world.records import at
 from tests.simulation.world.world import World
 
@@ -195,7 +196,8 @@ class Tenants:
         self._world.patch(NAMESPACES, key, {"metadata": {"labels": {LABEL: "yes" if disposable else None}}})
 
     def _add_namespace(self, name: str) -> None:
-        self._api.seed(NAMESPACES, {"metadata": {"name": name, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}})
+        labels = {"dns": "yes", NAME_LABEL: name}
+        self._api.seed(NAMESPACES, {"metadata": {"name": name, "labels": labels, "finalizers": ["kubernetes"]}})
 
     def delete_namespace(self, namespace: str, *, pace: float = 0.1) -> None:
         """Delete a namespace. Kubernetes then deletes its RecordSets, with `pace` seconds between two."""

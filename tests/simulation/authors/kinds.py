@@ -17,6 +17,7 @@ from tests.simulation.authors.dnssec_server import SigningAuthor
 from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
+from tests.simulation.authors.init_rules import InitAuthor, InitOtherNamesAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.other_names import OtherNamesAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
@@ -60,6 +61,7 @@ SHORT = {
         "short-orders": short.OrdersAuthor,
     }.items()
 }
+"""The search leaves these out. Their fixed seeds notice some safety rules."""
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
     "azure": ("azure", AzureAuthor),
@@ -125,6 +127,8 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "unmanaged-stepwise": (("azure", "no-promises"), unmanaged.UnmanagedWithoutHttpsAuthor),
     "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
     "other-names": (OtherNamesAuthor.PROVIDERS, OtherNamesAuthor),
+    "init": (("route53", "cloudflare", "rfc2136", "google", "azure"), InitAuthor),
+    "init-other-names": (OtherNamesAuthor.PROVIDERS, InitOtherNamesAuthor),
     "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),
     "sources-other-names": ("route53", OtherNamesSourcesAuthor),
     "switches": (SwitchesAuthor.PROVIDERS, SwitchesAuthor),

@@ -22,7 +22,7 @@ RULES = (
     (r"(.+\.)?{namespace}\.apps", r"app|mx\.apps|\*", r"eu|.*\.eu"),
     (r".*\.apps", r"api\.shop\.apps", ".+"),
 )
-"""Open rules, and those that `init` writes for --all-namespaces, --subdomains and --owner."""
+"""Open rules, and those that spell names out. Unlike the rules of `init`, they admit delegations."""
 
 
 class OtherNamesAuthor(Author):
@@ -40,7 +40,7 @@ class OtherNamesAuthor(Author):
 
     def _opening(self) -> Iterator[Step]:
         yield step("time.wait", 30)
-        yield step("owner.allow", *self.one(*RULES))
+        yield self._new_rules()
         yield self._wildcard("put")
         yield from (self._pointer() for _ in range(self.one(1, 2, 3)))
         yield from (self._strangers_write() for _ in range(self.one(0, 1, 2)))
@@ -72,7 +72,10 @@ class OtherNamesAuthor(Author):
                 yield step("owner.confirm_takeovers")
                 yield step("owner.end_confirmations")
             case _:
-                yield one(step("owner.allow", *one(*RULES)), step("owner.ask_for_comparison"), self._import())
+                yield one(self._new_rules(), step("owner.ask_for_comparison"), self._import())
+
+    def _new_rules(self) -> Step:
+        return step("owner.allow", *self.one(*RULES))
 
     def _creation(self, *, near: bool) -> Step:
         one, team = self.one, self.one(*TEAMS)

@@ -51,8 +51,7 @@ class LabelsAuthor(ProtectionAuthor):
     SCENES = 14
 
     def _events(self, objects: Objects) -> Iterator[Step]:
-        if "{" not in objects.policies[-1][1]:
-            yield step("owner.allow", self.one(*PATTERNS))
+        yield step("owner.allow", self.one(*PATTERNS))
         yield self._relabel()
         yield step("time.wait", self.one(*PAUSES))
         yield from super()._events(objects)

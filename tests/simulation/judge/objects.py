@@ -2,13 +2,16 @@
 
 import json
 import re
+from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime
+from itertools import product
 from math import inf
 from typing import Any, NamedTuple
 
 from libdnsapi.testing.clock import START
 from tests.simulation.judge.exceptions import Excuse
+from tests.simulation.judge.rules import Labels, Rule, read_rules
 from tests.simulation.world.network import Network
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.records import (
@@ -208,10 +211,10 @@ class Objects:
         self.zone: Document = {}
         self.zone_deleted_at = inf
         self._retain_permissions = [(-inf, False)]
-        self.policies: list[tuple[float, tuple[str, ...]]] = []
+        self.policies: list[tuple[float, tuple[Rule, ...]]] = []
         """Since when other namespaces may write which names."""
-        self._teams: dict[str, list[tuple[float, str]]] = {}
-        """Since when each namespace has which label `team`."""
+        self._labels: defaultdict[str, list[tuple[float, Labels]]] = defaultdict(lambda: [(-inf, {"dns": "yes"})])
+        """Since when each namespace has which labels."""
         self.pauses = [(-inf, False)]
         self.permissions = [(-inf, Permission())]
         """Since when other namespaces may overwrite, and adopt by which markers."""
@@ -275,11 +278,10 @@ class Objects:
         """Return what each policy since this time says about a claim."""
         name = claim.document["spec"]["name"]
         is_owners = claim.namespace == "dns"
-        teams = self.believable(self._teams.get(claim.namespace, [(-inf, "")]), since)
-        policies = ("|".join(patterns) for patterns in self.believable(self.policies, since))
-        rules = (each.replace("{namespace}", claim.namespace) for each in policies)
-        filled = (rule.replace("{label:team}", team or "(?!)") for rule in rules for team in teams)
-        said = [is_owners or bool(re.fullmatch(each, name)) for each in filled]
+        all_labels = self.believable(self._labels[claim.namespace], since)
+        said = []
+        for rules, labels in product(self.believable(self.policies, since), all_labels):
+            said.append(is_owners or any(rule.admits(claim.namespace, labels, name, claim.key.type) for rule in rules))
         return said if claim.taken_until == -inf or self.noticed(claim.taken_until, since) else [*said, False]
 
     def permits(self, claim: Claim, since: float) -> list[bool]:
@@ -348,10 +350,8 @@ class Objects:
         self.zone_deleted_at = (
             min(self.zone_deleted_at, self.now) if "deletionTimestamp" in document["metadata"] else inf
         )
-        rules = document["spec"].get("allowedRecordSets", ())
-        patterns = tuple(rule["records"][0]["name"]["pattern"] for rule in rules)
         for history, value in (
-            (self.policies, patterns),
+            (self.policies, read_rules(document)),
             (self.confirmations, _annotation(document, "confirm-adoptions").split(",")),
             (self.delays, deletion_delay(document)),
             (self.pauses, _annotation(document, "paused") == "true"),
@@ -409,9 +409,9 @@ class Objects:
 
     def namespace_changed(self, document: Document) -> None:
         metadata = document["metadata"]
-        teams, team = self._teams.setdefault(metadata["name"], [(-inf, "")]), metadata.get("labels", {}).get("team", "")
-        if teams[-1][1] != team:
-            teams.append((self.now, team))
+        history, labels = self._labels[metadata["name"]], metadata.get("labels", {})
+        if history[-1][1] != labels:
+            history.append((self.now, labels))
         if "deletionTimestamp" in metadata:
             self.terminating.setdefault(metadata["name"], self.now)
         else:

@@ -89,7 +89,7 @@ class OtherNameJudge:
             self._provider,
             own=self._list_own(claim) | {old.key for old in predecessors},
             asked_for=wanted_hosts | {other.key.name for other in new},
-            rules=set(chain(*self._objects.believable(self._objects.policies, write.sent_at))),
+            rules={rule.pattern for rule in chain(*self._objects.believable(self._objects.policies, write.sent_at))},
             predecessors=predecessors,
         )
 
@@ -121,7 +121,9 @@ class OtherNameJudge:
         objects, records = self._objects, self._ownership.records
         if claim.deleting or objects.is_stopped:
             return True
-        if not self._can_wait(claim):
+        # A write that got no answer, and of which nothing is left, has published nothing for sure.
+        is_first_again = claim in self._writers and not (claim.was_programmed or at(records, claim.key))
+        if not self._can_wait(claim) and not is_first_again:
             return False
         # Below another delegation, no client can tell whether the record is there.
         delegations = {record.key for record in records.values() if record.key.type == "NS"} - {claim.key}
@@ -134,7 +136,7 @@ class OtherNameJudge:
         if claim.key.type == "NS" and any(is_within(key.name, claim.key.name) for key in coming):
             return True
 
-        rules = objects.policies[-1][1]
+        rules = [rule.pattern for rule in objects.policies[-1][1]]
         record = NewRecord(claim, self._provider, own=self._list_own(claim), asked_for=[claim.key.name], rules=rules)
         unmanaged = [found for found in records.values() if found.id not in self._ownership.ours]
         return bool(record.find_changes(records, [*unmanaged, *self._list_imported_pointers(records)]))

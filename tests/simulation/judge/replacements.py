@@ -1,6 +1,7 @@
 """Where batches are not atomic: no fault may leave a name empty for good, and only its old content may come back."""
 
 from collections.abc import Container, Iterator
+from itertools import chain
 from math import inf
 from typing import Any, NamedTuple
 
@@ -79,8 +80,11 @@ class ReplacementJudge(Judge):
     def _allow_put_back(self, part: KeyWrite) -> None:
         if at(self.ownership.shown_at(part.write.sent_at), part.key):
             return
-        earlier = (claims for old, claims in self._replaced.get(part.key, ()) if content(part.added) <= old)
-        holders = [claim for claims in earlier for claim in claims if claim.gone_at == inf]
+        earlier = [claims for old, claims in self._replaced.get(part.key, ()) if content(part.added) <= old]
+        # A RecordSet that is applied again while its record waits takes the place of its namesake.
+        names = {str(claim) for claims in earlier for claim in claims}
+        present = (claim for claim in self.objects.at(part.key.name) if claim.key == part.key)
+        holders = [claim for claim in present if claim in chain(*earlier) or (claim.inherits and str(claim) in names)]
         if not (holders or part.writers) and Excuse.DELETED_WHILE_UNCONFIRMED.covers(self._seems_lost_by_us(part)):
             holders = [claim for claim in self.objects.at(part.key.name) if claim.key == part.key]
         if holders and not part.writers:

@@ -29,7 +29,7 @@ class KeyWrite:
         self.removed, self.added = sorted(before - after), sorted(after - before)
         self.owners = sorted(ownership.owners[key], key=lambda each: (str(each), each.deleted_at))
         self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or self._yields_to_members()
-        self.writers = [claim for claim in objects.at(key.name) if claim.key == key and self._may_write(claim)]
+        self.writers = self._find_writers()
         self.deletes = key not in write.creates and not self._only_drops_values()
 
     def outlived_its_claim(self, stored: Iterable[float]) -> bool:
@@ -188,6 +188,13 @@ class KeyWrite:
             yield "One owner", f"no admitted RecordSet asks for {self.added}"
         elif self.owners and self.ownership.ours_at(self.key) and not set(self.writers) & set(self.owners):
             yield "One owner", f"{self.writers[0]} wrote {self.key}, which belongs to {self.owners[0]}"
+
+    def _find_writers(self) -> list[Claim]:
+        """A team that waits for the Zone's owner does not share the record that the owner publishes itself."""
+        asking = [claim for claim in self.objects.at(self.key.name) if claim.key == self.key and self._may_write(claim)]
+        if any(claim.namespace == "dns" and not claim.deleting for claim in asking):
+            return [claim for claim in asking if claim.namespace == "dns" or not claim.has_waited_for_owner]
+        return asking
 
     def _may_write(self, claim: Claim) -> bool:
         """Return True if a claim in the ledger asks for the new records, and a policy admitted it then."""

@@ -531,3 +531,9 @@
   new: (live_place(new) is None, new.claim.key)
   provider: contests
   seed: 37
+- rule: A follower's copy waits for each new member of its group
+  function: core.plan.ownership.successors:own_successors
+  old: ' or is_copy_without_delay:'
+  new: ':'
+  provider: followers-groups
+  seed: 789805

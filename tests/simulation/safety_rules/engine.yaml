@@ -973,3 +973,15 @@
   old: item.digest, dialect.digest(observed), owners
   new: item.digest, owners
   provider: takeovers
+- rule: A delegation waits for a record that is being repaired
+  story: test_a_delegation_waits_for_a_host_that_is_being_repaired
+  function: engine.plan.evidence.surroundings:_group_wanted
+  old: 'filter(_is_wanted, ledger_object.items)'
+  new: '(item for item in ledger_object.items if _is_wanted(item) and item.facts.mark is None)'
+  provider: route53
+- rule: A read can lag behind several changes
+  story: test_two_edits_and_a_deletion_while_reads_lag_leave_no_orphan
+  function: engine.plan.evidence.phases:Progress._shows_earlier_state
+  old: 'return is_as_marked or '
+  new: 'return '
+  provider: route53

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from math import inf
 
-from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION, YIELDS_TO_ANNOTATION
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.judge.names import PROMISE
 from tests.simulation.judge.resolver import Answer, Service, service_of
@@ -84,7 +84,12 @@ class Loss:
 
 
 def _never_deletes(made: Made, moments: list[Moment]) -> bool:
-    """Without a pipeline a RecordSet stays, too, but only as long as its namespace."""
+    """Without a pipeline a RecordSet stays, too, but only as long as its namespace.
+
+    An orphan has the policy of its last pipeline, whichever covers its name now.
+    """
+    if made.with_namespace and made.is_orphan and POLICY_ANNOTATION not in made.document["metadata"]["annotations"]:
+        return False
     policies = [each.policies(made.namespace, made.key.name) for each in moments]
     return not any("sync" in each for each in policies) and (not made.with_namespace or all(policies))
 

@@ -1,6 +1,7 @@
 """The dates of the API server and of all nodes step together, as in a cluster on one machine."""
 
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import timedelta
 
 import pytest
@@ -94,3 +95,17 @@ def test_the_waits_of_dnssec_outlast_a_step_forward() -> None:
         s.time.wait(HOUR - 100)
         assert s.state() == "Leaving CachedDS"
         s.until("Unsigned")
+
+
+def test_the_wait_for_a_registrys_ds_outlasts_a_step_forward() -> None:
+    s = DnssecSimulation(PLAIN, registry=True)
+    with closing(s.time):
+        s.secure(ttl=HOUR)
+        s.blue.ask("Unsigned")
+        s.time.wait(60)
+        s.registrar.remove_ds()
+        s.blue.confirm_removal()
+        s.until("Leaving CachedDS")
+        move_all_dates(s, 72)
+        s.time.wait(HOUR - 100)
+        assert s.state() == "Leaving CachedDS"
