@@ -47,10 +47,9 @@ ON_THE_STACK = frozenset(
         *pasted(HOW_TO / "replace-a-cluster.md"),
         *commands(HOW_TO / "zones.md", "Delete a Zone and keep all its records"),
         *commands(HOW_TO / "zones.md", "If the Zone's namespace is deleted"),
-        *commands(HOW_TO / "upgrade.md", "To 0.8.0"),
     ]
 )
-"""The end-to-end suite types these, or the tests of the tutorial, many teams, two clusters or the rollback."""
+"""The end-to-end suite types these, or the tests of the tutorial, many teams or two clusters."""
 AT_ONCE = commands(HOW_TO / "deletions.md", "Delete at once")
 """These need a record that waits for its deletion, and so a controller."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}

@@ -28,6 +28,7 @@ PAGE = ROOT / "docs/how-to/upgrade.md"
 (ROLLBACK,) = (line for line in commands(PAGE) if line.startswith("helm rollback"))
 ROUTE53, ROUTE53_FILE = "route53.dns.appthrust.io", "charts/route53/files/provider.yaml"
 SERVICE = re.compile(r'service:\n.*\n.*\n +path: "(.*)"\n +port: 443')
+*_, LAST = releases.BY_VERSION
 HELMS = {"Helm 3.17": find_oldest_helm, "Helm 4": find_helm}
 
 
@@ -125,7 +126,7 @@ def assert_admission_is_closed(cluster: Cluster) -> None:
     assert cluster.needs_webhook("DELETE", cluster.kube.path(DNS, "Provider", "", ROUTE53))
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("it needs an API server of its own, and seven runs of Helm")
 @pytest.mark.parametrize("cluster", HELMS, indirect=True)
 @pytest.mark.parametrize("charts", ["0.3.0"], indirect=True)
 def test_helm_upgrades_and_takes_back_bad_values_while_the_webhook_is_down(cluster: Cluster) -> None:
@@ -144,7 +145,7 @@ def test_helm_upgrades_and_takes_back_bad_values_while_the_webhook_is_down(clust
 
 
 @pytest.mark.parametrize("cluster", repeated(HELMS, first=["Helm 3.17"]), indirect=True)
-@pytest.mark.parametrize("charts", ["0.8.0"], indirect=True)
+@pytest.mark.parametrize("charts", [LAST], indirect=True)
 def test_helm_leaves_the_last_release_and_returns_to_it_without_further_steps(cluster: Cluster) -> None:
     cluster.run("helm upgrade dnsapi later -n dns-system --reset-then-reuse-values")
     assert cluster.has_provider_of("later")

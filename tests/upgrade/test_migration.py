@@ -116,7 +116,7 @@ def assert_no_team_overwrites(migration: Migration) -> None:
         eventually(lambda: migration.kube.find(DNS, "RecordSet", "shop", "nas") is None, what="its end")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("it needs a stack of 0.7.0, and takes over records before and after the upgrade")
 def test_a_migration_goes_on_after_the_upgrade_with_less_permission(migration: Migration) -> None:
     with migration.run_sources(migration.released):
         migration.take_over("first")
