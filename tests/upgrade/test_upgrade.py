@@ -219,8 +219,10 @@ def test_todays_services_go_on_with_what_an_earlier_version_settled(released: Re
         assert without_values(new) == without_values(old)
     if released.version == "0.5.0":
         assert parts(without_counts(new)) == parts(old)
-    if released.version in {"0.6.0", "0.7.0", "0.8.0", "0.9.0"}:
+    if released.version in {"0.6.0", "0.7.0", "0.8.0"}:
         assert parts(new) == parts(old)
+    if released.sites[0].since_ninth:
+        assert parts(after) == parts(before)
 
     releases.stop_services(today)
     reads = released.reads()
