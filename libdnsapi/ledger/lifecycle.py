@@ -72,7 +72,7 @@ LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
     ),
     _S.RESERVED: StateRow(
         "The Zone's owner keeps the record for its namespace.",
-        (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.DELAYED, _S.DELETING),
+        (_S.ACTIVE, _S.SUSPENDED, _S.REVOKED, _S.ORPHANED, _S.KEPT, _S.DELAYED),
     ),
     _S.DELAYED: StateRow(
         "The RecordSet was deleted. The record stays until its delay is over, or until its successor is ready.",

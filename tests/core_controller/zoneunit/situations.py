@@ -9,6 +9,7 @@ from core_controller.zoneunit.facts.quota_room import QuotaRoom
 from core_controller.zoneunit.plan.acceptance.record_sets import ZoneVerdicts
 from core_controller.zoneunit.plan.names import decide_name
 from core_controller.zoneunit.plan.placement import ItemPlacement
+from core_controller.zoneunit.plan.unit import _orphan_edits
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from kubectl_dns.commands.restore.finishing import make_finished
 from kubectl_dns.objects.models import ZoneUnit
@@ -56,7 +57,10 @@ def item_after(base: UnitSnapshot, situations: str) -> RecordSetItem | None:
 def after(base: UnitSnapshot, item: RecordSetItem | None, situation: str) -> dict[ObjectKey, RecordSetItem]:
     """Return the items of the name after one write."""
     words = frozenset(situation.split())
-    assert words <= {"live", *RECORD_SET, *ZONE_WORDS, *RESULTS, *OTHERS, *OPERATOR}
+    assert words <= {"live", "ledger-ends", *RECORD_SET, *ZONE_WORDS, *RESULTS, *OTHERS, *OPERATOR}
+    if "ledger-ends" in words:
+        (edit,) = _orphan_edits(replace(base, orphans=(_place(item, words),)))
+        return {one.key: one for one in edit.upserts}
     if words & OPERATOR:
         unit = {"kind": "ZoneUnit", "metadata": {}, "spec": {"recordSets": [item.to_json()]}}
         left = make_finished(ZoneUnit.read(unit), {WWW}, adopts=False)["spec"]["recordSets"]

@@ -67,7 +67,7 @@ WAYS = {
     ("Reserved", "Active"): "live, deleted protected keep-records, live",
     ("Reserved", "Restored"): "live, deleted protected keep-records, restore, live",
     ("Reserved", "Delayed"): "live, deleted protected keep-records, missing protected successor",
-    ("Reserved", "Deleting"): "live, deleted protected keep-records, recreated, misspelt, deleted",
+    ("Reserved", "Deleting"): "live, deleted protected keep-records, ledger-ends",
     ("Delayed", None): "live, deleted protected, missing keep-records zone-ends",
     ("Delayed", "Active"): "live, deleted protected, live",
     ("Delayed", "Suspended"): "live, deleted protected, misspelt",
@@ -79,7 +79,6 @@ WAYS = {
     ("Deleting", "Revoked"): "live, deleted, misspelt",
     ("Deleting", "Orphaned"): "live, missing, deleted, misspelt",
     ("Deleting", "Kept"): "live, namespace-ends, deleted, misspelt",
-    ("Deleting", "Reserved"): "live, deleted protected keep-records, recreated, live successor, misspelt",
     ("Deleting", "Delayed"): "live, deleted protected, missing protected later, live",
 }
 """For each transition, the situations that an item goes through. The last one causes it."""
