@@ -41,6 +41,9 @@ class Propagation:
             return
         self._reported[claim] = done
         part = self._newest.get(claim.key)
+        # A RecordSet that came after another one's write, and never had the record, leaves nothing pending.
+        if is_deleted and part and part.added and claim.placed_at > part.write.sent_at and not claim.was_programmed:
+            return
         if done and part and not claim.is_passive and self._is_pending(part):
             is_about_it = not part.added if is_deleted else content(part.added) in claim.contents
             is_just_sent = part.write.sent_at >= self._objects.now - PREPARATION
