@@ -1,12 +1,36 @@
-"""Leaves some parameters of a test to `make test-all`, such as further seeds, versions or providers."""
+"""Leaves further seeds, providers and versions of a test to `make test-all`.
 
-from collections.abc import Iterable
+pyproject.toml loads this as a plugin of pytest, so that no whole test can leave `.ci/run` unnoticed.
+"""
+
+from collections.abc import Generator, Iterable
 
 import pytest
 
 
-def repeated(values: Iterable[object], *, first: Iterable[object]) -> list[object]:
-    """Return the values as parameters. `.ci/run` takes only the `first` ones, and `make test-all` takes all."""
-    every, chosen = list(values), set(first)
-    assert chosen <= set(every), f"these are no parameters: {chosen - set(every)}"
+def repeated(values: Iterable[object], *, first: Iterable[object] | None = None) -> list[object]:
+    """Return the values as parameters. `.ci/run` takes those in `first`, by default the first of all."""
+    every = list(values)
+    chosen = every[:1] if first is None else list(first)
+    assert all(value in every for value in chosen), f"not all of these are parameters: {chosen}"
     return [value if value in chosen else pytest.param(value, marks=pytest.mark.repetition) for value in every]
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_pycollect_makeitem(collector: pytest.Collector, name: str) -> Generator[None, object, object]:
+    """Check each test with all its parameters, before the command line selects some."""
+    made = yield
+    if isinstance(made, list) and (mistake := _find_mistake(made)):
+        pytest.fail(f"{collector.nodeid}::{name} {mistake}", pytrace=False)
+    return made
+
+
+def _find_mistake(parameters: list[pytest.Item]) -> str | None:
+    nightly = [parameter.get_closest_marker("nightly") for parameter in parameters]
+    if any(nightly):
+        if not all(mark and len(mark.args) == 1 and mark.args[0] for mark in nightly):
+            return 'is nightly without a reason. Give the whole test the marker `nightly("reason")`.'
+        return None
+    if parameters and all(parameter.get_closest_marker("repetition") for parameter in parameters):
+        return "repeats no test that `.ci/run` runs. Remove the marker `repetition` from at least one parameter."
+    return None

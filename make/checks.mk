@@ -5,14 +5,15 @@
 STATIC_CHECKS := types drift contracts
 PARTS = $(PY) -m tools.parts --make "$(MAKE)"
 
-MORE := not smoke and not repetition
+IN_CI := not repetition and not nightly
+MORE := not smoke and $(IN_CI)
 # A part runs all its tests. These three endings run a share of them, as in `make simulation.smoke`.
 %.smoke: $(VENV)
 	@$(MAKE) --no-print-directory $* MARKS='smoke'
 %.more: $(VENV)
 	@$(MAKE) --no-print-directory $* MARKS='$(MORE)'
 %.repetitions: $(VENV)
-	@$(MAKE) --no-print-directory $* MARKS='repetition'
+	@$(MAKE) --no-print-directory $* MARKS='repetition or nightly'
 
 # Every stack starts an API server, which spends less time on garbage if it may take more memory.
 test test-more test-repetitions: export GOGC ?= 400
@@ -29,7 +30,7 @@ test-more: needs ## the main scenarios of every kind of test that `test` leaves 
 	  --computing simulation.more unit-slow charts-others.more alerts.more
 
 # The parts e2e and certificates run whole, because their audit of rights needs the requests of all scenarios in one log.
-test-repetitions: needs ## the further scenarios, seeds, versions and providers that `.ci/run` leaves out
+test-repetitions: needs ## the further seeds, providers and versions that `.ci/run` leaves out, and the nightly tests
 	@$(PARTS) --waiting e2e certificates $(addsuffix .repetitions,trials upgrade monitoring apiserver replacement acceptance \
 	  faults judge-everyday followers-short gitops browser dnssec-short dns-servers kubernetes-versions) \
 	  --computing $(addsuffix .repetitions,simulation unit long charts-others alerts)

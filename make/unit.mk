@@ -27,12 +27,12 @@ unit: $(VENV) ## tests that need no API server
 	$(call say,unit tests)
 	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(addprefix --ignore=,$(LONG_TESTS)) $(UNIT_TESTS)
 
-unit-fast: MARKS = not slow and not needs and not repetition
+unit-fast: MARKS = not slow and not needs and $(IN_CI)
 unit-fast: $(VENV)
 	$(call say,unit tests: the fast ones)
 	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) -p tests.bare_machine $(UNIT_TESTS)
 
-unit-slow: MARKS = (slow or needs) and not repetition
+unit-slow: MARKS = (slow or needs) and $(IN_CI)
 unit-slow: $(VENV)
 	$(call say,unit tests: the slow ones$(COMMA) and those that need other tools)
 	@$(MIMALLOC) $(PYTEST) $(ALL_CORES) $(UNIT_TESTS)

@@ -6,6 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS, RecordSetItem
 from libdnsapi.api.dns.zoneunitslice import ZONE_UNIT_SLICES
 from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
@@ -18,6 +19,7 @@ from tests.simulation.world.records import at
 
 WWW = "team-a/www-a"
 everywhere = pytest.mark.parametrize("provider", PROVIDERS)
+repeated_everywhere = pytest.mark.parametrize("provider", repeated(PROVIDERS))
 with_ids = pytest.mark.parametrize("provider", ["cloudflare", "ids-only"])
 THEIRS, OURS = ["192.0.9.1"], ["192.0.1.1"]
 

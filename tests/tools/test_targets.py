@@ -1,4 +1,4 @@
-"""Each test belongs to a target, and `.ci/run` leaves out only repetitions. make itself says what it would run."""
+"""Each test belongs to a target, and `.ci/run` leaves out only marked tests. make itself says what it would run."""
 
 import os
 import re
@@ -28,7 +28,7 @@ BY_HAND = {
 """These take long or need programs of other projects, so `make test-all` does not run them."""
 ON_A_NODE = "e2e/cluster"
 """`make e2e-cluster` starts pytest from Python."""
-MARKERS = ("slow", "needs", "smoke", "repetition")
+MARKERS = ("slow", "needs", "smoke", "repetition", "nightly")
 IN_SOURCE = re.compile(rf"\bmark\.({'|'.join(MARKERS)})\b")
 
 
@@ -80,7 +80,7 @@ def possible_markers(file: Path) -> Iterator[frozenset[str]]:
     """Yield each combination of the markers that a file names. It may take marked parameters from another module."""
     text = (ROOT / file).read_text()
     named = sorted({*IN_SOURCE.findall(text), *(["repetition"] if re.search(r"\brepeated\w*\(", text) else [])})
-    of_all_tests = frozenset(re.findall(r"^pytestmark = pytest\.mark\.(repetition)$", text, re.MULTILINE))
+    of_all_tests = frozenset(re.findall(r"^pytestmark = pytest\.mark\.(nightly)\(", text, re.MULTILINE))
     for choice in product((False, True), repeat=len(named)):
         yield of_all_tests.union(name for name, is_set in zip(named, choice, strict=True) if is_set)
 
@@ -100,13 +100,13 @@ def test_test_all_runs_every_test() -> None:
     assert left_out_by("test-all") == set()
 
 
-def test_ci_calls_make_test_first_and_leaves_out_only_repetitions() -> None:
+def test_ci_calls_make_test_first_and_leaves_out_only_repetitions_and_nightly_tests() -> None:
     called = re.findall(r"^make (\S+)$", (ROOT / ".ci/run").read_text(), re.MULTILINE)
     left_out = left_out_by(*called)
 
     assert called[0] == "test"
     assert left_out
-    assert [test for test, markers in left_out if "repetition" not in markers] == []
+    assert [test for test, markers in left_out if markers.isdisjoint({"repetition", "nightly"})] == []
 
 
 def test_what_make_test_leaves_out_is_found() -> None:

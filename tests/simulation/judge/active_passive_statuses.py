@@ -47,7 +47,9 @@ class RoleStatusJudge:
         if (role := self._status.get("role")) not in possible.get(active, ["Passive"]):
             yield TRUE, f"the role is {role}, and the record does not say so"
         if role == "Passive":
-            if self._status.get("active", "") != active:
+            text = " ".join(record.value for record in at(self._ownership.records, self._roles.key))
+            cluster_name = text.partition(" name=")[2]
+            if self._status.get("active", "") != (cluster_name or active):
                 yield TRUE, "the status names another active cluster than the record"
             yield from self._find_marks()
 
