@@ -1,4 +1,4 @@
-# The simulation with new seeds, and its mutations; the tests play the same stories every time.
+# The simulation with new seeds, its mutations and all small worlds; the tests play the same stories every time.
 name: simulation
 on:
   schedule:
@@ -9,11 +9,11 @@ permissions:
 jobs:
   simulate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        target: [simulate, mutations]
+        target: [simulate, mutations, enumerations]
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -30,7 +30,6 @@ def test_a_hand_written_record_set_is_deleted_and_the_challenge_goes_on(site: Si
     site.await_clean(name)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("kept_by", ["provider", "recordset"])
 def test_a_delegation_by_cname_is_kept_and_the_issuer_follows_it(site: Site, kept_by: str) -> None:
     name, target = f"{kept_by}.team-a.{DOMAIN}", f"_acme-challenge.for-{kept_by}.team-a.{DOMAIN}"
@@ -51,7 +50,6 @@ def test_a_delegation_by_cname_is_kept_and_the_issuer_follows_it(site: Site, kep
     _issued_instead(site, first, {"zoneRef": ZONE_REF, "recordName": target})
 
 
-@pytest.mark.repetition
 def test_a_name_in_another_zone_is_explained_and_that_zone_gets_the_token(site: Site) -> None:
     (zone,) = example("Zone")
     child = f"child.team-a.{DOMAIN}"

@@ -20,7 +20,7 @@ from libdnsapi.api.names import PAUSED_ANNOTATION
 DOMAIN = "pair.test"
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a second provider.")
 def test_the_ca_issues_a_certificate_while_it_asks_only_the_follower(site: Site, bind: Bind, tmp_path: Path) -> None:
     follower, by = _zone("follower", follows={"name": "leader"}), issuer(site.pebble, "pair", config={})
     moved, both = f"moved.team-a.{DOMAIN}", f"both.team-a.{DOMAIN}"

@@ -31,7 +31,7 @@ def test_the_demo_gets_a_name_and_its_wildcard_at_route_53(site: Site) -> None:
     assert issued_names(site.kube, *example("Certificate")) == [f"*.team-a.{DOMAIN}", f"team-a.{DOMAIN}"]
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a second provider.")
 def test_a_team_gets_a_name_and_its_wildcard_at_bind(site: Site, bind: Bind) -> None:
     (zone,) = example("Zone")
     zone["metadata"]["namespace"] = rfc2136.NAMESPACE
@@ -66,7 +66,6 @@ def test_another_namespace_cannot_use_an_authorization_that_the_ca_remembers(sit
     assert site.stack.emulator.log() == changes
 
 
-@pytest.mark.repetition
 def test_another_namespace_with_its_own_issuer_reads_the_refusal_on_its_challenge(site: Site) -> None:
     changes = site.stack.emulator.log()
     wanted = certificate("team-b", site.kube.apply(issuer(site.pebble, "own", "team-b")), f"team-a.{DOMAIN}")
@@ -111,7 +110,7 @@ def test_two_names_of_a_foreign_zone_are_delegated_to_one_name_of_a_protected_zo
     assert not _zone_status(site).keys() & {"waitingDeletions", "heldDeletions"}
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each component restarts during an order.")
 @pytest.mark.parametrize("service", [ACME, CORE, ROUTE53, WEBHOOK], ids=lambda service: service.name)
 def test_a_component_is_killed_during_a_challenge_and_no_token_remains(site: Site, service: Service) -> None:
     name = f"{service.component}.team-a.{DOMAIN}"

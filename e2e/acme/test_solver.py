@@ -106,7 +106,7 @@ def test_a_bad_request_is_refused(caller: Kube, body: object, status: int) -> No
     assert refusal.value.status == status
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts each provider.")
 @pytest.mark.parametrize("provider", [azure, bridge, cloudflare, google], ids=lambda provider: provider.NAME)
 def test_a_token_comes_and_goes_in_the_example_of_a_provider(site: Site, caller: Kube, provider: ModuleType) -> None:
     zone = next(one for one in demo.documents(provider.EXAMPLE) if one["kind"] == "Zone")

@@ -44,7 +44,6 @@ def test_hosts_below_a_wildcard_miss_no_answer_while_their_certificate_is_issued
         assert answers == {(host, ADDRESS) for host in hosts}
 
 
-@pytest.mark.repetition
 def test_the_command_that_check_names_removes_a_left_over_token(site: Site) -> None:
     name, (zone,) = f"left.team-a.{DOMAIN}", example("Zone")
     left_over = RecordDocument(name=f"_acme-challenge.{name}", type="TXT", values=(f'"{"x" * 43}"',))

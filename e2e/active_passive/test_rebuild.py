@@ -220,12 +220,12 @@ def test_a_rebuild_on_bind_needs_no_command_and_the_old_cluster_returns_passive(
         pair.green.restart(controller, pair.green.name)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_a_rebuild_at_five_providers_needs_no_command_and_the_old_cluster_returns_passive(namesakes: Pair) -> None:
     play_rebuild_and_return(Lab("rebuilt-five", namesakes, PROVIDERS), "route53")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_an_old_cluster_that_gets_the_field_only_at_its_return_changes_nothing(namesakes: Pair) -> None:
     """The added Zone is at another provider, so its controller must wait for one that is still frozen."""
     blue, green = namesakes
@@ -275,7 +275,7 @@ def published(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, La
         yield labs
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 @pytest.mark.parametrize("crash", CRASHES)
 def test_a_rebuild_goes_on_after_a_crash(published: dict[str, Lab], crash: str) -> None:
     """Route 53 holds a call, so that the controller dies exactly there."""
@@ -307,7 +307,7 @@ def test_a_rebuild_goes_on_after_a_crash(published: dict[str, Lab], crash: str) 
     lab.await_answer("www", EDITED)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_a_third_cluster_gets_the_names_of_the_second_and_those_that_it_never_asked_for(
     published: dict[str, Lab],
 ) -> None:

@@ -104,7 +104,7 @@ def test_joining_three_switches_and_an_uninstall_cost_no_answer(
     site.await_role(green, green)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_a_controller_that_slept_through_the_switch_sends_none_of_its_edits_and_deletions(pair: Pair) -> None:
     blue, green = pair
     site = open_site("asleep", pair, PROVIDERS)
@@ -133,7 +133,7 @@ def test_a_controller_that_slept_through_the_switch_sends_none_of_its_edits_and_
     assert list(docs.values()) == [["203.0.113.1"]] * 5
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_a_dual_stack_name_becomes_ipv4_only_and_a_cname_becomes_an_address(pair: Pair) -> None:
     """Azure is left out: it changes a type with two calls, and the name has no answer between them."""
     blue, green = pair
@@ -159,7 +159,7 @@ def test_a_dual_stack_name_becomes_ipv4_only_and_a_cname_becomes_an_address(pair
     assert seen == wanted
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_a_commit_that_reaches_the_clusters_at_different_times_changes_its_record_once(pair: Pair) -> None:
     """Comparisons stand for the minutes in between, because nothing else happens in them."""
     blue, green = pair
@@ -179,7 +179,7 @@ def test_a_commit_that_reaches_the_clusters_at_different_times_changes_its_recor
     assert domain.account.count_writes() == {"serial": serial + 2}
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 @pytest.mark.parametrize(
     ("step", "call", "kind"),
     [
@@ -212,7 +212,7 @@ def test_an_activation_goes_on_after_a_crash(pair: Pair, step: str, call: int, k
     await_answers(dict.fromkeys(site.hosts, "198.51.100.21"))
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts two or three clusters.")
 def test_pebble_issues_a_certificate_to_the_passive_cluster(pair: Pair) -> None:
     """It comes last, because it leaves green with the solver in place of the sources."""
     (zone,), (certificate,) = objects.example("Zone"), objects.example("Certificate")

@@ -48,7 +48,6 @@ def published(scene: Scene, name: str) -> list[str]:
     return [value for one in records if one.name == f"{name}." for value in one.values]
 
 
-@pytest.mark.repetition
 def test_the_owner_finds_out_whose_name_it_is_and_what_changed(sign_in: SignIn) -> None:
     owner = sign_in(OWNER, "--allow-changes", "--no-dns")
     assert f"system:serviceaccount:{PLATFORM}:{OWNER}" in owner.page.get_by_role("banner").inner_text()
@@ -153,7 +152,6 @@ def bring_back(team: Person, name: str) -> None:
     team.refresh_until(lambda: name in team.text and team.table("Records", "State") == [("Live",)])
 
 
-@pytest.mark.repetition
 def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: SignIn, scene: Scene, kube: Kube) -> None:
     name, address = "old.shop.example.com", "198.51.100.70"
     apply_and_wait(kube, [record_set("shop/old", {"name": "old.shop", "type": "A", "a": {"addresses": [address]}})])
@@ -261,7 +259,6 @@ def repair(owner: Person, scene: Scene, name: str) -> None:
     eventually(lambda: published(scene, name) == wanted, what="the repaired record")
 
 
-@pytest.mark.repetition
 def test_the_console_says_what_it_may_not_or_cannot_do(sign_in: SignIn, scene: Scene, tmp_path: Path) -> None:
     visitor = sign_in(VISITOR)
     for page in ("Names", "Deletions", "Start"):
@@ -298,7 +295,6 @@ def test_the_console_says_what_it_may_not_or_cannot_do(sign_in: SignIn, scene: S
         assert ("www.example.com",) in owner.table("Records", "Name")
 
 
-@pytest.mark.repetition
 def test_a_team_needs_only_the_keyboard_and_news_leave_the_focus_alone(sign_in: SignIn, kube: Kube) -> None:
     team = sign_in(SHOP)
     keyboard, search = team.page.keyboard, team.page.get_by_role("searchbox")

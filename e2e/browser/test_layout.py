@@ -119,7 +119,6 @@ def list_faults(person: Person, name: str) -> list[str]:
     return faults
 
 
-@pytest.mark.repetition
 def test_long_names_leave_room_for_the_values_on_every_page(open_console: Open) -> None:
     owner = open_console(list_long_names())
     faults = list_faults(owner, "start")

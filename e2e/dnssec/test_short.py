@@ -51,7 +51,7 @@ def test_a_zone_at_route53_is_signed_and_unsigned_again(site: Site) -> None:
     assert site.published("DS") == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_the_policy_insecure_of_bind_removes_the_ds(site: Site) -> None:
     server = site.server(Bind, policy="quick", inline=False)
     zone = site.on_server(server, {})
@@ -69,7 +69,7 @@ def test_the_policy_insecure_of_bind_removes_the_ds(site: Site) -> None:
     site.judges.agree(SECURE, INSECURE, rounds=3 * TTL)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_a_pasted_ds_does_not_return_above_a_child_with_other_keys(site: Site) -> None:
     old, new = site.server(Knot, "old"), site.server(Knot, "new")
     zone, ds = site.on_server(old, None), site.pasted(ds_at(old, site.domain))

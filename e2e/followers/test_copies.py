@@ -29,7 +29,7 @@ def test_a_prune_that_outlasts_the_delay_and_its_revert_cost_no_answer(site: Sit
         site.reaches(follower.zone, "Equal")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_a_change_of_type_and_the_change_back_cost_no_answer(site: Site) -> None:
     leader = site.leader()
     follower = site.follower(leader.zone)
@@ -76,7 +76,7 @@ def test_the_value_of_a_tenant_in_conflict_never_reaches_the_follower(site: Site
     assert site.copies() == sorted(HOSTS)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_the_origin_of_a_proxied_record_never_reaches_the_follower(site: Site) -> None:
     leader = site.zone("cloudflare", cloudflare_class(site))
     always, later = (
@@ -98,7 +98,7 @@ def test_the_origin_of_a_proxied_record_never_reaches_the_follower(site: Site) -
     assert SECRET not in str(site.get(follower.zone))
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_a_private_twin_overrides_one_name_and_answers_all_others(site: Site) -> None:
     leader = site.leader()
     twin = site.zone("inside", private_class(site), follows={"name": "bind"})

@@ -75,7 +75,7 @@ def publish_ingress(site: Site, host: str, balancer: dict[str, str]) -> None:
     site.kube.merge_patch(*kind, namespace, f"{name}/status", {"status": {"loadBalancer": {"ingress": [balancer]}}})
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_the_guide_to_another_provider_misses_no_answer(site: Site) -> None:
     pipeline, *_ = pages.manifests(HOW_TO / "sources.md")
     pipeline["spec"] |= {"sources": ["ingress"], "type": "aws"}  # a type that the guide has to replace

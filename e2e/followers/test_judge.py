@@ -193,7 +193,7 @@ def await_verdicts(site: Site, namespace: str, number: int) -> None:
     eventually(count_decided, lambda decided: decided == number, within=120 + NAMES / 4, pause=1, what="verdicts")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It repeats the stories of `make judge` on BIND.")
 @pytest.mark.usefixtures("controllers")
 def test_the_resolver_agrees_with_all_that_is_said(site: Site) -> None:
     names = generated.generate_names(NAMES)

@@ -70,7 +70,7 @@ def test_both_resolvers_answer_every_name_while_one_provider_is_silent(site: Sit
     assert [site.answers(port) for port in ports] == [HOSTS, HOSTS]
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_a_delegation_from_the_leader_gains_and_loses_the_followers_servers(site: Site) -> None:
     parent, domain = site.hosted("parent", Knot), f"child.{site.domain}"
     leader = site.leader(NS_TTL, domainName=domain)
@@ -96,7 +96,7 @@ def test_a_delegation_from_the_leader_gains_and_loses_the_followers_servers(site
         outlast(TTL)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_an_edit_reaches_the_follower_while_the_leaders_api_fails_and_a_new_name_waits(site: Site) -> None:
     leader = site.hosted("bind", Bind)
     api = site.started.enter_context(Relay(HOST, leader.server.port))
@@ -119,7 +119,7 @@ def test_an_edit_reaches_the_follower_while_the_leaders_api_fails_and_a_new_name
     assert transfer(follower.server) == transfer(leader.server)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Real resolvers wait for TTLs.")
 def test_a_whole_move_misses_no_answer_and_needs_no_confirmation(site: Site) -> None:
     old = site.leader(NS_TTL)
     before = transfer(old.server)

@@ -63,7 +63,7 @@ def test_a_protected_name_answers_through_renames_prunes_and_reverts(
         assert not changes(cluster, cluster.hosted_zone_id(git.zone), before)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each commit waits for DNS in real time.")
 @with_tools("helm3", "helm4", "flux")
 def test_without_protection_a_tool_that_prunes_last_renames_in_one_commit(
     cluster: Cluster, tool: Tool, git: Repository
@@ -77,7 +77,7 @@ def test_without_protection_a_tool_that_prunes_last_renames_in_one_commit(
         assert client.answers() == {git.host: [ADDRESSES, TARGET]}
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each commit waits for DNS in real time.")
 @with_tools("argo")
 @pytest.mark.parametrize("is_blocked", [False, True])
 def test_without_protection_a_tool_that_prunes_first_renames_in_two_commits(
@@ -96,7 +96,7 @@ def test_without_protection_a_tool_that_prunes_first_renames_in_two_commits(
         assert client.answers() == {git.host: [ADDRESSES] if is_blocked else [ADDRESSES, TARGET]}
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each commit waits for DNS in real time.")
 @with_tools("helm3")
 def test_without_protection_the_revert_of_a_blocked_change_keeps_the_record(
     cluster: Cluster, tool: Tool, git: Repository
@@ -112,7 +112,6 @@ def test_without_protection_the_revert_of_a_blocked_change_keeps_the_record(
         assert client.answers() == {git.host: [ADDRESSES]}
 
 
-@pytest.mark.repetition
 @with_tools("helm4", "flux")
 def test_a_tool_that_uses_kstatus_fails_on_a_conflict(cluster: Cluster, tool: Tool, git: Repository) -> None:
     deploy(cluster, tool, *git.platform)
@@ -122,7 +121,6 @@ def test_a_tool_that_uses_kstatus_fails_on_a_conflict(cluster: Cluster, tool: To
         tool.sync([*git.platform, git.cname()])
 
 
-@pytest.mark.repetition
 @with_tools("flux", "argo")
 def test_a_pause_outlasts_a_sync_and_stops_no_wave(cluster: Cluster, tool: Tool, git: Repository) -> None:
     later = [one | {"metadata": one["metadata"] | {"annotations": {WAVE: "1"}}} for one in git.www]

@@ -29,7 +29,7 @@ from e2e.suite.cluster import Cluster
 from e2e.suite.provider import REQUEST
 from libdnsapi.api.provider_table import BUILT_IN
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("Prometheus needs ten minutes for the incidents.")
 
 PROVIDERS = {row.name for row in BUILT_IN}
 LONGEST_SECONDS = 600.0

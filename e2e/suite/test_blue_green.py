@@ -69,7 +69,7 @@ def ask_for_one_name(blue: Cluster, green: Cluster, zone: Route53Zone) -> None:
     eventually(zone.records, lambda found: ("api", "A") not in found, what="the deletion of the record")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a second cluster's services.")
 def test_a_name_moves_from_blue_to_green_without_a_gap(blue: Cluster, green: Cluster, reader: Reader) -> None:
     reader.follow("1. Blue serves the name")
     (zone_id,) = blue.zone_ids(DOMAIN)

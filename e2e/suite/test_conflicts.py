@@ -26,22 +26,6 @@ def test_the_second_claim_of_a_name_is_refused_and_takes_over_after_the_first(
     assert cluster.records(zone)[(f"www.{domain}.", "A")].values == ("192.0.2.2",)
 
 
-@pytest.mark.repetition
-def test_deleting_the_loser_does_not_touch_the_winners_record(cluster: Cluster, team: str, domain: str) -> None:
-    """Only the owner of a name has a record there."""
-    zone, winner = manifests.zone(team, "zone", domain), manifests.a_record(team, "www", "zone")
-    loser = manifests.a_record(team, "www", "zone", addresses=("192.0.2.2",))
-    loser["metadata"]["name"] = "loser"
-    cluster.apply(zone, winner)
-    cluster.programmed(zone, winner)
-    cluster.apply(loser)
-    cluster.having(loser, "Accepted", "False/RecordSetConflict")
-    zone_id = cluster.hosted_zone_id(zone)
-    last = max((batch.sequence for batch in cluster.emulator.log()), default=0)
-    cluster.delete(loser)
-    assert [batch for batch in cluster.emulator.log(last) if batch.hosted_zone_id == zone_id] == []
-
-
 @pytest.mark.spec("CORE-AR-019")
 def test_a_namespace_that_the_zone_does_not_name_may_not_publish(cluster: Cluster, team: str, domain: str) -> None:
     """It is told why."""

@@ -1,15 +1,12 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """A record whose target in another Zone is deleted has a warning."""
 
-import pytest
-
 from e2e.claims import DNS
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 
 
-@pytest.mark.repetition
 def test_the_warning_comes_and_goes_with_the_target(cluster: Cluster, team: str, domain: str) -> None:
     zones = [manifests.zone(team, name, f"{name}.{domain}") for name in ("near", "far")]
     host = manifests.a_record(team, "host", "far")

@@ -1,14 +1,11 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """A delegation with `ns.fromZone` between two hosted zones. test_dns_servers.py has one across providers."""
 
-import pytest
-
 from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 
 
-@pytest.mark.repetition
 def test_a_delegation_changes_its_form_without_a_call_and_leaves_before_its_namespace(
     cluster: Cluster, team: str, domain: str
 ) -> None:

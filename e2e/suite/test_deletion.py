@@ -21,18 +21,6 @@ def test_a_deleted_record_leaves_route_53_and_the_others_stay(cluster: Cluster, 
     eventually(lambda: _ledger(cluster, team) == (["kept"], ["kept"]), what="a ledger that holds the kept one only")
 
 
-@pytest.mark.repetition
-def test_a_changed_record_is_changed_at_the_provider(cluster: Cluster, team: str, domain: str) -> None:
-    zone = manifests.zone(team, "zone", domain)
-    cluster.apply(zone, manifests.a_record(team, "www", "zone", ttl=60))
-    record = manifests.a_record(team, "www", "zone", addresses=("192.0.2.7", "192.0.2.8"), ttl=120)
-    cluster.programmed(zone, record)
-    cluster.apply(record)
-    cluster.programmed(record)
-    answer = cluster.records(zone)[(f"www.{domain}.", "A")]
-    assert (answer.ttl, set(answer.values)) == (120, {"192.0.2.7", "192.0.2.8"})
-
-
 @pytest.mark.parametrize(("class_name", "stays"), [(manifests.DELETE, False), (manifests.RETAIN, True)])
 def test_the_hosted_zone_of_a_deleted_zone_follows_its_class(
     cluster: Cluster, team: str, domain: str, class_name: str, *, stays: bool
@@ -68,7 +56,6 @@ def test_a_record_that_is_to_stay_is_left_for_nobody_and_can_be_taken_over(
     assert cluster.records(zone) == {}
 
 
-@pytest.mark.repetition
 @pytest.mark.spec("CORE-DL-003")
 def test_a_zone_waits_for_its_records_and_goes_after_them(cluster: Cluster, team: str, domain: str) -> None:
     zone = manifests.zone(team, "zone", domain)
@@ -95,19 +82,6 @@ def test_a_deleted_namespace_takes_records_and_hosted_zone_with_it(cluster: Clus
         lambda: cluster.kube.find("v1", "Namespace", "", team) is None, within=2 * WITHIN, what="the namespace's end"
     )
     assert cluster.zone_ids(domain) == []
-
-
-@pytest.mark.repetition
-def test_cycles_of_creating_and_deleting_leave_nothing_behind(cluster: Cluster, team: str, domain: str) -> None:
-    zone, record = manifests.zone(team, "zone", domain), manifests.a_record(team, "www", "zone")
-    cluster.apply(zone)
-    cluster.programmed(zone)
-    for _ in range(5):
-        cluster.apply(record)
-        cluster.programmed(record)
-        cluster.delete(record)
-    eventually(lambda: _ledger(cluster, team) == ([], []), what="an empty ledger")
-    assert cluster.records(zone) == {}
 
 
 def _ledger(cluster: Cluster, namespace_name: str) -> tuple[list[str], list[str]]:

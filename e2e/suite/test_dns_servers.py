@@ -33,7 +33,7 @@ DELEGATION = Path(__file__).parents[2] / "examples" / "delegation" / "zones.yaml
 OPTIONS = ("--credential-retry-interval=1s", "--retry-max=2s", "--drift-interval=5s", "--serial-interval=1s")
 KINDS: dict[str, Callable[..., NameServer]] = {"bind": Bind, "knot": Knot, "powerdns": PowerDns}
 
-pytestmark = [pytest.mark.usefixtures("stack"), pytest.mark.repetition]
+pytestmark = pytest.mark.usefixtures("stack")
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -132,6 +132,7 @@ def test_records_follow_their_claims_and_strangers_keep_theirs(
     assert all_answers(servers, "www") == all_answers(servers, "taken") == {()}
 
 
+@pytest.mark.nightly("It waits for retries in real time.")
 def test_each_trouble_is_named_and_passes_with_its_cause(
     cluster: Cluster, servers: dict[str, NameServer], team: str
 ) -> None:

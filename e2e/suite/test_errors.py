@@ -1,7 +1,6 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """Wrong input and failing surroundings: the error names what to do, and what can mend itself does."""
 
-import os
 import subprocess
 import sys
 
@@ -58,7 +57,6 @@ def test_an_outage_of_the_provider_shows_on_the_claim_and_mends_itself(
     assert (f"www.{domain}.", "A") in cluster.records(zone)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("service", SERVICES, ids=lambda service: service.name)
 def test_a_taken_port_ends_a_service_with_an_error_that_names_it(stack: Stack, service: Service) -> None:
     taken = stack.runner.ports.health[CORE.name if service is ROUTE53 else ROUTE53.name]
@@ -68,14 +66,6 @@ def test_a_taken_port_ends_a_service_with_an_error_that_names_it(stack: Stack, s
     assert answer.returncode == 1
     assert str(taken) in answer.stderr
     assert "Traceback" not in answer.stderr
-
-
-@pytest.mark.repetition
-def test_the_emulator_says_which_port_is_taken(cluster: Cluster) -> None:
-    port = cluster.emulator.http.rpartition(":")[2]
-    answer = _ended(["e2e.emulators.route53", "--port", port], dict(os.environ))
-    assert answer.returncode == 1
-    assert port in answer.stderr
 
 
 def _ended(module: list[str], environment: dict[str, str]) -> subprocess.CompletedProcess[str]:

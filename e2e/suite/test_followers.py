@@ -27,7 +27,6 @@ FOLLOWS: Document = {"protection": {}, "follows": {"name": "old"}}
 ADDRESSES = ("192.0.2.1", "192.0.2.2", "192.0.2.3")
 
 
-@pytest.mark.repetition
 @pytest.mark.usefixtures("sources")
 def test_a_pipeline_moves_to_another_provider_without_a_gap(
     cluster: Cluster, stack: Stack, team: str, domain: str, tmp_path: Path

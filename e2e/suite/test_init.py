@@ -57,7 +57,6 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
         cluster.emulator.delete_zone(one)
 
 
-@pytest.mark.repetition
 def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace(cluster: Cluster) -> None:
     user = User(cluster, "--provider route53 --aws-account-id 999999999999 --no-pipeline -n e2e-init-typo")
     user.init(NEW)
@@ -71,14 +70,14 @@ def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace
     assert cluster.zone_ids(NEW) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a further provider.")
 def test_cloudflare_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
     options = "--provider cloudflare --secret init"
     with cloudflare.running(stack, cluster.kube) as remote, user_of(cluster, cloudflare.NAMESPACES[0], options) as user:
         publish_in_both(user, remote.add_zone(OLD), cloudflare.TOKEN, lambda: [*map(str, remote.zones())])
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a further provider.")
 def test_google_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
     options = f"--provider google --google-project {PROJECT} --secret init"
     with google.running(stack, cluster.kube) as url, user_of(cluster, google.NAMESPACE, options) as user:
@@ -86,7 +85,7 @@ def test_google_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster,
         publish_in_both(user, "old", key_file(), lambda: [*map(str, client.state(url)["zones"])])
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a further provider.")
 def test_azure_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, stack: Stack) -> None:
     options = f"--provider azure --azure-subscription-id {SUBSCRIPTION} --azure-resource-group {GROUP}"
     options += f" --azure-tenant-id {TENANT} --azure-client-id {CLIENT} --secret init"
@@ -96,7 +95,7 @@ def test_azure_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, 
         publish_in_both(user, zone_id, SECRET, lambda: [*map(str, client.state(url)["zones"])])
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a further provider.")
 def test_a_dns_server_gets_a_record(cluster: Cluster, stack: Stack, tmp_path: Path) -> None:
     with running(Bind(tmp_path / "bind", zones=[OLD])) as server, rfc2136.controller(stack):
         options = f"--provider rfc2136 --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
@@ -108,7 +107,7 @@ def test_a_dns_server_gets_a_record(cluster: Cluster, stack: Stack, tmp_path: Pa
             assert ask(server, f"test.{OLD}.", "A") == (ADDRESS,)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a further provider.")
 def test_two_zones_of_one_instance_of_the_bridge_get_records(cluster: Cluster, stack: Stack) -> None:
     options = f"--provider bridge --webhook-instance {bridge.INSTANCE} --witness _dnsapi/TXT"
     with bridge.running(stack, cluster.kube) as url, user_of(cluster, bridge.NAMESPACE, options) as user:

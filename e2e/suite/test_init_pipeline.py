@@ -119,7 +119,6 @@ def test_the_owner_of_the_apex_and_the_wildcard_gets_no_other_teams_name(
     cluster.emulator.delete_zone(*cluster.zone_ids(domain))
 
 
-@pytest.mark.repetition
 def test_the_proxy_is_the_default_for_addresses_but_not_for_mail(
     cluster: Cluster, stack: Stack, team: str, tmp_path: Path
 ) -> None:

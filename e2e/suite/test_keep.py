@@ -33,7 +33,7 @@ def as_owner(cluster: Cluster) -> Iterator[str]:
     cluster.delete(binding)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for a hold in real time.")
 def test_the_records_of_a_deleted_namespace_are_kept_and_adopted_again(
     cluster: Cluster, team: str, domain: str, as_owner: str
 ) -> None:

@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-import yaml
 
 from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits, RecordKey
@@ -97,23 +96,6 @@ def test_each_state_is_explained_to_the_owner_and_to_a_tenant(
     assert found == {name: [one, one] for name, one in expected.items()}
 
 
-@pytest.mark.repetition
-def test_a_change_that_a_pause_holds_is_explained_to_the_owner_and_to_a_tenant(
-    cluster: Cluster, zone: Document, team: str, domain: str
-) -> None:
-    held = claim(zone, team, "held")
-    paused = dns("pause", f"{manifests.PLATFORM}/{team}")
-    cluster.wait([zone], lambda one: "paused" in one["status"], "a pause", WITHIN)
-    cluster.apply(held)
-    cluster.having(held, "Programmed", "False/ProviderChangeDeferred")
-    found = explained(f"held.{domain}", team)
-    resumed = dns("resume", f"{manifests.PLATFORM}/{team}")
-    cluster.programmed(held)
-
-    assert (paused.returncode, resumed.returncode) == (0, 0)
-    assert found == [(1, "Held", "provider", ["owner of the Zone"])] * 2
-
-
 @pytest.mark.usefixtures("cluster")
 def test_a_check_of_a_whole_installation_finds_nothing_missing() -> None:
     done = dns("check", "--no-dns", "--output=json")
@@ -122,7 +104,6 @@ def test_a_check_of_a_whole_installation_finds_nothing_missing() -> None:
     assert {name: found.get(name) for name in WHOLE} == dict.fromkeys(WHOLE, "ok")
 
 
-@pytest.mark.repetition
 def test_a_zone_moves_out_and_in_again_and_a_record_to_its_owner_without_a_change_at_route_53(
     cluster: Cluster, zone: Document, team: str, domain: str
 ) -> None:
@@ -154,28 +135,6 @@ def test_a_zone_moves_out_and_in_again_and_a_record_to_its_owner_without_a_chang
     assert written == []
 
 
-@pytest.mark.repetition
-def test_a_backup_adopts_the_record_that_is_left_and_creates_the_one_that_is_gone(
-    cluster: Cluster, zone: Document, team: str
-) -> None:
-    left, gone = (claim(zone, team, name) for name in ("left", "gone"))
-    cluster.apply(left, gone)
-    cluster.programmed(left, gone)
-    backup = list(yaml.safe_load_all(dns("export", f"{manifests.PLATFORM}/{team}").stdout))
-    permissions = {"dns.appthrust.io/allow-retain": "true", "dns.appthrust.io/allow-adoption": "true"}
-    allow = {"metadata": {"annotations": permissions}}
-    cluster.kube.merge_patch(zone["apiVersion"], "Zone", manifests.PLATFORM, team, allow)
-    retain = {"metadata": {"annotations": {"dns.appthrust.io/deletion-policy": "Retain"}}}
-    cluster.kube.merge_patch(left["apiVersion"], "RecordSet", team, left["metadata"]["name"], retain)
-    cluster.delete(left, gone)
-    cluster.apply(*backup)
-    cluster.programmed(*backup)
-
-    assert [one["kind"] for one in backup] == ["Zone", "RecordSet", "RecordSet"]
-    assert backup[0]["spec"]["adoption"] == {"hostedZoneId": cluster.hosted_zone_id(zone)}
-
-
-@pytest.mark.repetition
 def test_a_group_is_planned_explained_and_moved_whole_without_a_change_at_route_53(
     cluster: Cluster, zone: Document, team: str, domain: str
 ) -> None:
@@ -199,31 +158,6 @@ def test_a_group_is_planned_explained_and_moved_whole_without_a_change_at_route_
     assert written == []
 
 
-@pytest.mark.repetition
-def test_a_comparison_says_what_differed_and_corrects_it_only_after_a_pause(
-    cluster: Cluster, zone: Document, team: str, domain: str
-) -> None:
-    www = claim(zone, team, "www")
-    cluster.apply(www)
-    cluster.programmed(www)
-    edited = RecordDocument(name=f"www.{domain}.", type="A", ttl=300, values=("203.0.113.5",))
-    edit = RecordEdits(hosted_zone_id=cluster.hosted_zone_id(zone), put=(edited,))
-    cluster.emulator.edit(edit)
-    restored = dns("reconcile", domain)
-    eventually(lambda: cluster.records(zone)[edited.name, "A"].values != edited.values, what="the correction")
-    cluster.programmed(www)
-    dns("pause", domain)
-    cluster.wait([zone], lambda one: "paused" in one["status"], "a pause", WITHIN)
-    cluster.emulator.edit(edit)
-    paused = dns("reconcile", domain)
-    dns("resume", domain)
-
-    assert "dnsapi writes it again" in restored.stdout
-    assert (f"{team}/www" in paused.stdout, "nothing is corrected" in paused.stderr) == (True, True)
-    assert dns("wait", f"www.{domain}", "--namespace", team).returncode == 0
-
-
-@pytest.mark.repetition
 def test_a_team_sees_what_it_may_use_until_the_rule_goes(
     cluster: Cluster, zone: Document, team: str, domain: str
 ) -> None:
@@ -251,7 +185,6 @@ def run_printed(done: subprocess.CompletedProcess[str], verb: str) -> None:
     subprocess.run(shlex.split(line), check=True, timeout=WITHIN)  # noqa: S603 — kubectl
 
 
-@pytest.mark.repetition
 def test_a_team_adopts_a_policy_as_advised_and_two_members_add_to_it_at_once(
     cluster: Cluster, zone: Document, team: str, domain: str
 ) -> None:

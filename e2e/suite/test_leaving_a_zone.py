@@ -79,7 +79,6 @@ def test_the_recipe_deletes_only_its_zone_and_no_record(cluster: Cluster, team: 
     cluster.emulator.delete_zone(zone_ids[0])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("is_spelt_out", [True, False])
 def test_the_recipe_works_if_one_of_its_lists_is_empty(
     cluster: Cluster, team: str, domain: str, tmp_path: Path, is_spelt_out: bool

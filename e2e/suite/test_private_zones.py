@@ -33,7 +33,6 @@ def addresses(port: int) -> list[str]:
     return [str(value) for record_set in answer.answer for value in record_set]
 
 
-@pytest.mark.repetition
 def test_zones_of_one_domain_answer_differently_without_warnings(
     cluster: Cluster, example: dict[str, Document]
 ) -> None:

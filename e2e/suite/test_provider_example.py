@@ -36,7 +36,6 @@ def folder(cluster: Cluster, tmp_path: Path) -> Iterator[Path]:
         cluster.delete(kind)
 
 
-@pytest.mark.repetition
 def test_the_example_writes_a_zone_file_and_removes_it_with_its_zone(cluster: Cluster, folder: Path) -> None:
     namespace, identity, zone_class, zone, record = load_documents((EXAMPLE / "zone.yaml").read_text())
     zone_class["spec"]["parameters"]["deleteFiles"] = True

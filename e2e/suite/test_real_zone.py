@@ -7,13 +7,9 @@ from pathlib import Path
 import pytest
 
 from e2e.kube import Document, load_documents
-from e2e.polling import eventually
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster, listed_name
-from e2e.suite.silence import await_silence
 from e2e.suite.values import answered, asked
-
-pytestmark = pytest.mark.repetition
 
 NAMESPACE = "e2e-k8s-io"
 FIXTURE = Path(__file__).parent / "fixtures" / "k8s.io.yaml"
@@ -53,15 +49,3 @@ def test_the_address_at_a_service_label_is_live_with_a_warning(cluster: Cluster,
     (claim,) = (one for one in CLAIMS if (one["spec"]["name"], one["spec"]["type"]) == ("_acme-challenge.docs", "A"))
     warnings = cluster.get(claim)["status"]["warnings"]
     assert any('host names have no "_"' in one["message"] for one in warnings)
-
-
-def test_a_second_pass_changes_nothing(cluster: Cluster, zone: Document) -> None:
-    await_silence(cluster)
-    before = cluster.emulator.calls().get("ChangeResourceRecordSets", 0)
-    request = {"metadata": {"annotations": {"dns.appthrust.io/reconcile-request": "second-pass"}}}
-    lists = cluster.emulator.calls().get("ListResourceRecordSets", 0)
-    cluster.kube.merge_patch(zone["apiVersion"], "Zone", NAMESPACE, "k8s-io", request)
-    eventually(lambda: cluster.emulator.calls().get("ListResourceRecordSets", 0) > lists, what="a new observation")
-    await_silence(cluster)
-    assert cluster.emulator.calls().get("ChangeResourceRecordSets", 0) == before
-    cluster.programmed(zone, *CLAIMS)

@@ -40,7 +40,7 @@ def in_git(team: str, name: str, domain: str) -> list[Document]:
     return [zone, manifests.record_set(team, f"mail-{name}", {"name": name}, mail)]
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It rebuilds ten Zones.")
 def test_ten_zones_follow_their_new_load_balancers_after_two_commands_and_a_strangers_record_stays(
     cluster: Cluster, applied: Applied, team: str, tmp_path: Path
 ) -> None:

@@ -1,14 +1,10 @@
 # ruff: noqa: D103 — the name of a test is the sentence that it proves
 """The examples of the tenants' page and a classless reverse zone, through admission, core and Route 53."""
 
-import pytest
-
 from e2e.suite import manifests
 from e2e.suite.cluster import Cluster, listed_name
 from e2e.suite.documented import examples
 from e2e.suite.values import answered, asked
-
-pytestmark = pytest.mark.repetition
 
 
 def test_each_example_is_published_and_a_ds_waits_for_its_delegation(cluster: Cluster, team: str, domain: str) -> None:

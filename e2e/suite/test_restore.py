@@ -118,7 +118,7 @@ def back_up(reader: Reader, team: str) -> dict[str, Document]:
     return units
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It restores a backup in each way.")
 @pytest.mark.spec("R53-GU-010")
 def test_an_old_backup_changes_no_record_whichever_way_it_is_restored(
     cluster: Cluster, stack: Stack, team: str, tmp_path: Path

@@ -15,8 +15,6 @@ from e2e.suite.cluster import Cluster
 from e2e.suite.history import history
 from e2e.suite.provider import Provider, calls, held, limits, now
 
-pytestmark = pytest.mark.repetition
-
 OTHER_ACCOUNT = "999999999999"
 SWITCHING = "switching"
 NEW = ("192.0.2.2",)

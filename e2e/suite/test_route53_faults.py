@@ -38,7 +38,7 @@ from e2e.suite.provider import (
 )
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("Its scenarios share two minutes of crashes and retries.")
 
 NAMESPACE = "e2e-route53-faults"
 PENDING_SECONDS = 240.0

@@ -35,7 +35,7 @@ def account(cluster: Cluster) -> Iterator[Cluster]:
             cluster.emulator.settings(**before.model_dump(mode="json", by_alias=True))
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for the rate limit in real time.")
 @pytest.mark.spec("R53-BU-001")
 def test_a_bulk_and_an_edit_in_its_wake_come_through_and_ask_too_much_at_no_time(account: Cluster) -> None:
     records = [manifests.a_record(NAMESPACE, f"r{number}", "team") for number in range(RECORDS)]

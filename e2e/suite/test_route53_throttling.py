@@ -33,7 +33,7 @@ from e2e.suite.provider import (
     outcomes,
 )
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("It waits for the rate limit in real time.")
 
 NAMESPACE = "e2e-route53-throttling"
 USERS, DRIFTERS = ("user0", "user1"), ("drift0", "drift1")

@@ -13,8 +13,6 @@ from e2e.suite import manifests
 from e2e.suite.cluster import Cluster
 from e2e.suite.provider import last_batch
 
-pytestmark = pytest.mark.repetition
-
 SHOP = "shop.routing.example.com"
 CONFLICT = "False/RecordSetConflict"
 MISSING_CHECK = "0f1e2d3c-0000-4000-8000-123456789abc"

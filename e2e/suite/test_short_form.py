@@ -95,7 +95,7 @@ def is_refused_another_name(cluster: Cluster, tenant: Team, name: str) -> None:
     )
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a second provider.")
 @pytest.mark.usefixtures("sources")
 def test_one_manifest_serves_two_providers(cluster: Cluster, stack: Stack, tenant: Team, tmp_path: Path) -> None:
     name, setup = f"{tenant.name}.{DOMAIN}", f"{DOMAIN} --owner {tenant.name}"

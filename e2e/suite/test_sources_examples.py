@@ -130,7 +130,6 @@ def test_an_example_gives_what_its_table_promises(cluster: Cluster, applied: App
         assert changes == dict.fromkeys(ACCOUNTS, 1)
 
 
-@pytest.mark.repetition
 @pytest.mark.spec("GW-TG-010")
 def test_routes_that_are_deleted_are_gone_and_nothing_else(cluster: Cluster, applied: Applied) -> None:
     wanted = apply_example(applied, "gateway")["shop"]
@@ -150,7 +149,6 @@ def test_routes_that_are_deleted_are_gone_and_nothing_else(cluster: Cluster, app
 ADDRESSES = [("192.0.2.7",), ("192.0.2.7", "2001:db8::7"), ("lb.example.net",), ("192.0.2.1",)]
 
 
-@pytest.mark.repetition
 @pytest.mark.spec("GW-TG-010", "ROUTE-LC-013")
 def test_a_gateways_address_changes_in_one_batch_and_never_without_an_answer(
     cluster: Cluster, applied: Applied
@@ -187,7 +185,6 @@ def _values(cluster: Cluster, name: str) -> set[str]:
     return {value for key, (_, values) in published(cluster, "shop").items() if key[0] == name for value in values}
 
 
-@pytest.mark.repetition
 @pytest.mark.usefixtures("no_hosted_zones_left")
 @pytest.mark.spec("ROUTE-CO-005", "ROUTE-GO-010")
 def test_a_rotated_secret_takes_effect_without_a_restart_and_touches_no_other_pipeline(

@@ -63,7 +63,6 @@ def test_istios_gateways_and_virtual_services_are_published_and_follow_their_loa
     )
 
 
-@pytest.mark.repetition
 @pytest.mark.spec("TF-BE-003")
 def test_the_legacy_annotation_ingress_leads_to_the_ingress_that_it_names(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str

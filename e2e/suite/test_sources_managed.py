@@ -54,7 +54,6 @@ def test_one_object_publishes_at_cloudflare_and_leaves_the_zone_as_it_was(cluste
     assert emulator.zones() == [before]
 
 
-@pytest.mark.repetition
 def test_a_record_at_cloudflare_is_adopted_moved_and_handed_to_a_pipeline_without_a_write(
     cluster: Cluster, emulator: Remote
 ) -> None:

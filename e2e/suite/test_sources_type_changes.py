@@ -70,7 +70,6 @@ def test_an_alias_stays_until_its_cname_can_be_created_or_the_change_is_undone(
     assert sent == [[("DELETE", f"{a}.", "A"), ("CREATE", f"{a}.", "CNAME")]]
 
 
-@pytest.mark.repetition
 def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:
@@ -99,7 +98,6 @@ def test_an_object_gets_changes_and_loses_its_set_identifier_without_a_gap(
     ]
 
 
-@pytest.mark.repetition
 def test_a_primary_stays_while_its_new_identifier_is_refused_and_the_edit_can_be_undone(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:
@@ -120,7 +118,6 @@ def test_a_primary_stays_while_its_new_identifier_is_refused_and_the_edit_can_be
     assert not [batch for batch in cluster.emulator.log(since) if batch.hosted_zone_id == zone_id]
 
 
-@pytest.mark.repetition
 def test_failover_from_cloudfront_to_a_load_balancer_is_admitted_and_published(
     cluster: Cluster, applied: Applied, zone: Document, team: str, domain: str
 ) -> None:

@@ -64,7 +64,6 @@ def await_answers(servers: Mapping[str, str], wanted: Mapping[str, Records]) -> 
     )
 
 
-@pytest.mark.repetition
 @pytest.mark.spec("ROUTE-GO-008")
 def test_one_route_has_an_address_of_its_own_inside_and_outside(
     cluster: Cluster, inside: str, applied: Applied

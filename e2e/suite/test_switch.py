@@ -87,7 +87,6 @@ def test_the_switch_changes_no_answer_and_leaves_other_owners_alone(
     eventually(now, ["192.0.2.99", ""].__eq__, what="records that follow their Ingress")
 
 
-@pytest.mark.repetition
 def test_an_apex_without_a_marker_is_taken_over_by_the_printed_step_and_follows_its_ingress(
     cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:
@@ -110,7 +109,6 @@ def test_an_apex_without_a_marker_is_taken_over_by_the_printed_step_and_follows_
     eventually(lambda: zone.answers([apex])[apex].startswith("192.0.2.99"), what="an apex that follows its Ingress")
 
 
-@pytest.mark.repetition
 def test_the_way_there_and_back_writes_no_record_and_gives_no_false_warning(
     cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:
@@ -129,7 +127,6 @@ def test_the_way_there_and_back_writes_no_record_and_gives_no_false_warning(
     assert {one["reason"] for one in events if one["type"] == "Warning"} <= {"NoPipeline"}
 
 
-@pytest.mark.repetition
 def test_a_preview_shows_answers_that_would_change_and_can_be_abandoned(
     cluster: Cluster, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:
@@ -148,7 +145,6 @@ def test_a_preview_shows_answers_that_would_change_and_can_be_abandoned(
     assert not zone.writes()
 
 
-@pytest.mark.repetition
 def test_a_marker_that_a_tenant_wrote_takes_nothing_even_if_it_was_retained(
     cluster: Cluster, applied: Applied, team: str, installation: Installation
 ) -> None:
@@ -178,7 +174,6 @@ def test_a_marker_that_a_tenant_wrote_takes_nothing_even_if_it_was_retained(
     assert written_records(zone, since) == {("www", "A")}
 
 
-@pytest.mark.repetition
 def test_two_deployments_with_one_owner_id_become_two_pipelines_that_keep_their_sources(
     stack: Stack, applied: Applied, team: str, installation: Installation, reader: Reader
 ) -> None:

@@ -62,7 +62,7 @@ def test_a_team_creates_changes_deletes_and_undoes_with_its_own_rights(
     eventually(lambda: "waiting" not in reader.run("kubectl dns records"), what="a grant without the deletion")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for a hold in real time.")
 def test_a_team_takes_back_deletions_that_the_guard_holds(
     cluster: Cluster, zone: Document, team: str, tmp_path: Path
 ) -> None:

@@ -147,7 +147,7 @@ def test_no_mark_gives_a_name_room_or_retention(
     eventually(lambda: cluster.records(zone), lambda records: not records, within=WITHIN, what="an empty zone")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It tries each verb on each kind.")
 def test_a_team_may_write_only_the_kinds_that_the_table_gives_it(tenant: Reader) -> None:
     of_teams = {kind for row in TRUST_ROWS if row.writer is Writer.TEAM for kind in row.kinds}
     writable = set()
@@ -176,7 +176,6 @@ def pipeline(cluster: Cluster, zone: Document, team: str) -> Iterator[None]:
     cluster.delete(made, theirs)
 
 
-@pytest.mark.repetition
 @pytest.mark.usefixtures("sources", "pipeline")
 def test_no_mark_of_an_ingress_gives_room_retention_or_another_teams_value(
     cluster: Cluster,

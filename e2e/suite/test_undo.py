@@ -15,6 +15,7 @@ from e2e.kube import Document
 from e2e.nameservers.bind import Bind
 from e2e.nameservers.server import running
 from e2e.polling import eventually
+from e2e.repetitions import repeated
 from e2e.stack import Stack, demo
 from e2e.stack.layout import ROOT
 from e2e.stack.providers import cloudflare as cloudflare_demo
@@ -97,7 +98,7 @@ def live(cluster: Cluster, count: int) -> None:
     eventually(programmed, lambda found: found == count, within=WITHIN, what=f"{count} live RecordSets")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for a hold in real time.")
 def test_the_runbook_brings_back_the_records_of_a_deleted_namespace(cluster: Cluster, reader: Reader) -> None:
     """They are too few to be held. `test_keep.py` has held ones."""
     with page_zone(cluster, manifests.zone_class(manifests.DELETE, "Delete")) as zone:
@@ -116,7 +117,7 @@ def test_the_runbook_brings_back_the_records_of_a_deleted_namespace(cluster: Clu
         assert cluster.records(zone) == before
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for a hold in real time.")
 def test_the_runbook_frees_a_namespace_that_a_retaining_record_set_blocks(cluster: Cluster, reader: Reader) -> None:
     """Both files then have its manifest, and the one with labels must win."""
     with page_zone(cluster, manifests.zone_class(manifests.DELETE, "Delete")) as zone:
@@ -138,7 +139,6 @@ def test_the_runbook_frees_a_namespace_that_a_retaining_record_set_blocks(cluste
         assert all("name: retaining" in (reader.folder / one).read_text() for one in ("kept.yaml", "deleted.yaml"))
 
 
-@pytest.mark.repetition
 def test_manifests_from_git_apply_after_an_undo_in_the_namespace_of_the_zone(cluster: Cluster, reader: Reader) -> None:
     with page_zone(cluster, manifests.zone_class(manifests.DELETE, "Delete")) as zone:
         www, other = (manifests.a_record(OWNER, name, ZONE, (FIRST,)) for name in ("www", "other"))
@@ -211,8 +211,7 @@ def _with_platform(cluster: Cluster, started: ExitStack, platform: list[Document
     return started.enter_context(page_zone(cluster, platform[-1]))
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provide", [at_route53, at_cloudflare, on_bind])
+@pytest.mark.parametrize("provide", repeated([at_route53, at_cloudflare, on_bind]))
 def test_an_edit_is_undone_and_an_overwritten_fix_comes_back(
     cluster: Cluster, stack: Stack, reader: Reader, provide: Callable[[Cluster, Stack, ExitStack, Path], Provided]
 ) -> None:

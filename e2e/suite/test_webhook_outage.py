@@ -26,7 +26,7 @@ CONFIGURATIONS = ("admissionregistration.k8s.io/v1", "ValidatingWebhookConfigura
 REASON = "WebhookUnreachable"
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for deletion delays in real time.")
 def test_no_name_is_lost_while_the_api_server_cannot_call_the_webhook(
     cluster: Cluster, stack: Stack, team: str, domain: str, applied: Applied
 ) -> None:

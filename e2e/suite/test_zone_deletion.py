@@ -62,7 +62,6 @@ def test_a_protected_zone_survives_its_rename_and_goes_without_protection(
     assert not cluster.zone_ids(domain)
 
 
-@pytest.mark.repetition
 def test_a_rename_that_also_replaces_the_record_sets_can_be_reverted(cluster: Cluster, team: str, domain: str) -> None:
     zone, www = _published(cluster, team, domain, protection={})
     renamed = zone | {"metadata": {"namespace": team, "name": "renamed"}}
@@ -81,7 +80,6 @@ def test_a_rename_that_also_replaces_the_record_sets_can_be_reverted(cluster: Cl
     cluster.programmed(cluster.kube.merge_patch(DNS, "Zone", team, "zone", {"spec": {"protection": None}}))
 
 
-@pytest.mark.repetition
 def test_a_deleted_zone_comes_back_with_its_records_once_its_finalizer_is_removed(
     cluster: Cluster, team: str, domain: str
 ) -> None:
@@ -101,7 +99,6 @@ def test_a_deleted_zone_comes_back_with_its_records_once_its_finalizer_is_remove
     assert cluster.zone_ids(domain) == [zone_id]
 
 
-@pytest.mark.repetition
 def test_the_namespace_of_a_protected_zone_goes_only_after_a_confirmation(
     cluster: Cluster, team: str, domain: str
 ) -> None:

@@ -59,7 +59,7 @@ def publish(cluster: Cluster) -> tuple[Document, dict[str, Document]]:
     return pipeline, ingresses
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It waits for the grace time in real time.")
 def test_a_protected_zone_answers_until_the_address_is_back_or_a_person_ends_it(
     running: tuple[Cluster, Sources],
 ) -> None:

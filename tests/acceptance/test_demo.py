@@ -84,7 +84,7 @@ def test_the_demo_publishes_one_team_refuses_another_and_asks_dns(provider: str,
     assert list_running(stacks) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_a_stack_that_is_kept_serves_further_demos(stacks: Path) -> None:
     make(stacks, "demo", "PROVIDER=rfc2136", "KEEP=1")
 
@@ -93,7 +93,7 @@ def test_a_stack_that_is_kept_serves_further_demos(stacks: Path) -> None:
     assert Stack.find(stacks) is not None
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_a_stack_with_the_values_of_the_gitops_examples_publishes_an_ingress_and_goes_down(stacks: Path) -> None:
     # The tests of the charts show that Argo CD's example gives the same objects.
     *_, release = load_documents((ROOT / "examples/gitops/flux-helmrelease.yaml").read_text())
@@ -110,7 +110,7 @@ def test_a_stack_with_the_values_of_the_gitops_examples_publishes_an_ingress_and
     assert list_running(stacks) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_the_demo_of_certificates_serves_one_team_and_refuses_the_other(stacks: Path) -> None:
     told = make(stacks, "demo-certificate")
 
@@ -119,7 +119,7 @@ def test_the_demo_of_certificates_serves_one_team_and_refuses_the_other(stacks: 
     assert list_running(stacks) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_the_demo_of_a_failover_shows_every_name_before_and_after_the_stop(stacks: Path) -> None:
     told = make(stacks, "demo-failover")
 
@@ -129,7 +129,7 @@ def test_the_demo_of_a_failover_shows_every_name_before_and_after_the_stop(stack
     assert list_running(stacks) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_the_demo_of_a_switch_misses_no_answer(stacks: Path) -> None:
     told = make(stacks, "demo-switch")
 
@@ -137,7 +137,7 @@ def test_the_demo_of_a_switch_misses_no_answer(stacks: Path) -> None:
     assert list_running(stacks) == []
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Each demo starts a stack.")
 def test_the_demo_of_the_console_prints_its_address_and_ends_with_ctrl_c(stacks: Path) -> None:
     with start_make(stacks, "demo-ui") as process:
         try:

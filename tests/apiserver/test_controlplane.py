@@ -49,7 +49,6 @@ def test_an_owned_object_is_collected_after_its_owner(kube: Kube) -> None:
     eventually(lambda: kube.find("v1", "ConfigMap", "owners", "owned"), lambda found: found is None)
 
 
-@pytest.mark.repetition
 def test_a_second_control_plane_runs_beside_the_first_and_ends_alone(
     control_plane: ControlPlane, kube: Kube, tmp_path: Path
 ) -> None:

@@ -195,7 +195,6 @@ def test_a_claim_goes_through_the_ledger_and_back_with_the_charts_rights(running
     assert {e["reportingController"] for e in found} == {"dnsapi-core"}
 
 
-@pytest.mark.repetition
 def test_another_installation_is_warned_of(running: Running) -> None:
     warning = "another core runs in this cluster and writes the same objects"
     (line,) = eventually(lambda: [line for line in running.log.read_text().splitlines() if warning in line], bool)
@@ -214,7 +213,6 @@ def test_a_status_that_somebody_wrote_over_is_put_right(running: Running) -> Non
     eventually(lambda: running.reasons("RecordSet", "n0"), lambda found: found == PROGRAMMED)
 
 
-@pytest.mark.repetition
 def test_a_claim_that_leaves_its_record_set_behind_goes_without_the_provider(running: Running) -> None:
     """Were the deletion asked for, the claim would wait for the provider, which is not there until it has gone."""
     fill(running, 5)
@@ -297,7 +295,6 @@ def test_a_namespace_is_deleted_with_everything_in_it(running: Running) -> None:
     eventually(gone(running))
 
 
-@pytest.mark.repetition
 def test_a_killed_controller_finds_its_way_back(running: Running, account: Path) -> None:
     fill(running, 3)
     os.kill(running.process.pid, signal.SIGSTOP)

@@ -100,7 +100,6 @@ def test_a_fresh_tenant_has_a_live_record_after_one_command(first: Ended) -> Non
     )
 
 
-@pytest.mark.repetition
 @pytest.mark.usefixtures("first")
 def test_the_next_record_needs_no_options_and_time_can_run_out(tenant: Tenant) -> None:
     done = tenant("create api.route53.example TXT 'a b' --wait --timeout 0 -o yaml")
@@ -134,7 +133,6 @@ def test_a_dry_run_or_a_refusal_changes_nothing(
     assert (done.status, tenant.stored()) == (status, before)
 
 
-@pytest.mark.repetition
 def test_a_wrong_domain_does_not_pass_as_success(tenant: Tenant) -> None:
     done = tenant.served(f"create app2.wrong.example A 192.0.2.1 {GIVEN} --domain wrong.example --wait", OTHER)
 
@@ -203,7 +201,6 @@ def test_set_cannot_change_the_record_of_another_namespace(tenant: Tenant) -> No
     assert (done.status, tenant.stored()) == (1, before)
 
 
-@pytest.mark.repetition
 @pytest.mark.usefixtures("first")
 def test_kubectl_get_shows_the_values_after_the_released_columns(tenant: Tenant) -> None:
     command = ["kubectl", "get", "rset", "www.route53.example-a", "-n", TEAM, "--kubeconfig", tenant.kube.kubeconfig]
@@ -224,7 +221,6 @@ def applied(tenant: Tenant, name: str, /, *flags: str, **changes: object) -> sub
     return subprocess.run(command, input=yaml.safe_dump(manifest), capture_output=True, text=True, check=False)  # noqa: S603 — ours
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("changes", "field"),
     [
@@ -243,7 +239,6 @@ def test_an_omitted_field_is_the_only_field_in_the_refusal(tenant: Tenant, chang
     assert re.findall(r"spec\.([\w.]+): (\w+ value)", done.stderr) == [(field, "Required value")]
 
 
-@pytest.mark.repetition
 def test_a_short_name_of_a_provider_is_the_only_error_and_has_a_next_step(tenant: Tenant) -> None:
     done = applied(tenant, "app7", provider={"name": "route53", "version": "v1alpha1"})
 
@@ -251,7 +246,6 @@ def test_a_short_name_of_a_provider_is_the_only_error_and_has_a_next_step(tenant
     assert (done.returncode, "<nil>" in done.stderr, "* " in done.stderr) == (1, False, False)
 
 
-@pytest.mark.repetition
 def test_a_required_field_cannot_be_removed_later(tenant: Tenant) -> None:
     applied(tenant, "app8")
 
@@ -263,7 +257,6 @@ def addresses(tenant: Tenant, name: str) -> list[str]:
     return tenant.kube.get(API, "RecordSet", TEAM, name)["spec"]["a"]["addresses"]
 
 
-@pytest.mark.repetition
 def test_a_client_side_apply_reverts_set_as_the_warning_says(tenant: Tenant) -> None:
     applied(tenant, "app5")
 
@@ -273,7 +266,6 @@ def test_a_client_side_apply_reverts_set_as_the_warning_says(tenant: Tenant) -> 
     assert (applied(tenant, "app5").returncode, addresses(tenant, "app5")) == (0, ["192.0.2.1"])
 
 
-@pytest.mark.repetition
 def test_a_server_side_apply_conflicts_with_set_and_never_mixes_the_values(tenant: Tenant) -> None:
     applied(tenant, "app6", "--server-side")
 

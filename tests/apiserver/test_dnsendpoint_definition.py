@@ -40,7 +40,6 @@ def written(kube: Kube) -> tuple[object, ...]:
     return found["spec"], *map(found["metadata"].get, ("uid", "annotations", "labels", "deletionTimestamp"))
 
 
-@pytest.mark.repetition
 def test_our_definition_keeps_any_entry_and_outlives_the_value_and_the_release(kube: Kube, helm: Helm) -> None:
     helm("install", CHART)
     assert kube.find(*CRD) is None
@@ -67,7 +66,6 @@ def test_the_definition_of_somebody_else_is_never_taken_over(kube: Kube, helm: H
         assert written(kube) == theirs, step
 
 
-@pytest.mark.repetition
 def test_a_definition_that_replaces_ours_stays(kube: Kube, helm: Helm) -> None:
     helm("install", CHART, ON)
     eventually(lambda: "Established" in str(kube.get(*CRD)["status"]), what="the CRD")
@@ -81,7 +79,6 @@ def test_a_definition_that_replaces_ours_stays(kube: Kube, helm: Helm) -> None:
         assert written(kube) == theirs, step
 
 
-@pytest.mark.repetition
 def test_argo_cd_gets_a_definition_that_it_never_prunes_and_only_while_the_cluster_has_none(helm: Helm) -> None:
     def definitions(*arguments: str) -> list[Document]:
         return [one for one in load_documents(helm("template", CHART, ON, *arguments)) if one["kind"] == CRD[1]]

@@ -122,7 +122,7 @@ def typed(command: str, plane: ControlPlane, folder: Path) -> str:
     return answer.stdout
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_the_plain_manifests_install_with_kubectl_alone(plane: ControlPlane, desk: Path) -> None:
     for line in WITHOUT_HELM:
         typed(line, plane, desk)
@@ -204,7 +204,7 @@ def test_the_commands_of_the_page_do_what_it_says(page: str, plane: ControlPlane
     assert wanted
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 @pytest.mark.parametrize("way", ["Keep everything at the provider", "Delete the records"])
 def test_each_way_of_the_uninstall_page_removes_the_crds(way: str, plane: ControlPlane, desk: Path) -> None:
     page = ROOT / "docs/how-to/uninstall.md"
@@ -216,7 +216,7 @@ def test_each_way_of_the_uninstall_page_removes_the_crds(way: str, plane: Contro
     assert typed("kubectl get crd --selector app.kubernetes.io/part-of=dnsapi", plane, desk) == ""
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_an_uninstall_keeps_the_crds_until_they_are_deleted_by_their_label(plane: ControlPlane, desk: Path) -> None:
     kube = Kube(plane.kubeconfig)
     for line in RELEASE:
@@ -232,7 +232,7 @@ def test_an_uninstall_keeps_the_crds_until_they_are_deleted_by_their_label(plane
     kube.close()
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_charts_can_be_installed_again_after_an_uninstall(plane: ControlPlane, desk: Path) -> None:
     gone = [f"helm uninstall {release} --namespace dns-system" for release in ("dnsapi", "dnsapi-crds")]
     for line in [*RELEASE, *gone, *RELEASE]:
@@ -241,7 +241,7 @@ def test_charts_can_be_installed_again_after_an_uninstall(plane: ControlPlane, d
     assert "dnsapi-core" in typed("kubectl get deployments --namespace dns-system --output name", plane, desk)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_the_oldest_helm_installs_upgrades_and_uninstalls(
     plane: ControlPlane, desk: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -252,7 +252,7 @@ def test_the_oldest_helm_installs_upgrades_and_uninstalls(
     assert typed("helm version --short", plane, desk).startswith("v3.17.")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_an_upgrade_keeps_keys_beside_a_role_and_warns(plane: ControlPlane, desk: Path) -> None:
     keys, role = "route53.aws.secretName=keys", "route53.aws.roleARN=arn:aws:iam::123456789012:role/dnsapi"
     for line in (RELEASE[0], f"{RELEASE[1]} --set {keys}"):
@@ -263,7 +263,7 @@ def test_an_upgrade_keeps_keys_beside_a_role_and_warns(plane: ControlPlane, desk
     assert "WARNING: route53.aws.secretName and a role" in told
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("Helm installs the charts several times.")
 def test_crds_that_were_applied_by_hand_are_taken_over_when_helm_is_told_to(plane: ControlPlane, desk: Path) -> None:
     typed("kubectl apply --server-side -f charts/dnsapi-crds/templates/", plane, desk)
 

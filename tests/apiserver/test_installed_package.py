@@ -15,7 +15,7 @@ from e2e.stack.services import http_ok
 from tests.package.installed import build, install
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It builds and installs the package.")
 def test_its_manifests_and_its_core_are_all_that_a_cluster_needs(kube: Kube, kubeconfig: Path, tmp_path: Path) -> None:
     installed = install(tmp_path / "env", str(build(tmp_path)))
     for command in ("crds", "providers"):

@@ -67,7 +67,6 @@ def migrate(kubeconfig: Path, *arguments: object) -> Ended:
     return called(f"--kubeconfig={kubeconfig}", "migrate", "external-dns", "--pipeline-namespace", HOME, *arguments)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_the_crd_and_the_webhook_accept_the_pipelines_and_drop_no_field(sample: str, kube: Kube) -> None:
     pipelines = translated(*SAMPLES[sample], options=WITNESS).pipelines
@@ -76,7 +75,6 @@ def test_the_crd_and_the_webhook_accept_the_pipelines_and_drop_no_field(sample: 
     assert [kube.apply(one, dry_run=True)["spec"] for one in pipelines] == [one["spec"] for one in pipelines]
 
 
-@pytest.mark.repetition
 def test_deployments_are_found_and_their_config_maps_are_read(
     kube: Kube, kubeconfig: Path, applied: list[Document]
 ) -> None:
@@ -126,7 +124,6 @@ ODD = 'a "b"\\c\n{{é}}'
 SOURCES = [{"secretRef": {"name": "one"}}, {"configMapRef": {"name": "flags"}}]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("workload", "inline"),
     [
@@ -159,7 +156,6 @@ def test_the_printed_commands_copy_what_a_providers_container_needs(
     assert [value for value in (*inline.values(), *secret.values()) if value in everything] == []
 
 
-@pytest.mark.repetition
 def test_a_pipeline_keeps_its_instance_and_has_no_zone_ids(kube: Kube, applied: list[Document]) -> None:
     (pipeline,) = translated(with_sidecar(), options=WITNESS).pipelines
     applied.append(kube.apply(pipeline))
@@ -170,7 +166,6 @@ def test_a_pipeline_keeps_its_instance_and_has_no_zone_ids(kube: Kube, applied: 
     assert "have no id" in refusal(kube, changed(pipeline, spec__zoneIDFilter=["a"]))
 
 
-@pytest.mark.repetition
 def test_a_domain_that_has_a_zone_gets_no_second_one(kube: Kube, kubeconfig: Path, applied: list[Document]) -> None:
     applied.append(kube.apply(deployment(*AWS, "--domain-filter=taken.example")))
     refused, named = migrate(kubeconfig), migrate(kubeconfig, "--zone", ZONE_KEY)
@@ -191,7 +186,6 @@ def test_a_pipeline_that_publishes_is_not_replaced(kube: Kube, kubeconfig: Path,
     assert (again.status, migrate(kubeconfig).status) == (0, 1)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("version", "status"), [("0.2.0", 1), (__version__, 0)])
 def test_an_older_pod_stops_the_translation(
     version: str, status: int, kube: Kube, kubeconfig: Path, applied: list[Document]
@@ -212,7 +206,6 @@ def test_an_older_pod_stops_the_translation(
     )
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("annotated", "age", "status"), [("", 0, 1), ("former", 0, 1), ("leader", 0, 0), ("", 7200, 0)], ids=str
 )
@@ -235,7 +228,6 @@ def test_a_living_leader_that_does_not_name_this_version_stops_the_translation(
     assert migrate(kubeconfig).status == status
 
 
-@pytest.mark.repetition
 def test_a_provider_without_the_new_fields_stops_the_translation(
     kube: Kube, kubeconfig: Path, applied: list[Document]
 ) -> None:

@@ -13,7 +13,7 @@ from tests.apiserver.program import Program, condition, needs_kubectl, tell
 from tests.docs.takeovers import KEPT
 from tests.kubectl_dns.commands.import_.files import BIND, SAME, made, specs
 
-pytestmark = [pytest.mark.apiserver, pytest.mark.repetition]
+pytestmark = pytest.mark.apiserver
 NAMESPACE, KEY = "dns-moving", "dns-moving/example-com"
 
 

@@ -17,7 +17,7 @@ from tests.apiserver.emptying import empty
 from tests.apiserver.manifests import changed
 from tests.apiserver.program import Program, condition, needs_kubectl, tell
 
-pytestmark = [pytest.mark.apiserver, pytest.mark.repetition]
+pytestmark = pytest.mark.apiserver
 ROOT = Path(__file__).parents[2]
 DEFINITION, PROVIDER = load_documents((ROOT / "examples/provider/definitions.yaml").read_text())
 _, FOLDER, CLASS, ZONE, RECORD_SET = load_documents((ROOT / "examples/provider/zone.yaml").read_text())

@@ -72,7 +72,7 @@ def contents(remote: Remote) -> dict[str, object]:
     return {each["id"]: remote.records(each["id"]) for each in remote.zones()}
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It deletes each CRD under running services.")
 def test_records_and_zones_stay_when_any_crd_is_deleted(stack: tuple[Kube, Remote]) -> None:
     kube, remote = stack
     deleting = changed(ZONE_CLASS, spec__parameters={"zoneDeletionPolicy": "Delete"})

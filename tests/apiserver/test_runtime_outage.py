@@ -123,7 +123,7 @@ def value(informer: Informer[ConfigMap], key: ObjectKey) -> str | None:
     return found.data.get("out") if found else None
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It stops and starts the API server.")
 async def test_work_goes_on_after_an_outage(direct: KubernetesClient, kubeconfig: Path, tmp_path: Path) -> None:
     namespace = f"outage-{uuid.uuid4().hex[:8]}"
     one, two, gone = (ObjectKey(namespace, name) for name in ("one", "two", "gone"))

@@ -114,7 +114,6 @@ async def test_a_deleted_crd_leaves_its_records_but_no_series_or_cache(
         await wait_for(lambda: list_records(kube, namespace), {"route A", "www A"})
 
 
-@pytest.mark.repetition
 async def test_a_type_changes_while_a_conversion_webhook_is_down(kube: Kube, kubeconfig: Path, namespace: str) -> None:
     installation.definitions(kube, [define("v1alpha1", "v1alpha1")])
     put_route(kube, namespace)

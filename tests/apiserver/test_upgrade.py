@@ -22,8 +22,6 @@ from e2e.polling import eventually
 from e2e.toolchain.helm import find_helm
 from tests.apiserver.manifests import API, NAMESPACE, RECORD_SET, ZONE, changed
 
-pytestmark = pytest.mark.repetition
-
 ROOT = Path(__file__).parents[2]
 PAGES = ROOT / "docs" / "how-to"
 DEFINITIONS, SERVICES = (
@@ -176,7 +174,6 @@ def accepted(kube: Kube, document: Document) -> Document | None:
         raise
 
 
-@pytest.mark.repetition
 def test_values_of_the_operator_stay_and_new_ones_have_their_defaults(
     plane: ControlPlane, kube: Kube, desk: Path, release: None
 ) -> None:
@@ -187,7 +184,6 @@ def test_values_of_the_operator_stay_and_new_ones_have_their_defaults(
     assert json.loads(typed(["helm", "status", "dnsapi", *HERE, "--output=json"], plane, desk))["version"] == 2
 
 
-@pytest.mark.repetition
 def test_a_value_that_is_gone_is_named_and_nothing_is_changed(
     plane: ControlPlane, kube: Kube, desk: Path, release: None
 ) -> None:
@@ -204,7 +200,6 @@ def test_a_value_that_is_gone_is_named_and_nothing_is_changed(
     assert "--look-ahead=3" in flags(kube, "core")
 
 
-@pytest.mark.repetition
 def test_a_value_that_is_gone_is_left_behind_by_giving_all_values_anew(
     plane: ControlPlane, kube: Kube, desk: Path, release: None
 ) -> None:
@@ -217,7 +212,6 @@ def test_a_value_that_is_gone_is_left_behind_by_giving_all_values_anew(
     assert "--inline-record-sets=50" in flags(kube, "core")
 
 
-@pytest.mark.repetition
 def test_the_last_upgrade_before_an_uninstall_takes_values_of_an_earlier_release(
     plane: ControlPlane, desk: Path, release: None
 ) -> None:

@@ -16,7 +16,7 @@ from tests.apiserver.definitions import install
 from tests.apiserver.manifests import RECORD_SET, changed
 from tests.apiserver.program import condition, needs_kubectl, tell, tenant
 
-pytestmark = [pytest.mark.apiserver, pytest.mark.repetition]
+pytestmark = [pytest.mark.apiserver, pytest.mark.nightly("It stops and starts the API server.")]
 TEAM = "pears"
 LIVE = [condition("Accepted", "True", "Accepted"), condition("Programmed", "True", "Programmed")]
 

@@ -10,7 +10,7 @@ from benchmarks import trial
 from tests.benchmarks.targets import SMALLEST, list_commands
 from tools.generated import ROOT
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("Most benchmarks start a stack.")
 
 HANGS_AFTER_SECONDS = 1200
 """The first benchmark with a stack may have to compile etcd."""

@@ -44,7 +44,6 @@ def of_target(series: Series, target: str) -> Series:
     return {name.replace("{", f"{{{target},"): values for name, values in series.items()}
 
 
-@pytest.mark.repetition
 def test_another_program_with_the_same_metrics_fires_nothing(all_rules: Path, tmp_path: Path) -> None:
     """It is in our namespace, and even in our pod."""
     tests = []

@@ -18,7 +18,7 @@ from tests.charts.rights import rights
 from tests.charts.values import arguments, named, of_kind
 from tools.generated import ROOT
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("All generators run in a copy of the project.")
 
 GROUP = "dummy.dns.appthrust.io"
 PROGRAMS = Path(sys.executable).parent

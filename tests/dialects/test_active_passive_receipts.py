@@ -21,7 +21,6 @@ from tests.route53_controller.aws.adapter import Adapter
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.repetition
 async def test_route53_keeps_a_full_page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with emulator(tmp_path) as remote:
         remote.settings(insyncDelaySeconds=0, respellValues=True)
@@ -43,7 +42,6 @@ async def test_cloudflare_keeps_a_full_page() -> None:
     await check_full_page(ProviderSetup(cloudflare.DIALECT, emulated.service), lambda zone_id: {"zoneID": zone_id})
 
 
-@pytest.mark.repetition
 async def test_google_keeps_a_full_page() -> None:
     async with google() as emulated:
 
@@ -55,7 +53,6 @@ async def test_google_keeps_a_full_page() -> None:
         await check_full_page(ProviderSetup(GOOGLE, emulated.service()), adopt_by_name, rebuilt_pages=2)
 
 
-@pytest.mark.repetition
 async def test_azure_keeps_a_full_page_and_ignores_the_case_of_the_id() -> None:
     emulated = azure.without_sockets()
     emulated.world.zones.clear()
@@ -77,7 +74,6 @@ class DialectWithLongPages(AzureDialect):
     traits = replace(AZURE.traits, longest_text=2048)
 
 
-@pytest.mark.repetition
 async def test_a_long_page_of_an_earlier_release_still_opens_at_azure() -> None:
     emulated = azure.without_sockets()
     emulated.world.zones.clear()

@@ -108,7 +108,6 @@ def test_what_admission_takes_is_read_back_as_written(provider: str, type_: str,
     check_trip(spec, provider)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("provider", "type_"),

@@ -158,7 +158,7 @@ def follow_the_runbook(cluster: Cluster, folder: Path) -> None:
     reader.run(f"{finish} --yes")
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a stack of its own.")
 @pytest.mark.parametrize("revision", os.environ.get("DNSAPI_ETCD_REVISION", "raised").split())
 def test_the_runbook_works_under_running_replicas(
     stack: Stack, cluster: Cluster, leading_sources: ExitStack, tmp_path: Path, revision: str

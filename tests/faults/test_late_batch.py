@@ -19,7 +19,7 @@ from e2e.toolchain import daemons
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.zone.model.state import UnitState, item_hash
 
-pytestmark = pytest.mark.repetition
+pytestmark = pytest.mark.nightly("It waits for a Lease to expire in real time.")
 
 TEAM, DOMAIN = "team", "late.example.com"
 RECONCILE = "dns.appthrust.io/reconcile-request"

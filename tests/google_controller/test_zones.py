@@ -41,7 +41,6 @@ async def opened(
     return world
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_thousand_new_record_sets_take_fifteen_calls_at_most(emulated: Google) -> None:
     world = await opened(emulated)
@@ -52,7 +51,6 @@ async def test_a_thousand_new_record_sets_take_fifteen_calls_at_most(emulated: G
     assert emulated.world.calls.total() <= 15, emulated.world.calls
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_tokens_that_expire_during_a_bulk_show_no_failure(emulated: Google) -> None:
     world = await opened(emulated)

@@ -218,7 +218,7 @@ async def test_the_scenarios_of_a_whole_zone_pass_inside_the_fence(provider: str
     assert len(run.results) >= len(words) > 0
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It plays the whole conformance suite over HTTP.")
 def test_the_whole_program_passes_at_an_emulator() -> None:
     command = [sys.executable, "-m", "e2e.live", "cloudflare"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 — our own program

@@ -18,6 +18,7 @@ SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-togeth
 SMOKE.add("other-names")  # no other kind has hand-made records that point to the names of teams
 PROVIDERS = {"route53", "rfc2136", "cloudflare", "google", "azure", "bridge"}
 FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "rebuilds", "route53-groups"}
+FEATURES |= {"init", "init-other-names"}
 TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd", "sources-private"}
 IN_CI = PROVIDERS | FEATURES | TROUBLES
 """`make test-more` plays the first story of these kinds. Most safety rules without a saved story name one of them."""
@@ -46,10 +47,9 @@ def test_no_story_breaks_a_promise(kind: str) -> None:
     assert found.counts["strangers' writes"]
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("first", range(10, 50, 8))
-def test_further_stories_leave_other_names_their_answers(first: int) -> None:
-    play("other-names", range(first, first + 8))
+@pytest.mark.parametrize("seed", repeated(range(10, 50)))
+def test_further_stories_leave_other_names_their_answers(seed: int) -> None:
+    play("other-names", [seed])
 
 
 @pytest.mark.parametrize("mutation", MUTATIONS, ids=lambda each: each.rule)

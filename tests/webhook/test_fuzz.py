@@ -15,6 +15,6 @@ REQUESTS = int(os.environ.get("DNSAPI_FUZZ_REQUESTS", "20000"))
 """How many requests are made up; the environment may ask for more."""
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It sends 20,000 requests.")
 async def test_very_many_strange_requests_get_a_clear_answer_each() -> None:
     await storm(seed=20261129, requests=REQUESTS)

@@ -12,8 +12,6 @@ from playwright.sync_api import Page, expect
 
 from e2e.browser.manual.searches import NAMES, SEARCHES
 
-pytestmark = pytest.mark.repetition
-
 _EMPTY_RESULTS = "document.querySelector('.md-search-result__list').children.length === 0"
 _BROKEN_WORDS = """cells => cells.flatMap(cell => [...cell.childNodes]).filter(node => {
     const range = document.createRange();

@@ -54,7 +54,6 @@ def install(stage: Stage, api: ApiServer, provider: World) -> dict[str, Process]
     return {name: Process(name, api, network, Events(), part) for name, part in parts.items()}
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("others", "reason"), [((), "ProviderIdentityNotReady"), (("example.org",), "ProviderUnavailable")]
 )

@@ -65,7 +65,6 @@ def watch(s: DnssecSimulation, rules: Path, folder: Path) -> Iterator[SimulatedP
         yield prometheus
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("read", CAUSES)
 def test_each_cause_fires_below_a_registry(read: Callable[..., Signing], all_rules: Path, tmp_path: Path) -> None:
     answers = [pair for cause in CAUSES[read] for pair in ((read(), ()), (read(**cause), (BROKEN,)))]
@@ -86,7 +85,6 @@ def test_each_cause_fires_below_a_registry(read: Callable[..., Signing], all_rul
             prometheus.expect(*alerts)
 
 
-@pytest.mark.repetition
 def test_a_lost_key_fires_until_it_is_confirmed_also_while_reads_fail(all_rules: Path, tmp_path: Path) -> None:
     with watch(s := DnssecSimulation(PLAIN, registry=True), all_rules, tmp_path) as prometheus:
         s.secure()

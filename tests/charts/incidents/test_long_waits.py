@@ -15,8 +15,6 @@ from tests.simulation.world.calls import Calls
 from tests.simulation.world.records import Records
 from tests.simulation.world.world import ZONE
 
-pytestmark = pytest.mark.repetition
-
 
 def unaligned(prometheus: SimulatedPrometheus) -> SimulatedPrometheus:
     prometheus.interval = 47

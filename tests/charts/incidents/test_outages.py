@@ -1,7 +1,5 @@
 """Outages of the webhook and of an ingress controller, played with the real controllers: which alerts fire."""
 
-import pytest
-
 from tests.charts.incidents.conftest import Watch
 from tests.charts.incidents.prometheus import alert
 from tests.simulation.helpers import WWW, answers, publish
@@ -36,7 +34,6 @@ def test_a_rescue_that_is_refused_fires_the_webhooks_alert_until_the_outage_ends
         assert answers(s)
 
 
-@pytest.mark.repetition
 def test_a_write_of_the_sources_that_is_refused_fires_it_in_a_zone_without_protection(watch: Watch) -> None:
     with watch(s := with_pipeline(protected=False)) as prometheus:
         s.machine.lose_webhook(20 * 60)
@@ -49,7 +46,6 @@ def test_a_write_of_the_sources_that_is_refused_fires_it_in_a_zone_without_prote
         assert s.answer("www") == ANSWERS["two"]
 
 
-@pytest.mark.repetition
 def test_the_alerts_keep_firing_while_a_record_is_kept_without_its_address(watch: Watch) -> None:
     with watch(s := with_pipeline(protected=True)) as prometheus:
         s.teams.apply(WEB, balancer="none")

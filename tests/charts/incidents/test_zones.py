@@ -62,7 +62,6 @@ def test_a_deleted_hosted_zone_is_critical_although_a_team_has_a_conflict(
         assert (found.result, found.page) == ("fail", "troubleshooting.md#The zone cannot be found")
 
 
-@pytest.mark.repetition
 def test_the_alert_outlasts_a_restart_and_ends_when_a_new_zone_is_adopted(watch: Watch) -> None:
     with watch(s := Simulation("route53")) as prometheus:
         publish(s, "www")
@@ -82,7 +81,6 @@ def test_a_wrong_id_in_a_new_zone_is_only_a_warning(watch: Watch) -> None:
         prometheus.expect(alert("DnsapiZoneFailing", "warning", zone=str(ZONE), reason="ExternalResourceNotFound"))
 
 
-@pytest.mark.repetition
 def test_an_old_conflict_of_one_team_hides_no_problem_of_another(watch: Watch) -> None:
     with watch(s := Simulation("route53")) as prometheus:
         publish(s, "www")
@@ -95,7 +93,6 @@ def test_an_old_conflict_of_one_team_hides_no_problem_of_another(watch: Watch) -
         prometheus.expect(old, NOT_PROGRAMMED, new)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", FULL_ZONE)
 def test_a_full_zone_fires_its_alert_until_there_is_room(
     provider: str, watch: Watch, monkeypatch: pytest.MonkeyPatch
@@ -128,7 +125,6 @@ def test_a_full_zone_fires_its_alert_until_there_is_room(
         assert answers(s, "api")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["rfc2136", "bridge"])
 def test_a_refusal_that_names_no_quota_fires_the_alert_for_its_team(provider: str, watch: Watch) -> None:
     with watch(s := Simulation(provider)) as prometheus:
@@ -155,7 +151,6 @@ def test_a_stuck_restore_has_its_own_alert_until_it_is_finished(way: str, watch:
         prometheus.expect()
 
 
-@pytest.mark.repetition
 def test_a_restore_that_finds_no_hosted_zone_is_not_called_a_pause() -> None:
     s = Simulation("route53")
     with closing(s.time):
@@ -169,7 +164,6 @@ def test_a_restore_that_finds_no_hosted_zone_is_not_called_a_pause() -> None:
         assert status(s).endswith("no hosted zone is created. Waits for `kubectl dns restore`.")
 
 
-@pytest.mark.repetition
 def test_nothing_advises_to_resume_a_zone_that_waits_for_a_restore(
     watch: Watch, monkeypatch: pytest.MonkeyPatch
 ) -> None:

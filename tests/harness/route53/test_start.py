@@ -20,7 +20,6 @@ def test_the_port_file_appears_whole_once_both_ports_serve(tmp_path: Path) -> No
         assert list(tmp_path.glob(".*")) == []
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 def test_a_taken_port_is_a_clear_error(tmp_path: Path) -> None:
     with emulator(tmp_path) as remote:
@@ -31,7 +30,6 @@ def test_a_taken_port_is_a_clear_error(tmp_path: Path) -> None:
             pass
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 def test_the_command_explains_itself() -> None:
     shown = subprocess.run(

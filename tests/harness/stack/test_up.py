@@ -18,7 +18,7 @@ def end(name: str, folder: Path) -> None:
     daemons.kill(daemon)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It starts a stack of its own.")
 def test_what_has_ended_is_started_again_and_all_objects_stay(tmp_path: Path) -> None:
     said: list[str] = []
     stack = up(tmp_path, said.append)

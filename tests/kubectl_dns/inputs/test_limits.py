@@ -134,7 +134,6 @@ def test_generated_records_are_read_and_comments_do_not_count() -> None:
     Generated().add(*entries("$GENERATE 1-100000 host-${0,6,d}.pool 300 IN CNAME host-$.pool.example.net.\n"))
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 def test_very_many_values_of_one_name_are_read() -> None:
     (found,) = formats.read(f"{ORIGIN}$GENERATE 1-20000 www 60 TXT v$\n".encode(), "file", ReadOptions()).found

@@ -69,7 +69,6 @@ def test_a_removed_type_is_shown_and_undo_deletes_no_answer(start: Start) -> Non
 
 
 @pytest.mark.slow
-@pytest.mark.repetition
 def test_a_large_switch_pushes_nothing_out(start: Start) -> None:
     names = [f"host{number}" for number in range(1000)]
     running = start(BLUE, policy(SHORT), *(stranger(name, "A", OLD) for name in names), activePassive={"group": "prod"})

@@ -41,7 +41,7 @@ def test_a_transport_imports_little_and_the_whole_library_still_works_afterwards
     run(_CREATES_A_TRANSPORT + _USES_THE_WHOLE_LIBRARY)
 
 
-@pytest.mark.repetition
+@pytest.mark.slow
 def test_a_library_that_is_imported_already_is_used_and_stays_whole() -> None:
     shared = """
 from libdnsapi.runtime._library import import_library

@@ -1,4 +1,4 @@
-"""The small worlds. `.ci/run` plays the first story of each subject, and `make test-all` the others."""
+"""The small worlds. `.ci/run` plays the first story of each subject, and `make enumerations` all of them."""
 
 import re
 
@@ -10,7 +10,6 @@ from tests.simulation.enumerations.worlds import AT_ONE_NAME, FAULTS, SUBJECTS, 
 from tests.simulation.seeds import play
 from tests.simulation.story import Step, Story, step
 
-FIRST = 1
 FAULTS_IN_CI = (step("machine.kill_at", "write", after=True), step("provider.lose_answer"))
 WORLD_WITH_WRITE = {
     "activations": 2,
@@ -26,13 +25,7 @@ WORLD_WITH_WRITE = {
 
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_the_first_small_worlds_keep_the_promises(subject: str) -> None:
-    play(subject, range(FIRST))
-
-
-@pytest.mark.repetition
-@pytest.mark.parametrize("subject", SUBJECTS)
-def test_all_other_small_worlds_keep_the_promises(subject: str) -> None:
-    play(subject, range(FIRST, len(list_stories(subject))))
+    play(subject, [0])
 
 
 @pytest.mark.parametrize(

@@ -42,7 +42,7 @@ def test_a_different_or_missing_story_fails_the_comparison(tmp_path: Path, capsy
     assert "one, in new, line 2, column 5\n  base: ttl 1\n  now:  ttl 2\n" in capsys.readouterr().out
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It copies and compiles the whole project.")
 def test_a_copy_of_the_tree_stores_its_traces_in_the_cache(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("DNSAPI_CACHE", str(tmp_path))
     found = dict(traces(working_tree(), 1, kept=False, stories=1, seed=0, only=""))

@@ -107,7 +107,6 @@ def test_octodns_loads_all_that_is_no_comment_and_reads_the_same_values(provider
             assert loaded[name, "ALIAS" if (name, type_) == ("", "CNAME") else type_].ttl == spec.get("ttl", 300)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @settings(max_examples=max(20, settings().max_examples // 5))
 @given(specs=RANDOM_ZONES)

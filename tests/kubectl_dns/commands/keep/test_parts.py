@@ -70,7 +70,6 @@ def test_an_invalid_entry_chooses_nothing(value: str) -> None:
     assert read_choices({CHOSEN_DELETIONS_ANNOTATION: value}) == {}
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 def test_the_request_for_a_thousand_namespaces_fits_and_an_old_core_is_reported(
     monkeypatch: pytest.MonkeyPatch,

@@ -205,7 +205,7 @@ def test_a_plan_agrees_with_core_in_each_kind_of_zone(
 
 
 @pytest.mark.slow
-@pytest.mark.repetition
+@pytest.mark.nightly("It needs half a minute of CPU.")
 def test_a_plan_gives_the_verdicts_and_reasons_of_core(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     reached = {one for seed in range(SEED, SEED + CLUSTERS) for one in play(seed, tmp_path, monkeypatch)}
     assert reached == PLAN_SAYS.keys()

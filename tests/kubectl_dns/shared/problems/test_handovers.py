@@ -129,7 +129,6 @@ def test_a_rule_for_a_shared_subdomain_favours_a_team_only_over_the_owner(instal
     assert actors == {"blog.apps.example.com": "author", "shop.apps.example.com": "owner of the Zone"}
 
 
-@pytest.mark.repetition
 def test_the_owner_gets_a_hand_made_record_for_which_a_team_asked_first(install: Install) -> None:
     cluster = start(install, OPEN, unmanaged=(stranger("app", "A", OLD_ADDRESS),))
     cluster.put(ingress(HOST), record_set(ZONE.namespace, "app", "A", OLD_ADDRESS, adoption=ADOPTS))

@@ -5,6 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
+from e2e.repetitions import repeated
 from kubectl_dns.shared.sources.reading import MAX_LOOKUPS
 from libdnsapi.api.advice.sources import find_step
 from libdnsapi.runtime.events import Event
@@ -77,8 +78,7 @@ def expect_warning(cluster: Installation, reason: str, host: str, step: str) -> 
 
 
 @pytest.mark.slow
-@pytest.mark.repetition
-@pytest.mark.parametrize("story", LASTING.values(), ids=LASTING)
+@pytest.mark.parametrize("story", repeated(LASTING.values()), ids=LASTING)
 def test_a_cause_still_has_its_warning_a_day_later(story: Story, install: Callable[..., Installation]) -> None:
     cluster = install(allowedRecordSets=RULES, zoneClassRef={"name": story.zone_class})
     cluster.serve(kinds.ENDPOINT_SLICES, kinds.NODES, PODS)
@@ -89,8 +89,7 @@ def test_a_cause_still_has_its_warning_a_day_later(story: Story, install: Callab
 
 
 @pytest.mark.slow
-@pytest.mark.repetition
-@pytest.mark.parametrize("title", COMMON | RARE)
+@pytest.mark.parametrize("title", repeated(COMMON | RARE))
 def test_a_fault_still_has_its_warning_a_day_later(title: str, install: Callable[..., Installation]) -> None:
     fault = (COMMON | RARE)[title]
     cluster = install(at=fault.at)

@@ -86,7 +86,6 @@ def test_a_team_that_cannot_see_what_is_missing_gets_one_step_for_chart_and_pipe
     assert (cluster.answer(HOST), explain(typed).status) == ([ADDRESS], 0)
 
 
-@pytest.mark.repetition
 def test_running_sources_tell_a_team_that_only_the_pipeline_is_missing(install: Callable[..., Installation]) -> None:
     cluster = install()
     cluster.run_sources(["ingress"])

@@ -52,7 +52,6 @@ def test_the_record_of_an_earlier_namespace_goes_by_itself(install: Install) -> 
     assert "no RecordSet" not in read_quota(cluster)
 
 
-@pytest.mark.repetition
 def test_the_owner_removes_a_record_that_stays(install: Install) -> None:
     cluster = start_with_deleted_record(install)
     assert called("keep", str(ZONE), "--yes").status == 0

@@ -63,7 +63,6 @@ def test_a_host_name_beside_a_text_gets_an_address_again(*, is_managed: bool, in
     assert (cluster.answer(HOST), explain("ingress/app").status) == (["192.0.2.11"], 0)
 
 
-@pytest.mark.repetition
 def test_a_host_name_is_published_once_the_text_is_deleted(install: Install) -> None:
     cluster = start(install, TEXT)
     cluster.put(ingress(HOST, BALANCER))

@@ -26,7 +26,6 @@ from tests.sources_controller import world as kinds
 
 
 @pytest.mark.slow
-@pytest.mark.repetition
 @pytest.mark.parametrize("story", STORIES.values(), ids=STORIES)
 def test_the_name_answers_after_the_step_for_its_reason(story: Story, install: Callable[..., Installation]) -> None:
     cluster = install(allowedRecordSets=RULES, zoneClassRef={"name": story.zone_class})

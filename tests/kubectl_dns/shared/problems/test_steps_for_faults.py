@@ -69,7 +69,6 @@ def test_the_name_answers_after_the_step_for_its_fault(fault: Fault, install: Ca
     assert list_problems()["problems"] == []
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("target", "status"), [(ADDRESS, 0), ("192.0.2.99", 1)])
 def test_a_plan_refuses_an_ingress_only_if_the_annotation_of_another_has_another_address(
     target: str, status: int, install: Callable[..., Installation], tmp_path: Path

@@ -54,7 +54,6 @@ def test_a_mistyped_domain_keeps_a_warning_and_a_foreign_one_gets_none(install: 
     assert cluster.answer(HOST) == [ADDRESS]
 
 
-@pytest.mark.repetition
 def test_services_without_an_address_get_their_own_reason_and_only_their_own_step(install: Install) -> None:
     cluster = start(install)
     cluster.put(INTERNAL)
@@ -73,7 +72,6 @@ def test_services_without_an_address_get_their_own_reason_and_only_their_own_ste
     assert cluster.answer(HOST) == [ADDRESS]
 
 
-@pytest.mark.repetition
 def test_nobody_is_asked_for_a_name_that_is_given_up_already(install: Install) -> None:
     cluster = start(install, protection={})
     cluster.put(ingress(HOST, "203.0.113.9", NEIGHBOUR), APP)

@@ -11,7 +11,6 @@ from tests.libdnsapi.engine.bridged.world import COMPARISON, PROGRAMMED, bridged
 FIFTY = [a(f"n{number:02}") for number in range(50)]
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_thousand_new_record_sets_take_at_most_sixty_lists() -> None:
     world = await bridged()
@@ -32,7 +31,6 @@ async def test_a_settled_zone_takes_one_list_for_each_comparison() -> None:
     assert world.fake.calls == {"GET /records": 6}
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize(("bad", "seconds"), [("n00", 0), ("n25", 0), ("n49", 0), ("n00", 4)])
 async def test_one_bad_record_in_fifty_leaves_the_others_published(bad: str, seconds: int) -> None:

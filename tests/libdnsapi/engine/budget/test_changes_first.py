@@ -8,7 +8,6 @@ from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 from tests.libdnsapi.engine.zone.world import a
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize(("zones", "rest"), [(60, False), (30, True)])
 async def test_a_failover_in_many_zones_needs_little_more_than_a_call_for_each(zones: int, *, rest: bool) -> None:
@@ -27,7 +26,6 @@ async def test_a_failover_in_many_zones_needs_little_more_than_a_call_for_each(z
     assert not any(map(account.has_pending, range(zones)))
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_second_failover_during_the_polls_of_the_first_needs_few_reads() -> None:
     account, zones = Account(30), range(30)
@@ -45,7 +43,6 @@ async def test_a_second_failover_during_the_polls_of_the_first_needs_few_reads()
     assert account.calls.index(account.changes()[-1]) < 1.2 * len(zones)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_large_change_goes_as_soon_as_the_budget_of_changes_allows() -> None:
     account = Account(1)
@@ -73,7 +70,6 @@ async def test_an_edit_goes_before_the_polls_of_its_own_zone_and_of_others(*, re
     assert account.calls[0][1:] == (CHANGE, "z29.test")
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_an_edit_its_read_and_its_verification_go_before_comparisons_which_still_end() -> None:
     account = Account(20)
@@ -93,7 +89,6 @@ async def test_an_edit_its_read_and_its_verification_go_before_comparisons_which
     assert account.serving("203.0.113.1") == 0
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_after_a_start_an_edit_goes_before_the_first_reads_of_settled_zones() -> None:
     account = Account(20)

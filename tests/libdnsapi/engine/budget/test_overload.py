@@ -8,7 +8,6 @@ from tests.libdnsapi.engine.budget.account import Account
 from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize("zones", [1, 4])
 async def test_a_stream_that_needs_more_calls_than_the_rate_is_verified_while_it_lasts(zones: int) -> None:
@@ -24,7 +23,6 @@ async def test_a_stream_that_needs_more_calls_than_the_rate_is_verified_while_it
     assert sum(len(unit_state(unit).pending_record_set_changes) for unit in units) <= 16
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize("restart", [False, True])
 async def test_after_an_outage_retries_wait_outside_of_reconciles_and_behind_an_edit(*, restart: bool) -> None:

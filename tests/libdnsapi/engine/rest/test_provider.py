@@ -38,7 +38,7 @@ from libdnsapi.testing.conformance import *  # noqa: F403
 from libdnsapi.testing.conformance import ProviderSetup
 from libdnsapi.testing.items import DOMAIN
 
-pytestmark = [pytest.mark.slow, pytest.mark.repetition]
+pytestmark = pytest.mark.slow
 
 METHODS = {RecordOperation.DELETE: "DELETE", RecordOperation.UPDATE: "PUT", RecordOperation.CREATE: "POST"}
 

@@ -100,7 +100,6 @@ async def test_what_is_in_flight_takes_no_more_of_the_ledger_than_it_may() -> No
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
-@pytest.mark.repetition
 async def test_a_ledger_object_that_is_too_large_is_said_and_not_tried_again_at_once() -> None:
     world = World()
     await world.run()
@@ -117,7 +116,6 @@ async def test_a_ledger_object_that_is_too_large_is_said_and_not_tried_again_at_
     assert world.programmed("www") == "True Programmed"
 
 
-@pytest.mark.repetition
 async def test_a_bulk_waits_for_the_budget_outside_its_passes_and_a_small_change_goes_before_it() -> None:
     world = World()
     await world.run()

@@ -10,7 +10,7 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from tests.simulation.acme.judge import token
 from tests.simulation.acme.simulation import ChallengeSimulation
-from tests.simulation.helpers import answers, everywhere, publish
+from tests.simulation.helpers import answers, publish, repeated_everywhere
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.stories.acme.challenges import ONE, THEIRS, TWO, begin, tokens
 from tests.simulation.stories.history.undo_steps import People
@@ -36,7 +36,6 @@ def test_a_wave_of_renewals_is_neither_delayed_nor_held() -> None:
             begin_wave(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 def test_tokens_go_during_a_hold_and_are_not_counted(*, protected: bool) -> None:
     with ChallengeSimulation("rfc2136", protected=protected) as s:
@@ -49,7 +48,6 @@ def test_tokens_go_during_a_hold_and_are_not_counted(*, protected: bool) -> None
         assert (held["count"], held.get("alreadyDeleted"), s.judge.record_sets) == (3, None, set())
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("route", ["sources", "core", "engine", "write"])
 def test_a_wildcard_follows_its_name_at_once_although_each_step_has_a_crash(route: Route) -> None:
     with ChallengeSimulation("route53", protected=True) as s:
@@ -66,7 +64,6 @@ def test_a_wildcard_follows_its_name_at_once_although_each_step_has_a_crash(rout
         assert (tokens(s), s.claims) == ([], [])
 
 
-@pytest.mark.repetition
 def test_a_token_says_why_it_waits_and_follows_a_strangers_soon() -> None:
     with ChallengeSimulation("route53", protected=True) as s:
         s.stranger.write("put", "acme", "TXT", value=THEIRS)
@@ -78,8 +75,7 @@ def test_a_token_says_why_it_waits_and_follows_a_strangers_soon() -> None:
         assert tokens(s) == [token(ONE)]
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_only_our_token_leaves_a_set_that_a_stranger_has_joined(provider: str) -> None:
     with ChallengeSimulation(provider) as s:
         begin(s, ONE)
@@ -96,7 +92,6 @@ def test_a_strangers_token_in_place_of_ours_is_no_drift() -> None:
         s.stranger.write("put", "acme", "TXT", value=THEIRS)
 
 
-@pytest.mark.repetition
 def test_commands_bring_no_token_back_and_delete_none() -> None:
     with ChallengeSimulation("route53") as s:
         people = People(s)
@@ -112,7 +107,6 @@ def test_commands_bring_no_token_back_and_delete_none() -> None:
         assert not list_waiting([RecordSet.read(deleted)])
 
 
-@pytest.mark.repetition
 def test_a_token_with_a_raised_ttl_and_a_lost_answer_stays_ours_during_a_pause() -> None:
     with ChallengeSimulation("bridge") as s:
         s.bridge.raise_ttls(300)
@@ -126,7 +120,6 @@ def test_a_token_with_a_raised_ttl_and_a_lost_answer_stays_ours_during_a_pause()
         s.owner.resume()
 
 
-@pytest.mark.repetition
 def test_a_deletion_that_breaks_off_leaves_no_earlier_token() -> None:
     with ChallengeSimulation("bridge") as s:
         for challenge in WAVE[:3]:
@@ -141,7 +134,6 @@ def test_a_deletion_that_breaks_off_leaves_no_earlier_token() -> None:
         s.time.wait(60)
 
 
-@pytest.mark.repetition
 def test_a_token_that_a_stranger_joins_after_a_lost_answer_stays_ours_during_a_pause() -> None:
     with ChallengeSimulation("rfc2136") as s:
         s.provider.lose_answer()
@@ -153,7 +145,6 @@ def test_a_token_that_a_stranger_joins_after_a_lost_answer_stays_ours_during_a_p
         s.owner.resume()
 
 
-@pytest.mark.repetition
 def test_the_event_of_a_deletion_does_not_show_the_value_that_stays() -> None:
     with ChallengeSimulation("rfc2136", protected=True) as s:
         begin(s, ONE)
@@ -164,7 +155,6 @@ def test_the_event_of_a_deletion_does_not_show_the_value_that_stays() -> None:
         assert (token(ONE)[:10] in said, THEIRS[:10] in said) == (True, False)
 
 
-@pytest.mark.repetition
 def test_a_finished_token_is_found_among_many_beside_those_of_strangers() -> None:
     with ChallengeSimulation("rfc2136") as s:
         for number in range(12):
@@ -175,7 +165,6 @@ def test_a_finished_token_is_found_among_many_beside_those_of_strangers() -> Non
         s.cert_manager.finish(ONE)
 
 
-@pytest.mark.repetition
 def test_tokens_that_come_one_by_one_are_sent_together_and_delay_no_other_record() -> None:
     with ChallengeSimulation("rfc2136") as s:
         publish(s, "first")

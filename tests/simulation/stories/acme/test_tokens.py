@@ -39,7 +39,6 @@ def test_a_record_that_is_labelled_and_edited_into_a_token_stays_protected() -> 
         assert after_deletion(s) == [TOKEN]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("first", [SPF, TOKEN])
 def test_the_label_does_not_count_for_other_texts(first: str) -> None:
     with Simulation("rfc2136", protected=True) as s:
@@ -48,7 +47,6 @@ def test_the_label_does_not_count_for_other_texts(first: str) -> None:
         assert after_deletion(s) == [SPF]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("name", [MAIL.name, "other"])
 def test_a_labelled_successor_inherits_the_protection(name: str) -> None:
     with Simulation("rfc2136", protected=True) as s:
@@ -58,7 +56,6 @@ def test_a_labelled_successor_inherits_the_protection(name: str) -> None:
         assert after_deletion(s) == [TOKEN]
 
 
-@pytest.mark.repetition
 def test_an_adopted_record_that_looks_like_a_token_is_protected() -> None:
     with Simulation("rfc2136", protected=True) as s:
         s.stranger.write("put", "mail", "TXT", value=TOKEN)

@@ -7,7 +7,7 @@ from tests.simulation.acme.answers import resolve
 from tests.simulation.acme.judge import token
 from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.acme.wildcard import ONLY_WILDCARD_AND_TOKENS
-from tests.simulation.helpers import answers, everywhere
+from tests.simulation.helpers import answers, repeated_everywhere
 from tests.simulation.world.records import full_name
 from tests.simulation.world.world import ZONE
 
@@ -42,8 +42,7 @@ def warning(s: ChallengeSimulation) -> str:
     return "".join(one.note for one in s.world.events if one.regarding.kind == "Challenge")
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_a_host_and_the_names_below_and_between_keep_their_answers(provider: str) -> None:
     with ChallengeSimulation(provider, teams=TEAMS, protected=True) as s:
         s.wildcard.create("team-b", "A", "AAAA")
@@ -65,7 +64,6 @@ def test_copies_go_together_although_their_controller_dies_between_two_writes() 
         assert s.claims == ["team-a/any-a", "team-a/any-aaaa"]
 
 
-@pytest.mark.repetition
 def test_a_deletion_of_copies_that_has_begun_is_finished_before_the_next_challenge_gets_them() -> None:
     with ChallengeSimulation("rfc2136") as s:
         s.wildcard.create("team-a", "A")
@@ -76,7 +74,6 @@ def test_a_deletion_of_copies_that_has_begun_is_finished_before_the_next_challen
         begin(s, TWO, within=240)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("pause", [0.5, 2.5, 5])
 def test_a_challenge_that_begins_while_the_copies_of_the_last_one_go_keeps_the_answers(pause: float) -> None:
     with ChallengeSimulation("rfc2136") as s:
@@ -87,7 +84,6 @@ def test_a_challenge_that_begins_while_the_copies_of_the_last_one_go_keeps_the_a
         begin(s, TWO)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("namespace", "type_"), [("team-a", "A"), ("team-b", "A"), ("team-b", "CNAME")])
 def test_a_copy_yields_to_any_record_set_without_a_gap(namespace: str, type_: str) -> None:
     with ChallengeSimulation("rfc2136", teams=TEAMS, protected=True) as s:
@@ -101,7 +97,6 @@ def test_a_copy_yields_to_any_record_set_without_a_gap(namespace: str, type_: st
         assert not [claim for claim in s.claims if "copy" in claim]
 
 
-@pytest.mark.repetition
 def test_the_annotation_of_earlier_zones_switches_nothing_off() -> None:
     with ChallengeSimulation("rfc2136") as s:
         s.world.annotate(ZONES, ZONE, "keep-wildcard-answers", "false")
@@ -110,8 +105,7 @@ def test_the_annotation_of_earlier_zones_switches_nothing_off() -> None:
         assert (address(s, "shop"), warning(s)) == (["192.0.1.1"], "")
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_a_copy_needs_only_the_permission_of_its_wildcard(provider: str) -> None:
     with ChallengeSimulation(provider, teams=TEAMS, protected=True) as s:
         s.owner.allow(ONLY_WILDCARD_AND_TOKENS)
@@ -193,7 +187,6 @@ def test_no_copy_is_published_beside_a_strangers_record() -> None:
         assert (address(s, "shop", "AAAA"), address(s, "below.shop", "AAAA")) == ([], [])
 
 
-@pytest.mark.repetition
 def test_the_names_below_a_strangers_record_of_the_wildcards_type_get_no_copy() -> None:
     with ChallengeSimulation("cloudflare") as s:
         s.wildcard.create("team-a", "A")
@@ -214,8 +207,7 @@ def test_a_copy_does_not_replace_a_record_whose_deletion_is_delayed() -> None:
         s.judge.answers.claimed.clear()  # The judge now demands the wildcard's answers at and below the host.
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_the_zones_owner_removes_a_left_over_token(provider: str) -> None:
     with ChallengeSimulation(provider, protected=True) as s:
         replace_left_over(s)
@@ -232,7 +224,6 @@ def test_the_permission_for_a_left_over_token_removes_no_later_one() -> None:
         assert answers(s, TOKEN, "TXT") == [token("in use")]
 
 
-@pytest.mark.repetition
 def test_no_annotation_removes_a_text_that_is_no_token() -> None:
     with ChallengeSimulation("rfc2136") as s:
         s.stranger.write("put", TOKEN, "TXT", value="verification")

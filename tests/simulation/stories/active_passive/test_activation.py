@@ -5,6 +5,7 @@ from itertools import count
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.actors.active_passive import RECORD
 from tests.simulation.helpers import WWW, answers, publish, status
@@ -19,7 +20,6 @@ at_five = pytest.mark.parametrize(
 )
 
 
-@pytest.mark.repetition
 @at_five
 def test_the_names_move_back_and_forth_and_outlast_the_old_cluster(provider: str) -> None:
     with Simulation(provider, clusters=2, deletes_zones=True) as s:
@@ -52,7 +52,6 @@ def activate_with_crash(provider: str, route: Route, call: int) -> bool:
         return bool(s.green.world.network.crashes["engine"])
 
 
-@pytest.mark.repetition
 @at_five
 @pytest.mark.parametrize("route", ["write", "engine", pytest.param("read", marks=pytest.mark.repetition)])
 def test_an_activation_goes_on_after_a_crash_at_each_call(provider: str, route: Route) -> None:
@@ -102,7 +101,6 @@ def test_a_confirmation_stays_void_when_a_deleted_record_comes_back() -> None:
         assert [cluster.roles.status["role"] for cluster in s.clusters] == ["Active", "Passive"]
 
 
-@pytest.mark.repetition
 def test_a_switch_holds_if_the_record_is_deleted_before_the_old_cluster_has_read_it() -> None:
     with Simulation("route53", clusters=2) as s:
         set_up_pair(s)
@@ -116,7 +114,6 @@ def test_a_switch_holds_if_the_record_is_deleted_before_the_old_cluster_has_read
         assert answers(s) == switched
 
 
-@pytest.mark.repetition
 def test_a_deleted_ledger_writes_a_missing_record_again_before_it_deletes_others() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.roles.join()
@@ -156,8 +153,7 @@ def test_a_cluster_that_returns_without_the_field_neither_overwrites_nor_deletes
     return_without_the_field("route53")
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", OTHERS)
+@pytest.mark.parametrize("provider", repeated(OTHERS))
 def test_a_cluster_returns_without_the_field_at_other_providers(provider: str) -> None:
     return_without_the_field(provider)
 

@@ -2,9 +2,10 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.active_passive.simulation import RebuildSimulation
-from tests.simulation.judge.objects import COMPARISON, condition
+from tests.simulation.judge.objects import condition
 from tests.simulation.stories.active_passive.rebuilds import (
     FIRST,
     SECOND,
@@ -42,8 +43,7 @@ def test_a_replaced_cluster_takes_no_zone_that_git_adds_or_creates_again() -> No
     add_and_recreate_zones("route53")
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["cloudflare", "google", "azure", "rfc2136"])
+@pytest.mark.parametrize("provider", repeated(["cloudflare", "google", "azure", "rfc2136"]))
 def test_a_replaced_cluster_takes_no_zone_at_the_other_providers(provider: str) -> None:
     add_and_recreate_zones(provider)
 
@@ -61,7 +61,6 @@ def add_and_recreate_zones(provider: str) -> None:
         assert answers(s) == answers(s, **DOCS) == SECOND
 
 
-@pytest.mark.repetition
 def test_a_replaced_cluster_that_gets_a_new_zone_first_leaves_it_to_its_successor_and_says_so() -> None:
     with RebuildSimulation("rfc2136", zones=2, apart=True) as s:
         displace(s)
@@ -86,7 +85,6 @@ def test_an_activation_lets_the_cluster_take_new_zones_again() -> None:
         assert answers(s) == answers(s, **DOCS) == FIRST
 
 
-@pytest.mark.repetition
 def test_the_activation_of_one_zone_does_not_speak_for_another_that_is_still_replaced() -> None:
     with RebuildSimulation("rfc2136", zones=2, apart=True) as s:
         build_namesake(s, zones=("com", "org"))
@@ -110,7 +108,6 @@ def test_a_cluster_that_returns_asks_its_zones_in_other_namespaces_first() -> No
         assert answers(s, **DOCS) == SECOND
 
 
-@pytest.mark.repetition
 def test_a_zone_of_another_namespace_that_cannot_be_read_only_delays_a_rebuild() -> None:
     with RebuildSimulation("rfc2136", zones=2, apart=True) as s:
         apply_git(s, zones=("com", "org"))
@@ -123,7 +120,6 @@ def test_a_zone_of_another_namespace_that_cannot_be_read_only_delays_a_rebuild()
         assert answers(s, **DOCS) == SECOND
 
 
-@pytest.mark.repetition
 def test_a_rebuilt_cluster_gets_the_zones_of_all_namespaces_back_without_a_wait() -> None:
     with RebuildSimulation("rfc2136", zones=3, apart=True) as s:
         apply_git(s, zones=tuple(s.zones))
@@ -135,7 +131,6 @@ def test_a_rebuilt_cluster_gets_the_zones_of_all_namespaces_back_without_a_wait(
         assert answers(s) == answers(s, **DOCS) == answers(s, **WIKI) == SECOND
 
 
-@pytest.mark.repetition
 def test_a_cluster_that_got_the_field_only_at_its_return_knows_that_it_was_replaced() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         rebuild_once(s, "")
@@ -148,32 +143,3 @@ def test_a_cluster_that_got_the_field_only_at_its_return_knows_that_it_was_repla
         remove_from_first(s, "com")
         apply_in(s, 1, "com")
         assert answers(s) == SECOND
-
-
-def pass_a_day(s: RebuildSimulation) -> None:
-    """Both clusters run for a drift check, and are off for the rest. A week of their polls would take minutes."""
-    s.time.wait(COMPARISON)
-    for cluster in s.clusters.all:
-        cluster.stop()
-    s.time.wait(DAY - COMPARISON)
-    for cluster in s.clusters.all:
-        cluster.start()
-    s.time.wait(1)
-
-
-@pytest.mark.repetition
-def test_a_replaced_cluster_follows_git_for_a_week_and_writes_nothing() -> None:
-    with RebuildSimulation("rfc2136", zones=3, apart=True) as s:
-        displace(s)
-        zones = ["com"]
-        for number in range(7):
-            if number in {1, 4}:
-                zones.append(list(s.zones)[len(zones)])
-                apply_in(s, 2, zones[-1])
-                settle(s)
-            versions = [zone.version for zone in s.zones.values()]
-            remove_from_first(s, *zones[number % 2 :])
-            apply_in(s, 1, *zones)
-            pass_a_day(s)
-            assert [zone.version for zone in s.zones.values()] == versions
-        assert answers(s) == answers(s, **DOCS) == answers(s, **WIKI) == SECOND

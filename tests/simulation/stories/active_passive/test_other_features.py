@@ -40,7 +40,6 @@ def retire(cluster: Cluster) -> None:
     assert (cluster.world.zone.records, cluster.world.keys(ZONES)) == (before, [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("provider", "most_deletions"), [("cloudflare", 9), ("route53", 1)], ids=["waiting", "held"])
 def test_deletions_in_a_protected_zone_end_with_the_switch(provider: str, most_deletions: int) -> None:
     with begin(provider, most_deletions=most_deletions) as s:
@@ -74,7 +73,6 @@ def test_a_passive_cluster_deletes_record_sets_without_a_delay_or_a_hold() -> No
         assert (s.green.claims, s.green.waiting, answers(s, "mail")) == ([], [], ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 def test_each_cluster_has_its_own_quota_and_a_takeover_is_not_disposable() -> None:
     with begin() as s:
         s.roles.join()
@@ -92,7 +90,6 @@ def test_each_cluster_has_its_own_quota_and_a_takeover_is_not_disposable() -> No
         assert list_refused(s) == ["api-a"]
 
 
-@pytest.mark.repetition
 @ways
 @pytest.mark.parametrize("is_before_field", [False, True])
 def test_a_restored_cluster_is_passive_even_without_the_record(way: str, *, is_before_field: bool) -> None:
@@ -115,7 +112,6 @@ def test_a_restored_cluster_is_passive_even_without_the_record(way: str, *, is_b
         assert status(s).startswith("Programmed")
 
 
-@pytest.mark.repetition
 @ways
 def test_a_drill_changes_nothing_at_the_provider(way: str) -> None:
     with begin() as s:
@@ -138,7 +134,6 @@ def read_history(cluster: Cluster) -> list[object]:
     return [entry for entry, _ in entries_of([api.read(ZONE_HISTORIES, key) for key in api.keys(ZONE_HISTORIES)])]
 
 
-@pytest.mark.repetition
 def test_each_history_has_only_what_its_own_cluster_did() -> None:
     with begin() as s:
         set_up_pair(s)

@@ -51,7 +51,6 @@ def test_a_cluster_that_returns_with_an_edit_and_a_deletion_stays_passive() -> N
         assert answers(s) == THIRD
 
 
-@pytest.mark.repetition
 def test_a_cluster_that_gets_the_field_only_when_it_returns_stays_passive() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         rebuild_once(s, "")
@@ -145,7 +144,6 @@ def miss_the_turn(s: RebuildSimulation) -> None:
     s.clusters.use(2)
 
 
-@pytest.mark.repetition
 def test_a_cluster_that_has_missed_its_turn_stays_passive() -> None:
     with RebuildSimulation("rfc2136", zones=1) as s:
         miss_the_turn(s)
@@ -185,7 +183,6 @@ def add_zone_meanwhile(s: RebuildSimulation, activation: str = "Automatic") -> N
     s.clusters.use(1)
 
 
-@pytest.mark.repetition
 def test_a_passive_cluster_does_not_take_a_zone_that_was_added_meanwhile() -> None:
     with RebuildSimulation("rfc2136", zones=2) as s:
         add_zone_meanwhile(s)

@@ -2,8 +2,6 @@
 
 from contextlib import closing
 
-import pytest
-
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.testing.faults import Fault, refused
@@ -48,7 +46,6 @@ def test_one_lost_answer_does_not_postpone_a_deletion() -> None:
     assert play_case(Case("protected deletion", "core: create recordsets (dry run)", "lost"))
 
 
-@pytest.mark.repetition
 def test_a_lost_intent_costs_a_protected_zone_only_a_second_count_of_the_deletion() -> None:
     assert play_case(Case("protected deletion", "engine: replace zoneunits/status", "lost"))
 

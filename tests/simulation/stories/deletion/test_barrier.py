@@ -1,7 +1,5 @@
 """No deletion rests on what a cache lacks, and nothing else waits for that proof."""
 
-import pytest
-
 from tests.simulation.helpers import answers, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
@@ -19,7 +17,6 @@ def test_an_unprotected_name_stays_for_a_route_whose_watch_is_behind() -> None:
         assert s.answer("www") == ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 def test_only_deletions_wait_for_a_watch_that_hangs_and_not_for_ever() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply("Ingress/team-a/web")
@@ -37,7 +34,6 @@ def test_only_deletions_wait_for_a_watch_that_hangs_and_not_for_ever() -> None:
         assert s.answer("www") == []
 
 
-@pytest.mark.repetition
 def test_a_waiting_record_stays_for_another_namespace_while_the_watch_is_behind() -> None:
     with Simulation("rfc2136", protected=True) as s:
         publish(s, "www")

@@ -65,7 +65,6 @@ def list_answering(s: Simulation) -> list[str]:
     return [name for name in (*JOB, "www", "api") if answers(s, name)]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("protected", "policy"),
     [pytest.param(True, "Delete", marks=pytest.mark.repetition), (True, "Immediate"), (False, "Delete")],
@@ -83,7 +82,6 @@ def test_one_command_confirms_a_job_and_releases_the_rest(policy: str, *, protec
         assert list_answering(s) == ["api"]
 
 
-@pytest.mark.repetition
 @with_and_without_protection
 def test_a_token_outlasts_a_later_deletion_which_stays_held(*, protected: bool) -> None:
     with hold_two_teams(protected=protected) as s:
@@ -96,7 +94,6 @@ def test_a_token_outlasts_a_later_deletion_which_stays_held(*, protected: bool) 
         assert (list_answering(s), count_held(s)) == (["api"], {"team-b": 1})
 
 
-@pytest.mark.repetition
 @with_and_without_protection
 def test_neither_a_token_nor_its_annotation_works_twice(*, protected: bool) -> None:
     with hold_two_teams(protected=protected) as s:
@@ -112,7 +109,6 @@ def test_neither_a_token_nor_its_annotation_works_twice(*, protected: bool) -> N
         assert count_held(s) == {"team-a": 6, "team-b": 1}
 
 
-@pytest.mark.repetition
 @with_and_without_protection
 def test_a_released_record_can_come_back(*, protected: bool) -> None:
     with hold_two_teams(protected=protected) as s:
@@ -139,7 +135,6 @@ def test_a_choice_covers_no_other_team() -> None:
         assert list_answering(s) == ["www", "api"]
 
 
-@pytest.mark.repetition
 def test_a_zone_that_is_deleted_before_core_sees_the_choice_releases_nothing() -> None:
     with hold_two_teams() as s:
         s.owner.list_part("team-a", releases=True)
@@ -150,7 +145,6 @@ def test_a_zone_that_is_deleted_before_core_sees_the_choice_releases_nothing() -
         assert count_held(s) == {"team-a": 6, "team-b": 1}
 
 
-@pytest.mark.repetition
 @with_and_without_protection
 def test_keeping_one_name_leaves_the_rest_held(*, protected: bool) -> None:
     with hold_two_teams(protected=protected) as s:
@@ -163,7 +157,6 @@ def test_keeping_one_name_leaves_the_rest_held(*, protected: bool) -> None:
         assert list_answering(s) == ["www", "api"]
 
 
-@pytest.mark.repetition
 def test_a_confirmation_ends_a_delay_that_still_runs() -> None:
     with hold_two_teams() as s:
         s.owner.choose(releases=True)

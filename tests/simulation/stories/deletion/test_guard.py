@@ -29,7 +29,6 @@ def test_deletions_right_before_a_crash_count_for_the_guard() -> None:
         delete_two_and_one(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("fault", ["lose_call", "throttle"])
 def test_deletions_that_are_sent_again_count_once(fault: str) -> None:
     with Simulation("cloudflare") as s:
@@ -38,7 +37,6 @@ def test_deletions_that_are_sent_again_count_once(fault: str) -> None:
         delete_two_and_one(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("seconds", [0, 60], ids=["beside the confirmed deletions", "after them"])
 def test_unanswered_deletions_still_count_if_the_records_come_back_and_go_with_a_confirmation(seconds: int) -> None:
     with Simulation("route53") as s:

@@ -1,13 +1,10 @@
 """Stories about changes that are held or paused."""
 
-import pytest
-
-from tests.simulation.helpers import WWW, answers, everywhere, publish, status, with_ids
+from tests.simulation.helpers import WWW, answers, publish, repeated_everywhere, status, with_ids
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_a_hold_outlasts_time_a_restart_and_the_rescue_of_most_records(provider: str) -> None:
     with Simulation(provider) as s:
         publish(s, "www", "api", "mail")
@@ -23,7 +20,6 @@ def test_a_hold_outlasts_time_a_restart_and_the_rescue_of_most_records(provider:
         assert (s.claims, answers(s), answers(s, "api")) == ([], [], ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 @with_ids
 def test_a_held_deletion_stays_held_when_a_stranger_adds_a_record(provider: str) -> None:
     with Simulation(provider) as s:
@@ -35,8 +31,7 @@ def test_a_held_deletion_stays_held_when_a_stranger_adds_a_record(provider: str)
         assert answers(s) == ["192.0.1.1", "192.0.9.1"]
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_no_record_of_a_deleted_namespace_goes_before_the_guard_acts(provider: str) -> None:
     with Simulation(provider) as s:
         publish(s, "www", "api", "mail")
@@ -46,8 +41,7 @@ def test_no_record_of_a_deleted_namespace_goes_before_the_guard_acts(provider: s
         assert s.world.judge.objects.zone["status"]["heldDeletions"]["count"] == 3
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_kept_records_stay_and_are_adopted_again_and_can_then_be_deleted(provider: str) -> None:
     with Simulation(provider) as s:
         s.owner.allow_retain(allowed=False)
@@ -80,8 +74,7 @@ def test_a_deletion_after_the_owner_kept_the_held_records_is_not_kept() -> None:
         assert (s.claims, answers(s), len(s.world.zone.records)) == ([], [], 3)
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_held_records_are_kept_while_their_zone_and_its_ledger_are_deleted_too(provider: str) -> None:
     with Simulation(provider) as s:
         publish(s, "www", "api", "mail")
@@ -107,7 +100,6 @@ def test_a_change_waits_while_the_zone_is_paused() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_set_with_a_pending_edit_counts_when_its_namespace_is_deleted() -> None:
     with Simulation("ids-only", deletes_zones=True) as s:
         s.tenants.create("team-a", "shop", "A", series=3, size=1, twin="")

@@ -8,7 +8,6 @@ from tests.simulation.helpers import WWW, answers, by_hand_and_by_sources, statu
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("lasts", [0, 0.02, 0.1])
 def test_a_record_set_that_is_deleted_in_spite_of_its_new_finalizer_leaves_nothing(lasts: float) -> None:
     with Simulation("route53") as s:
@@ -121,7 +120,6 @@ def test_an_unanswered_deletion_of_what_lagging_reads_showed_leaves_no_record_be
         assert answers(s, "api", "AAAA") == []
 
 
-@pytest.mark.repetition
 def test_a_refused_edit_before_an_unanswered_deletion_leaves_no_record_behind() -> None:
     with Simulation("rfc2136") as s:
         let_reads_show_drift_that_is_repaired(s)
@@ -131,7 +129,6 @@ def test_a_refused_edit_before_an_unanswered_deletion_leaves_no_record_behind() 
         assert answers(s, "api", "AAAA") == []
 
 
-@pytest.mark.repetition
 def test_a_deletion_is_the_newest_change_although_a_retained_twin_goes_meanwhile() -> None:
     with Simulation("route53") as s:
         s.provider.propagate_in(90)
@@ -144,7 +141,6 @@ def test_a_deletion_is_the_newest_change_although_a_retained_twin_goes_meanwhile
         assert "team-a/api-cname" not in s.claims
 
 
-@pytest.mark.repetition
 def test_a_second_successor_that_is_accepted_during_the_deletion_gets_the_name() -> None:
     with Simulation("no-promises", deletes_zones=True) as s:
         s.tenants.create("team-a", "api", "NS", series=3, size=12, twin="")

@@ -6,7 +6,6 @@ from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
 def test_retain_rescues_a_record_whose_deletion_waits_for_an_earlier_change() -> None:
     with Simulation("route53") as s:
         s.time.wait(5)
@@ -20,7 +19,6 @@ def test_retain_rescues_a_record_whose_deletion_waits_for_an_earlier_change() ->
         assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["route53", "cloudflare"])
 def test_a_retained_record_survives_the_deletion_of_zone_and_ledger_together(provider: str) -> None:
     with Simulation(provider, deletes_zones=True) as s:
@@ -62,7 +60,6 @@ def test_a_deletion_that_retain_has_ended_is_not_sent_from_an_old_cache() -> Non
         assert (WWW in s.claims, answers(s)) == (False, ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 def test_retain_that_is_taken_back_too_late_deletes_nothing() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www")
@@ -74,7 +71,6 @@ def test_retain_that_is_taken_back_too_late_deletes_nothing() -> None:
         assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 def test_a_held_deletion_says_so_again_when_retain_is_taken_back_in_time() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www", "api", "mail")
@@ -87,7 +83,6 @@ def test_a_held_deletion_says_so_again_when_retain_is_taken_back_in_time() -> No
         assert status(s).startswith("ProviderChangeDeferred: Deletion held")
 
 
-@pytest.mark.repetition
 def test_a_permission_to_retain_that_ends_too_late_deletes_nothing_and_can_be_given_again() -> None:
     with Simulation("rfc2136", deletes_zones=True) as s:
         s.tenants.create("team-a", "www", "CNAME", series=1, size=12, twin="-b")
@@ -103,7 +98,6 @@ def test_a_permission_to_retain_that_ends_too_late_deletes_nothing_and_can_be_gi
         assert s.claims == []
 
 
-@pytest.mark.repetition
 def test_the_change_of_a_retained_record_set_leaves_the_ledger_without_waiting_for_a_comparison() -> None:
     with Simulation("cloudflare") as s:
         s.time.wait(800)

@@ -5,6 +5,7 @@ from unittest.mock import Mock
 import pytest
 
 from core_controller.zoneunit import reconciler
+from e2e.repetitions import repeated
 from tests.simulation.helpers import WWW, answers, by_hand_and_by_sources, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.stories.providers.changes import crash_in_a_refused_change_of_type
@@ -18,7 +19,6 @@ def publish(s: Simulation) -> None:
     s.time.wait(90)
 
 
-@pytest.mark.repetition
 def test_retain_stops_a_deletion_that_is_pending_but_not_sent() -> None:
     with Simulation("route53") as s:
         publish(s)
@@ -57,7 +57,6 @@ def test_an_unclear_policy_stops_a_paused_deletion() -> None:
         assert (answers(s), s.claims) == (PUBLISHED, [])
 
 
-@pytest.mark.repetition
 def test_a_stopped_deletion_goes_on_when_the_unpermitted_policy_is_removed() -> None:
     with Simulation("rfc2136") as s:
         s.owner.allow_retain(allowed=False)
@@ -67,8 +66,7 @@ def test_a_stopped_deletion_goes_on_when_the_unpermitted_policy_is_removed() -> 
         assert (answers(s), s.claims) == ([], [])
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["route53", "cloudflare", "bridge"])
+@pytest.mark.parametrize("provider", repeated(["route53", "cloudflare", "bridge"]))
 @pytest.mark.parametrize("arrives", [False, True])
 def test_a_record_set_with_retain_stays_until_an_unanswered_deletion_is_settled(
     provider: str, *, arrives: bool
@@ -92,7 +90,6 @@ def test_a_record_set_with_retain_stays_until_an_unanswered_deletion_is_settled(
         assert WWW not in s.claims
 
 
-@pytest.mark.repetition
 def test_a_misspelt_policy_that_comes_too_late_holds_nothing_up() -> None:
     with Simulation("route53") as s:
         publish(s)
@@ -104,7 +101,6 @@ def test_a_misspelt_policy_that_comes_too_late_holds_nothing_up() -> None:
         assert WWW not in s.claims
 
 
-@pytest.mark.repetition
 def test_retain_releases_a_deleted_record_set_although_its_controller_is_gone() -> None:
     with Simulation("rfc2136") as s:
         publish(s)
@@ -139,7 +135,6 @@ def test_a_held_deletion_that_is_revoked_and_requested_again_is_still_held() -> 
         assert answers(s) == PUBLISHED
 
 
-@pytest.mark.repetition
 def test_a_record_stays_for_a_second_successor_when_the_first_is_retained_without_a_record() -> None:
     with Simulation("rfc2136") as s:
         publish(s)
@@ -188,7 +183,6 @@ def test_a_successor_in_another_ledger_object_is_barred_only_after_the_revocatio
         assert answers(s) == PUBLISHED
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("policy", ["Retain", "retain"])
 def test_a_record_is_put_back_for_a_revoked_deletion_although_its_successor_is_gone(policy: str) -> None:
     with Simulation("azure") as s:
@@ -199,7 +193,6 @@ def test_a_record_is_put_back_for_a_revoked_deletion_although_its_successor_is_g
         assert answers(s) == PUBLISHED
 
 
-@pytest.mark.repetition
 def test_core_rests_while_more_revocations_wait_than_fit_into_a_pass(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(reconciler, "NAMES_A_PASS", 2)
     monkeypatch.setattr(reconciler, "plan", plan := Mock(wraps=reconciler.plan))
@@ -217,7 +210,6 @@ def test_core_rests_while_more_revocations_wait_than_fit_into_a_pass(monkeypatch
         assert (s.claims, answers(s), plan.call_count < 50) == ([], PUBLISHED, True)
 
 
-@pytest.mark.repetition
 def test_a_namesake_of_a_retained_record_set_leaves_what_a_stranger_wrote_during_its_deletion() -> None:
     with Simulation("route53") as s:
         s.time.wait(90)

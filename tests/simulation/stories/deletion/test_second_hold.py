@@ -23,7 +23,6 @@ def confirm_a_hold(s: Simulation, *, unconfirmed: int) -> None:
     assert len(s.world.zone.records) == 1
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("unconfirmed", "pause"), [(0, 0), (LIMIT - 1, 0), (LIMIT, 600)])
 def test_a_deletion_within_the_limit_does_not_join_a_hold_that_has_ended(unconfirmed: int, pause: int) -> None:
     with Simulation("rfc2136", most_deletions=LIMIT) as s:

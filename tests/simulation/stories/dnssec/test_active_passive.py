@@ -75,7 +75,6 @@ def read_delegation(s: DnssecSimulation) -> list[object]:
     return [(answer.values, answer.since) for answer in map(s.world.judge.caches.current, ("NS", "DS"))]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     "zones", [(CHILD,), (CHILD, PARENT), pytest.param((PARENT, CHILD), marks=pytest.mark.repetition)], ids="-".join
 )
@@ -105,7 +104,6 @@ def test_a_zone_is_not_deleted_while_another_cluster_publishes_its_delegation() 
         assert (s.objects.zone(CHILD), spare.objects.keys(CHILD)) == ({}, None)
 
 
-@pytest.mark.repetition
 def test_a_passive_cluster_leaves_the_start_of_signing_to_the_active_one() -> None:
     with begin("Unsigned") as (s, spare):
         spare.child.ask("Signed")
@@ -118,7 +116,6 @@ def test_a_passive_cluster_leaves_the_start_of_signing_to_the_active_one() -> No
         assert s.ds
 
 
-@pytest.mark.repetition
 def test_a_passive_cluster_asks_nobody_to_remove_the_ds_at_the_registrar() -> None:
     with begin(registry=True) as (s, spare):
         spare.child.ask("Unsigned")
@@ -128,7 +125,6 @@ def test_a_passive_cluster_asks_nobody_to_remove_the_ds_at_the_registrar() -> No
         assert (spare.objects.cause(CHILD), s.objects.keys(CHILD).signs) == ("Registrar", True)
 
 
-@pytest.mark.repetition
 def test_signing_outlives_a_ds_that_the_other_cluster_withdraws() -> None:
     with begin() as (s, spare):
         spare.activate(CHILD)

@@ -21,7 +21,6 @@ def test_the_ds_follows_three_rollovers() -> None:
         assert len(seen) == 4
 
 
-@pytest.mark.repetition
 def test_the_history_names_the_child_of_a_ds() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.secure()
@@ -49,7 +48,6 @@ def test_a_rollover_keeps_the_ttl_that_the_same_edit_lowers() -> None:
         assert (s.ds != ds, s.said("ds")) == (True, "Programmed")
 
 
-@pytest.mark.repetition
 def test_a_refused_rollover_with_the_old_ttl_is_not_sent_again_at_once() -> None:
     with DnssecSimulation(MANUAL) as s:
         s.secure(ttl=600)
@@ -209,7 +207,6 @@ def test_a_rollback_of_the_field_releases_no_ds_that_waits() -> None:
         assert s.ds
 
 
-@pytest.mark.repetition
 def test_a_pasted_ds_needs_no_cds() -> None:
     with DnssecSimulation(MANUAL) as s:
         s.blue.create("")
@@ -222,7 +219,6 @@ def test_a_pasted_ds_needs_no_cds() -> None:
         assert s.state() == "Ready"
 
 
-@pytest.mark.repetition
 def test_a_pasted_ds_does_not_overtake_the_call_that_stops_signing() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.secure()
@@ -258,7 +254,6 @@ def test_keys_that_cannot_be_read_again_get_no_ds() -> None:
     _resume_above_a_child_that_stopped_signing("denied")
 
 
-@pytest.mark.repetition
 def test_a_ds_is_not_programmed_without_values_once_the_child_is_ready() -> None:
     with DnssecSimulation(SLOW) as s:
         s.secure()
@@ -271,7 +266,6 @@ def test_a_ds_is_not_programmed_without_values_once_the_child_is_ready() -> None
         assert s.said("ds") != "Programmed"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("trouble", ["denied", "hang"])
 @pytest.mark.parametrize("was_readable", [False, True])
 def test_a_zone_without_the_field_needs_no_dnssec_calls(trouble: str, *, was_readable: bool) -> None:

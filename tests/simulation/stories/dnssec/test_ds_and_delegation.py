@@ -1,7 +1,5 @@
 """Stories about a DS record that waits for its delegation."""
 
-import pytest
-
 from tests.simulation.helpers import answers, publish, status
 from tests.simulation.simulation import Simulation
 
@@ -14,7 +12,6 @@ def test_a_ds_that_waits_for_its_delegation_does_not_take_the_name_from_a_cname_
         s.tenants.replace("team-a/shop-cname", "CNAME", series=1, pause=15)
 
 
-@pytest.mark.repetition
 def test_a_ds_that_waits_says_so_at_once_also_in_a_bulk() -> None:
     with Simulation("rfc2136") as s:
         for type_ in ("NS", "DS"):
@@ -29,7 +26,6 @@ def test_a_ds_that_waits_says_so_at_once_also_in_a_bulk() -> None:
         assert "Waiting for an NS record" in status(s, "dns/shop-ds")
 
 
-@pytest.mark.repetition
 def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_held() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("dns", "shop", "NS")
@@ -42,7 +38,6 @@ def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_held() -> None:
         assert (len(answers(s, "shop", "NS")), answers(s, "shop", "DS")) == (1, [])
 
 
-@pytest.mark.repetition
 def test_a_new_ds_waits_while_the_deletion_of_its_ns_is_paused() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("dns", "shop", "NS")

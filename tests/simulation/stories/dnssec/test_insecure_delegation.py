@@ -52,7 +52,6 @@ def test_the_zone_asks_for_signing_and_the_ds_follows_it(state: str | None, step
         expect_secure_delegation(s)
 
 
-@pytest.mark.repetition
 def test_an_administrator_turns_on_the_signing_that_the_zone_only_watches() -> None:
     with DnssecSimulation(MANUAL) as s:
         assert "Turn on its signing. The parent needs a DS RecordSet with rdata.fromZone" in delegate_unsigned(s, "")
@@ -63,7 +62,6 @@ def test_an_administrator_turns_on_the_signing_that_the_zone_only_watches() -> N
         expect_secure_delegation(s)
 
 
-@pytest.mark.repetition
 def test_the_ds_is_written_by_hand_for_a_provider_without_reports(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(dnssec, "lacks_signing_reports", lambda _: True)
     with DnssecSimulation(MANUAL) as s:

@@ -21,7 +21,6 @@ def compare(s: DnssecSimulation) -> str:
     return s.state()
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("hides_cds", [False, True])
 def test_each_loss_of_a_key_fails_with_the_new_ds_until_it_is_confirmed(*, hides_cds: bool) -> None:
     with below_a_registry(MANUAL) as s:
@@ -39,7 +38,6 @@ def test_each_loss_of_a_key_fails_with_the_new_ds_until_it_is_confirmed(*, hides
             assert compare(s) == "Ready"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("keeps_key", "state"), [(True, "Ready"), (False, "Failing NewDS")])
 def test_signing_that_is_turned_on_again_shows_its_ds_at_once(state: str, *, keeps_key: bool) -> None:
     with below_a_registry() as s:
@@ -51,7 +49,6 @@ def test_signing_that_is_turned_on_again_shows_its_ds_at_once(state: str, *, kee
         s.blue.confirm()
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("state", ["", "Unsigned"])
 def test_signing_that_ends_before_its_ds_fails_until_that_is_confirmed(state: str) -> None:
     with below_a_registry() as s:
@@ -65,7 +62,6 @@ def test_signing_that_ends_before_its_ds_fails_until_that_is_confirmed(state: st
         assert compare(s) == "Unsigned"
 
 
-@pytest.mark.repetition
 def test_a_zone_that_was_found_signed_may_have_a_ds_that_it_never_offered() -> None:
     with below_a_registry(MANUAL) as s:
         s.blue.create(None)
@@ -78,7 +74,6 @@ def test_a_zone_that_was_found_signed_may_have_a_ds_that_it_never_offered() -> N
         s.signer.start()
 
 
-@pytest.mark.repetition
 def test_a_zone_that_is_created_anew_remembers_the_ds_of_the_lost_one() -> None:
     with below_a_registry() as s:
         s.secure()
@@ -94,7 +89,6 @@ def test_a_zone_that_is_created_anew_remembers_the_ds_of_the_lost_one() -> None:
         s.blue.confirm()
 
 
-@pytest.mark.repetition
 def test_a_rollover_and_an_end_that_the_cds_announces_raise_no_alarm() -> None:
     with below_a_registry(MANUAL) as s:
         s.secure()
@@ -111,7 +105,6 @@ def test_a_rollover_and_an_end_that_the_cds_announces_raise_no_alarm() -> None:
         assert compare(s) == "Unsigned"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("overlap", "state"), [(HOUR, "Failing NewDS"), (2 * DAY, "Ready")])
 def test_one_of_two_offered_keys_may_go_only_after_the_ttl_of_a_registry(overlap: int, state: str) -> None:
     with below_a_registry() as s:
@@ -138,7 +131,6 @@ def test_a_retired_key_leaves_the_ds_before_it_is_removed() -> None:
         assert compare(s) == "Ready"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("wait", "state"), [(HOUR, "Failing NewDS"), (49 * HOUR, "Ready")])
 def test_a_retired_key_must_outlive_its_ds_at_a_registry(wait: int, state: str) -> None:
     with below_a_registry() as s:
@@ -184,7 +176,6 @@ def test_a_refused_stop_needs_a_new_confirmation() -> None:
         assert compare(s) == "Leaving CachedDS"
 
 
-@pytest.mark.repetition
 def test_the_request_to_remove_the_ds_waits_for_a_pause_and_can_be_taken_back() -> None:
     with below_a_registry() as s:
         s.secure()
@@ -211,7 +202,6 @@ def test_a_zone_whose_signing_may_not_be_read_is_not_deleted() -> None:
         assert s.objects.keys("blue")
 
 
-@pytest.mark.repetition
 def test_a_delegation_to_vanity_name_servers_gets_its_ds_and_keeps_it() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.blue.create("Signed")

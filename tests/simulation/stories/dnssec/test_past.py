@@ -7,7 +7,6 @@ from tests.simulation.dnssec.provider import MANUAL, PLAIN
 from tests.simulation.dnssec.simulation import DAY, HOUR, DnssecSimulation
 
 
-@pytest.mark.repetition
 def test_a_zone_and_a_delegation_that_were_always_watched_wait_only_for_their_own_ttls() -> None:
     with DnssecSimulation(PLAIN, zone_ttl=60, unseen_ttl=UNSEEN_TTL) as s:
         s.green.create("Signed")
@@ -69,7 +68,6 @@ def test_a_ds_waits_for_the_unknown_ttls_of_a_former_zone_that_was_deleted() -> 
         assert s.secure()
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("pause", [0, 60])
 def test_a_ds_waits_for_a_ttl_that_the_former_zone_gets_after_the_move(pause: int) -> None:
     with DnssecSimulation(PLAIN) as s:
@@ -96,7 +94,6 @@ def test_a_ds_waits_for_a_delegation_that_moved_before_its_parent_was_a_zone() -
         assert s.ds
 
 
-@pytest.mark.repetition
 def test_a_pasted_ds_waits_for_a_zone_without_the_field_that_was_just_signed() -> None:
     with DnssecSimulation(MANUAL) as s:
         s.blue.create(None)
@@ -122,7 +119,6 @@ def test_signing_outlives_a_ds_that_had_a_higher_ttl_after_the_backup() -> None:
     assert "past is unknown" in message
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("way", ["command", "velero", "snapshot"])
 def test_a_restore_keeps_the_ds_and_delays_no_repair_of_the_delegation(way: str) -> None:
     with DnssecSimulation(PLAIN) as s:

@@ -28,7 +28,6 @@ def test_a_zone_with_ttls_of_days_is_signed_and_unsigned() -> None:
         assert "Leaving" not in str(s.objects.claim("ds")["status"])
 
 
-@pytest.mark.repetition
 def test_settling_begins_when_all_name_servers_sign() -> None:
     with DnssecSimulation(SLOW, zone_ttl=60) as s:
         assert s.secure()
@@ -54,7 +53,6 @@ def test_a_ttl_that_was_just_lowered_does_not_shorten_settling() -> None:
         assert s.state() == "Settling CachedAnswers"
 
 
-@pytest.mark.repetition
 def test_a_zone_that_is_first_seen_signed_settles_and_may_have_a_ds_elsewhere() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.blue.create(None)
@@ -67,7 +65,6 @@ def test_a_zone_that_is_first_seen_signed_settles_and_may_have_a_ds_elsewhere() 
         assert s.state() == "Leaving Registrar"
 
 
-@pytest.mark.repetition
 def test_unsigned_and_a_pruned_ds_in_one_apply_wait_for_the_delay_and_the_ttl() -> None:
     with DnssecSimulation(PLAIN, protected=True) as s:
         s.secure()
@@ -143,7 +140,6 @@ def test_leaving_waits_for_a_paused_parent() -> None:
         assert (s.state(), s.objects.warnings("blue")) == ("Leaving RemainingDS", {"SigningStalled"})
 
 
-@pytest.mark.repetition
 def test_a_paused_zone_is_neither_signed_nor_unsigned() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.secure()
@@ -165,7 +161,6 @@ def test_a_ds_that_a_stranger_puts_back_keeps_the_zone_signed() -> None:
         assert (s.state(), s.said("ds")) == ("Leaving RemainingDS", "ProviderConflict")
 
 
-@pytest.mark.repetition
 def test_a_child_that_cannot_be_read_while_leaving_gets_no_ds_back() -> None:
     with DnssecSimulation(PLAIN) as s:
         s.secure()
@@ -221,7 +216,6 @@ def test_a_watched_zone_that_stops_signing_keeps_its_ds_and_warns() -> None:
         assert "DSMismatch" in s.objects.warnings("blue")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("skip", [0, 1])
 def test_a_switch_whose_answer_is_lost_is_completed(skip: int) -> None:
     with DnssecSimulation(SLOW) as s:
@@ -262,7 +256,6 @@ def test_a_zone_settles_again_if_its_signing_was_interrupted_before_the_first_ds
         assert s.ds
 
 
-@pytest.mark.repetition
 def test_all_controllers_are_killed_in_every_state() -> None:
     with DnssecSimulation(SLOW) as s:
         s.blue.create("")
@@ -316,7 +309,6 @@ def test_a_deleted_zone_stays_signed_until_no_resolver_has_its_ds() -> None:
         assert not s.world.provider.keys
 
 
-@pytest.mark.repetition
 def test_a_zone_is_released_and_created_again_while_a_call_hangs() -> None:
     with DnssecSimulation(PLAIN) as s:
         ds = s.secure()

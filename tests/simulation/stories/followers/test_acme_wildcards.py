@@ -62,7 +62,6 @@ def test_the_follower_keeps_its_own_answer_and_its_state(override: str) -> None:
         assert state(s) == (before, equal + 1, differing)
 
 
-@pytest.mark.repetition
 def test_a_wildcard_that_only_the_follower_has_keeps_its_answer() -> None:
     with ChallengePair(override="A") as s:
         s.challenge()
@@ -79,7 +78,6 @@ def test_the_followers_answer_does_not_depend_on_the_controller_once_the_token_e
         s.time.wait(150)
 
 
-@pytest.mark.repetition
 def test_a_new_record_of_the_host_replaces_the_followers_answer_without_a_gap() -> None:
     with ChallengePair("any", override="A") as s:
         s.challenge()
@@ -92,7 +90,6 @@ def test_a_new_record_of_the_host_replaces_the_followers_answer_without_a_gap() 
         assert (seen[0], seen[-1], all(seen)) == (OVERRIDE, SECOND, True)
 
 
-@pytest.mark.repetition
 def test_the_answer_stays_until_the_followers_token_is_gone() -> None:
     with ChallengePair("any", override="A") as s:
         s.challenge()
@@ -105,7 +102,6 @@ def test_the_answer_stays_until_the_followers_token_is_gone() -> None:
         s.time.wait(60)
 
 
-@pytest.mark.repetition
 def test_a_paused_follower_only_delays_the_token() -> None:
     with ChallengePair("any") as s:
         s.follower.owner.pause()

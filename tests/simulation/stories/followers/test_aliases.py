@@ -45,7 +45,6 @@ def test_a_cname_override_removes_no_text_and_enters_when_that_is_gone() -> None
         assert settled(s) == OLD
 
 
-@pytest.mark.repetition
 def test_a_cname_override_does_not_overtake_the_copy_of_a_text() -> None:
     with equal_pair() as s:
         s.provider.lose_call("write")
@@ -55,7 +54,6 @@ def test_a_cname_override_does_not_overtake_the_copy_of_a_text() -> None:
         assert settled(s, 200) == TEXT
 
 
-@pytest.mark.repetition
 def test_a_refused_override_keeps_no_deleted_copy_alive() -> None:
     with equal_pair("www") as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -65,7 +63,6 @@ def test_a_refused_override_keeps_no_deleted_copy_alive() -> None:
         assert settled(s) == TEXT
 
 
-@pytest.mark.repetition
 def test_a_text_override_removes_no_cname() -> None:
     with copied_alias() as s:
         s.follower.override("team-a", "www", "TXT")
@@ -85,7 +82,6 @@ def test_without_the_field_an_alias_is_not_copied_and_its_override_is_compared()
         assert warnings(s, WWW) == warnings(s, "team-a/api-a") == ["AnswersDiffer", "NotCopied"]
 
 
-@pytest.mark.repetition
 def test_a_name_that_a_serving_follower_cannot_publish_gets_a_warning() -> None:
     with equal_pair() as s:
         s.follower.follow("Together")
@@ -97,7 +93,6 @@ def test_a_name_that_a_serving_follower_cannot_publish_gets_a_warning() -> None:
         assert (settled(s), warnings(s, WWW)) == (FIRST, [])
 
 
-@pytest.mark.repetition
 def test_one_cname_follows_both_aliases_and_goes_with_the_last() -> None:
     with copied_alias(SIX) as s:
         s.put_alias(WWW, series=2)
@@ -109,7 +104,6 @@ def test_one_cname_follows_both_aliases_and_goes_with_the_last() -> None:
         assert settled(s) == []
 
 
-@pytest.mark.repetition
 def test_an_alias_beside_a_text_gets_no_cname() -> None:
     with equal_pair() as s:
         s.follower.copy_aliases()
@@ -131,7 +125,6 @@ def test_the_cname_of_an_alias_stays_when_a_text_appears() -> None:
         assert settled(s) == OVERRIDE + TEXT
 
 
-@pytest.mark.repetition
 def test_a_text_does_not_replace_the_cname_when_the_alias_becomes_a_group() -> None:
     with copied_alias() as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -140,7 +133,6 @@ def test_a_text_does_not_replace_the_cname_when_the_alias_becomes_a_group() -> N
         assert (settled(s, 400), state(s)[0]) == (OLD, "Behind")
 
 
-@pytest.mark.repetition
 def test_an_alias_becomes_an_address_and_an_alias_again_without_a_gap() -> None:
     with copied_alias() as s:
         s.end_alias(WWW, series=2)
@@ -149,7 +141,6 @@ def test_an_alias_becomes_an_address_and_an_alias_again_without_a_gap() -> None:
         assert (settled(s), state(s)) == (OLD, ("Equal", 1, 0))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("retains", [False, True])
 def test_the_cname_ends_as_its_alias_did(retains: bool) -> None:
     with copied_alias() as s:
@@ -185,7 +176,6 @@ def test_a_cname_replaces_both_addresses_while_one_waits_for_its_deletion(pause:
         assert (settled(s, 400), len(s.world.records)) == (OLD, 1)
 
 
-@pytest.mark.repetition
 def test_the_cname_follows_the_alias_that_stays() -> None:
     with copied_alias(SIX) as s:
         s.owner.protect("5m")
@@ -194,7 +184,6 @@ def test_the_cname_follows_the_alias_that_stays() -> None:
         assert (settled(s), state(s), warnings(s, SIX)) == (NEW, ("Equal", 1, 0), [])
 
 
-@pytest.mark.repetition
 def test_the_cname_waits_with_its_aliases_if_no_address_stays() -> None:
     with copied_alias(SIX) as s:
         s.owner.protect("5m")
@@ -203,7 +192,6 @@ def test_the_cname_waits_with_its_aliases_if_no_address_stays() -> None:
         assert settled(s, 400) == []
 
 
-@pytest.mark.repetition
 def test_a_copy_waits_with_its_original_if_the_alias_that_stays_gets_no_cname() -> None:
     with equal_pair("www") as s:
         s.owner.protect("5m")

@@ -8,7 +8,6 @@ from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import WWW, answers, publish
 
 
-@pytest.mark.repetition
 def test_a_tenant_that_conflicts_with_an_unmanaged_record_gets_no_copy() -> None:
     with equal_pair() as s:
         s.stranger.write("put", "www", "A")
@@ -29,7 +28,6 @@ def test_while_the_leaders_provider_is_down_edits_are_copied_and_new_names_wait(
         assert (answers(s), answers(s.follower), answers(s.follower, "api")) == (FIRST, SECOND, [])
 
 
-@pytest.mark.repetition
 def test_while_the_followers_provider_is_down_the_leader_goes_on() -> None:
     with equal_pair("www", follower="google") as s:
         s.follower.account.hide_zone(100)
@@ -49,7 +47,6 @@ def test_the_origin_of_a_proxied_record_is_not_copied_and_the_old_copy_answers()
         assert (answers(s.follower), answers(s.follower, "api"), state(s)) == (FIRST, [], ("Behind", 0, 2))
 
 
-@pytest.mark.repetition
 def test_a_routing_group_differs_at_another_provider_until_it_is_overridden() -> None:
     with equal_pair() as s:
         s.tenants.join("team-a/www-a-blue", weight=1)
@@ -82,7 +79,6 @@ def test_another_domain_gets_no_delegations() -> None:
         assert (answers(s.follower, "api", "NS"), state(s)) == ([], ("Equal", 1, 0))
 
 
-@pytest.mark.repetition
 def test_a_change_of_type_has_no_gap_at_the_follower() -> None:
     with equal_pair("www") as s:
         s.tenants.replace(WWW, "CNAME")
@@ -107,7 +103,6 @@ def test_edited_and_deleted_copies_are_restored() -> None:
         assert (answers(s.follower), state(s)) == (FIRST, ("Equal", 2, 0))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("namespace", "type_"), [("team-a", "A"), ("team-a", "CNAME"), ("dns", "A")])
 def test_an_override_wins_at_once_and_can_be_taken_back(namespace: str, type_: str) -> None:
     with equal_pair("www") as s:

@@ -45,7 +45,6 @@ def test_a_retained_record_stays_at_the_follower() -> None:
         assert (answers(s.follower), s.follower.copies()) == (FIRST, [])
 
 
-@pytest.mark.repetition
 def test_a_record_that_moves_to_another_namespace_is_still_copied() -> None:
     with equal_pair("www") as s:
         s.tenants.hand_over(WWW, "team-b")
@@ -76,7 +75,6 @@ def test_records_that_go_with_the_leaders_zone_stay_at_the_follower() -> None:
         assert (answers(s), answers(s.follower), state(s)) == ([], FIRST, ("Behind", 0, 1))
 
 
-@pytest.mark.repetition
 def test_an_empty_or_unreadable_zone_at_the_leaders_provider_deletes_nothing() -> None:
     with equal_pair("www") as s:
         before = s.follower.world.records
@@ -96,7 +94,6 @@ def test_copies_outlive_follows_also_if_cores_cache_still_has_it() -> None:
         assert (answers(s.follower), len(s.follower.claims)) == (FIRST, 1)
 
 
-@pytest.mark.repetition
 def test_a_deletion_that_core_has_not_seen_is_found_in_the_history() -> None:
     with equal_pair("www") as s:
         s.tenants.delete(WWW)
@@ -125,7 +122,6 @@ def test_a_leader_from_an_old_backup_neither_deletes_nor_reverts_a_copy() -> Non
         assert (answers(s.follower), answers(s.follower, "api")) == (SECOND, FIRST)
 
 
-@pytest.mark.repetition
 def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() -> None:
     with equal_pair("www") as s:
         s.provider.refuse("www", 5)
@@ -134,7 +130,6 @@ def test_a_deleted_copy_comes_back_while_the_leaders_provider_refuses_an_edit() 
         s.follower.delete_copy("www")
 
 
-@pytest.mark.repetition
 def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> None:
     with equal_pair("www") as s:
         s.owner.pause()
@@ -146,7 +141,6 @@ def test_an_override_that_is_taken_back_during_a_freeze_deletes_no_copy() -> Non
         s.owner.resume()
 
 
-@pytest.mark.repetition
 def test_a_record_set_behind_the_held_deletion_of_a_copy_has_a_conflict() -> None:
     with equal_pair("www", "api", "mail") as s:
         s.tenants.delete(*s.claims)
@@ -156,7 +150,6 @@ def test_a_record_set_behind_the_held_deletion_of_a_copy_has_a_conflict() -> Non
         s.follower.override("team-b", "mail", "A")
 
 
-@pytest.mark.repetition
 def test_a_copy_that_is_deleted_while_the_leader_is_paused_comes_back_unchanged() -> None:
     with equal_pair("www") as s:
         s.owner.pause()
@@ -167,7 +160,6 @@ def test_a_copy_that_is_deleted_while_the_leader_is_paused_comes_back_unchanged(
         assert answers(s.follower) == FIRST
 
 
-@pytest.mark.repetition
 def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_follower() -> None:
     with equal_pair("www") as s:
         s.etcd.back_up()
@@ -184,7 +176,6 @@ def test_a_record_that_was_deleted_after_the_backup_does_not_come_back_at_the_fo
         assert terminal.run("restore", "--yes").status == 0
 
 
-@pytest.mark.repetition
 def test_a_deletion_is_copied_although_both_processes_die_when_its_item_leaves_the_ledger(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -199,7 +190,6 @@ def test_a_deletion_is_copied_although_both_processes_die_when_its_item_leaves_t
         assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
 
 
-@pytest.mark.repetition
 def test_a_replaced_copy_skips_the_delay_if_its_successor_goes_before_it_is_published() -> None:
     with equal_pair("www") as s:
         s.follower.provider.refuse("www", 100)
@@ -211,7 +201,6 @@ def test_a_replaced_copy_skips_the_delay_if_its_successor_goes_before_it_is_publ
         assert (answers(s.follower), state(s)) == ([], ("Equal", 0, 0))
 
 
-@pytest.mark.repetition
 def test_a_copy_waits_for_a_successor_that_its_provider_could_have_beside_it() -> None:
     with PairSimulation("google", protected=True, most_deletions=100, follower="cloudflare") as s:
         s.follower.follow()
@@ -222,7 +211,6 @@ def test_a_copy_waits_for_a_successor_that_its_provider_could_have_beside_it() -
         s.tenants.replace("team-a/mail-txt", "CNAME", series=1)
 
 
-@pytest.mark.repetition
 def test_a_record_that_is_handed_over_and_retained_at_once_stays_at_the_follower() -> None:
     with PairSimulation("cloudflare", most_deletions=1, follower="cloudflare", other_domain=True) as s:
         s.follower.follow()

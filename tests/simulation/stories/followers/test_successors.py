@@ -1,7 +1,5 @@
 """Who gets a name at a follower when several RecordSets want it."""
 
-import pytest
-
 from tests.simulation.followers.helpers import OVERRIDE, SECOND, equal_pair, state
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.helpers import WWW, answers, status
@@ -9,7 +7,6 @@ from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.search import search
 
 
-@pytest.mark.repetition
 def test_a_copy_that_no_longer_names_its_original_yields_to_no_team() -> None:
     with PairSimulation("rfc2136", deletes_zones=True, most_deletions=1, follower="google", other_domain=True) as s:
         s.tenants.create("team-a", "api", "A", series=1, size=2, twin="")
@@ -23,17 +20,14 @@ def test_a_copy_that_no_longer_names_its_original_yields_to_no_team() -> None:
         s.follower.override("team-b", "api", "A")
 
 
-@pytest.mark.repetition
 def test_core_rests_while_successors_of_two_namespaces_are_refused() -> None:
     assert search("followers", [491634570]).failure is None
 
 
-@pytest.mark.repetition
 def test_a_conflict_ends_when_the_leader_frees_the_name_during_a_freeze() -> None:
     assert search("followers-short", [971202405]).failure is None
 
 
-@pytest.mark.repetition
 def test_a_restart_during_a_freeze_changes_no_warning() -> None:
     with PairSimulation("route53", follower="rfc2136") as s:
         s.tenants.join("team-a/www-a-blue", series=1, weight=0)
@@ -42,7 +36,6 @@ def test_a_restart_during_a_freeze_changes_no_warning() -> None:
         s.owner.delete_zone(with_ledger=False)
 
 
-@pytest.mark.repetition
 def test_filling_ends_although_a_ds_waits_for_a_delegation_that_a_stranger_blocks() -> None:
     with PairSimulation("rfc2136", follower="cloudflare") as s:
         s.follower.follow()
@@ -52,7 +45,6 @@ def test_filling_ends_although_a_ds_waits_for_a_delegation_that_a_stranger_block
         s.tenants.create("team-b", "api", "NS")
 
 
-@pytest.mark.repetition
 def test_a_copy_that_is_deleted_while_its_replacement_is_frozen_gets_the_new_type() -> None:
     USES.clear()
     with PairSimulation("route53", follower="azure") as s:
@@ -69,7 +61,6 @@ def test_a_copy_that_is_deleted_while_its_replacement_is_frozen_gets_the_new_typ
     assert USES[Excuse.GAP_BEFORE_FREEZE.name]
 
 
-@pytest.mark.repetition
 def test_a_copy_that_returns_during_its_edit_is_not_programmed() -> None:
     with PairSimulation("rfc2136", most_deletions=1, follower="route53", other_domain=True) as s:
         s.follower.follow()
@@ -87,7 +78,6 @@ def test_a_copy_that_returns_during_its_edit_is_not_programmed() -> None:
         s.follower.delete_copy("mail")
 
 
-@pytest.mark.repetition
 def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_conflicts() -> None:
     """It gets the same content as a follower that never had the override."""
     with equal_pair(follower="route53") as s:
@@ -120,7 +110,6 @@ def test_a_follower_answers_if_an_override_is_taken_back_while_the_leaders_edit_
         assert answers(s.follower) == SECOND
 
 
-@pytest.mark.repetition
 def test_an_override_takes_its_deletion_back_although_the_leaders_name_has_changed_hands() -> None:
     with equal_pair() as s:
         s.follower.override("team-b", "www", "A")

@@ -14,7 +14,6 @@ def weigh(s: Simulation) -> None:
     s.time.wait(90)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("crash", [("engine", False), ("engine", True), ("write", True), ("core", True)])
 def test_a_name_goes_from_simple_to_weighted_and_back_without_a_gap(crash: tuple[str, bool]) -> None:
     with Simulation("route53") as s:
@@ -46,7 +45,6 @@ def test_a_group_changes_its_ttl_and_then_its_policy_and_swaps_roles() -> None:
 _ROLES = ("Primary", "Secondary"), ("Secondary", "Primary")
 
 
-@pytest.mark.repetition
 def test_a_missing_health_check_delays_no_sibling() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, weight=90, healthCheckID=MISSING_CHECK)
@@ -85,7 +83,6 @@ def test_the_last_member_stays_each_time_its_replacement_is_refused() -> None:
         assert set(members(s)) == {"blue"}
 
 
-@pytest.mark.repetition
 def test_a_primary_stays_each_time_its_replacement_is_refused() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, failover="Primary")
@@ -125,7 +122,6 @@ def test_a_member_that_stays_and_blocks_a_cname_keeps_the_text_that_the_cname_wo
         assert [each.key.type for each in s.world.zone.records.values()] == ["CNAME"]
 
 
-@pytest.mark.repetition
 def test_the_last_member_stays_for_a_simple_record_set_when_a_refused_member_is_retained() -> None:
     with Simulation("route53") as s:
         s.tenants.join(BLUE, weight=1)
@@ -169,7 +165,6 @@ def test_a_record_stays_for_a_second_successor_that_only_the_live_ledger_shows()
         assert s.claims == ["team-a/www-cname-b"]
 
 
-@pytest.mark.repetition
 def test_a_member_stays_ours_when_neither_its_creation_nor_its_edit_had_an_answer() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "www", "A", series=1)
@@ -190,7 +185,6 @@ def test_a_member_stays_ours_when_neither_its_creation_nor_its_edit_had_an_answe
         assert set(members(s)) == {"blue"}
 
 
-@pytest.mark.repetition
 def test_members_that_exclude_each_other_are_told_so_during_a_pause() -> None:
     with Simulation("route53") as s:
         s.time.wait(60)
@@ -201,7 +195,6 @@ def test_members_that_exclude_each_other_are_told_so_during_a_pause() -> None:
         assert status(s, "team-a/www-a-red").startswith("ProviderConflict: Another RecordSet asks for")
 
 
-@pytest.mark.repetition
 def test_a_primary_that_waits_for_a_refused_one_comes_back_under_a_new_object_name() -> None:
     with Simulation("route53") as s:
         s.tenants.join("team-a/www-a-main", failover="Primary")

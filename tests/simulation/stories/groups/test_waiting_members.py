@@ -21,7 +21,6 @@ def delete_all(s: Simulation) -> None:
     s.time.wait(20)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("weight", "series"), [(0, 1), (90, 2)])
 def test_a_new_member_does_not_replace_a_waiting_one(weight: int, series: int) -> None:
     with protected("route53") as s:
@@ -41,7 +40,6 @@ def test_a_renamed_member_replaces_only_its_own_record() -> None:
         assert members_after(s, 70) == {"blue", "red"}
 
 
-@pytest.mark.repetition
 def test_a_new_secondary_replaces_only_the_waiting_secondary() -> None:
     with protected("route53") as s:
         s.tenants.join(BLUE, failover="Primary")
@@ -52,7 +50,6 @@ def test_a_new_secondary_replaces_only_the_waiting_secondary() -> None:
         assert members_after(s, 200) == {"blue", "red"}
 
 
-@pytest.mark.repetition
 def test_a_member_with_another_policy_replaces_the_waiting_group() -> None:
     with protected("route53") as s:
         s.tenants.join(BLUE, weight=90)
@@ -62,7 +59,6 @@ def test_a_member_with_another_policy_replaces_the_waiting_group() -> None:
         assert members_after(s, 10) == {"red"}
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("routing", [{"weight": 1, "healthCheckID": MISSING_CHECK}, {"weight": 999}])
 def test_the_delay_of_a_member_starts_again_when_a_refused_one_goes(routing: dict[str, int | str]) -> None:
     with protected("route53") as s:
@@ -75,7 +71,6 @@ def test_the_delay_of_a_member_starts_again_when_a_refused_one_goes(routing: dic
         assert members_after(s, 100) == set()
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("main", [{"weight": 90}, {"failover": "Primary"}, None])
 @pytest.mark.parametrize("standby", [{"weight": 0, "ttl": 60}, {"failover": "Secondary"}])
 def test_a_standby_waits_until_the_main_record_is_due(main: dict | None, standby: dict) -> None:
@@ -90,7 +85,6 @@ def test_a_standby_waits_until_the_main_record_is_due(main: dict | None, standby
         assert members_after(s, 30) == {"green"}
 
 
-@pytest.mark.repetition
 def test_a_standby_replaces_a_waiting_main_member_together_with_a_new_one() -> None:
     with protected("route53") as s:
         s.tenants.join(BLUE, weight=90)
@@ -102,7 +96,6 @@ def test_a_standby_replaces_a_waiting_main_member_together_with_a_new_one() -> N
         assert members_after(s, 10) == {"green", "red"}
 
 
-@pytest.mark.repetition
 def test_a_secondary_with_another_ttl_leaves_the_waiting_primary() -> None:
     with protected("route53") as s:
         s.tenants.join(BLUE, failover="Primary")

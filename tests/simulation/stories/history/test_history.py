@@ -2,6 +2,7 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.providers import PROVIDERS
 
@@ -19,8 +20,7 @@ def published(provider: str = "route53") -> Simulation:
     return s
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", PROVIDERS)
+@pytest.mark.parametrize("provider", repeated(PROVIDERS))
 def test_the_history_tells_the_life_of_a_record(provider: str) -> None:
     with published(provider) as s:
         s.tenants.edit(WWW, series=2)
@@ -43,7 +43,6 @@ def test_a_crash_of_a_settled_zone_leaves_no_gap() -> None:
     assert not s.world.judge.history.gaps
 
 
-@pytest.mark.repetition
 def test_an_orderly_restart_right_after_a_write_leaves_no_gap() -> None:
     with published("rfc2136") as s:
         s.tenants.edit(WWW, series=2)
@@ -72,7 +71,6 @@ def test_a_call_without_an_answer_is_an_unconfirmed_entry() -> None:
     assert causes(s) == ["Created", "Edited?", "Deleted"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("applied", [False, True])
 def test_a_failed_write_of_a_page_is_made_once(applied: bool) -> None:
     with published() as s:
@@ -82,7 +80,6 @@ def test_a_failed_write_of_a_page_is_made_once(applied: bool) -> None:
         assert (causes(s), s.world.judge.history.gaps) == (["Created", "Edited"], [])
 
 
-@pytest.mark.repetition
 def test_an_intent_that_was_stored_without_an_answer_is_no_gap() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("dns", "www", "A", series=2, size=3)
@@ -93,7 +90,6 @@ def test_an_intent_that_was_stored_without_an_answer_is_no_gap() -> None:
     assert not s.world.judge.history.gaps
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["cloudflare", "ids-only"])
 def test_an_entry_describes_old_records_with_different_ttls(provider: str) -> None:
     with Simulation(provider) as s:
@@ -105,7 +101,6 @@ def test_an_entry_describes_old_records_with_different_ttls(provider: str) -> No
         assert "text" in s.world.judge.history.entries[-1]["old"]
 
 
-@pytest.mark.repetition
 def test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap() -> None:
     with Simulation("no-promises", deletes_zones=True) as s:
         s.tenants.create("team-a", "api", "SRV", series=3, size=1, twin="")
@@ -135,7 +130,6 @@ def test_a_deleted_ledger_stays_until_the_crashed_controller_has_marked_its_gap(
     assert s.world.judge.history.gaps
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["route53", "cloudflare"])
 def test_an_entry_tells_of_the_wait_and_the_drift_before_it(provider: str) -> None:
     with published(provider) as s:
@@ -152,7 +146,6 @@ def test_an_entry_tells_of_the_wait_and_the_drift_before_it(provider: str) -> No
     assert ("drifted" in deletion, "deletedAt" in deletion["recordSet"]) == (False, True)
 
 
-@pytest.mark.repetition
 def test_the_history_is_true_if_a_stranger_copies_a_new_record_while_reads_lag() -> None:
     with Simulation("cloudflare") as s:
         s.owner.allow_adoption(allowed=True)

@@ -57,7 +57,7 @@ def play(seed: int, *, edits_back: bool = True) -> str:
         return "doubts" if doubted(ended) else "steps" if ended.status else "manifests" if ended.out else "nothing"
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It needs half a minute of CPU.")
 def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None:
     ends = Counter(map(play, range(STORIES)))
 
@@ -65,24 +65,20 @@ def test_undo_since_returns_to_what_was_wanted_or_names_the_difference() -> None
     assert ends["doubts"] < STORIES / 5, ends
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("seed", [38, 261, 423])
 def test_a_change_that_has_left_no_write_is_named(seed: int) -> None:
     assert play(seed, edits_back=False) == "doubts"
 
 
-@pytest.mark.repetition
 def test_a_handover_to_another_namespace_leaves_no_doubt() -> None:
     assert play(95, edits_back=False) == "nothing"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("seed", [10053, 10095], ids=["a successor that was handed over", "drift that is not repaired"])
 def test_a_doubtful_deletion_after_a_pause_is_named(seed: int) -> None:
     assert play(seed) == "doubts"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("then", ["", "pause", "edit pause"])
 def test_an_edit_that_waited_and_was_taken_back_is_named(then: str) -> None:
     with begun(protected=True) as people:
@@ -103,7 +99,6 @@ def test_an_edit_that_waited_and_was_taken_back_is_named(then: str) -> None:
         assert (ended.status, doubted(ended)) == (1, {"api.example.com"})
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("seed", "seconds"), [(0, 4), (1, 40)])
 def test_both_halves_of_a_shift_are_undone(seed: int, seconds: int) -> None:
     with begun(seed) as people:
@@ -116,7 +111,6 @@ def test_both_halves_of_a_shift_are_undone(seed: int, seconds: int) -> None:
         assert (ended.status, people.published) == (0, before)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("name", "form", "protected"),
     [("api", "CNAME", False), ("api", "A", False), ("api", "group", False), ("api", "group", True)],

@@ -5,6 +5,7 @@ import random
 import pytest
 import yaml
 
+from e2e.repetitions import repeated
 from kubectl_dns.commands.undo.notes import Step
 from kubectl_dns.objects.claims import make_movable_spec
 from kubectl_dns.objects.models import RecordSet
@@ -18,7 +19,7 @@ from tests.simulation.dnssec.simulation import DnssecSimulation
 from tests.simulation.stories.history.undo_steps import SETTLED, People
 from tests.simulation.world.world import ZONE
 
-pytestmark = [pytest.mark.repetition, pytest.mark.parametrize("seed", range(4))]
+pytestmark = pytest.mark.parametrize("seed", repeated(range(4)))
 PROVIDERS = ("route53", "cloudflare", "rfc2136")
 
 

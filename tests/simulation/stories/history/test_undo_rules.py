@@ -6,6 +6,7 @@ from contextlib import closing
 import pytest
 import yaml
 
+from e2e.repetitions import repeated
 from kubectl_dns.commands.undo.notes import Step
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
@@ -17,7 +18,7 @@ from tests.simulation.simulation import Simulation
 from tests.simulation.stories.commands import undo as undo_as_team
 from tests.simulation.stories.history.undo_steps import SETTLED, People
 
-pytestmark = [pytest.mark.repetition, pytest.mark.parametrize("seed", range(4))]
+pytestmark = pytest.mark.parametrize("seed", repeated(range(4)))
 PROVIDERS = ("route53", "cloudflare", "rfc2136")
 
 

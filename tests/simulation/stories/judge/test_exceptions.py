@@ -4,8 +4,6 @@ import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-import pytest
-
 from tests.simulation.actors import contents
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
@@ -46,7 +44,6 @@ def test_a_record_that_comes_after_the_last_list_goes_with_the_zone() -> None:
         s.stranger.write("put", "www", "A")
 
 
-@pytest.mark.repetition
 def test_a_tag_that_comes_after_the_last_read_does_not_save_the_zone() -> None:
     with needing(Excuse.SHARED_JUST_BEFORE_DELETION, "route53", deletes_zones=True) as s:
         s.owner.delete_zone()
@@ -54,7 +51,6 @@ def test_a_tag_that_comes_after_the_last_read_does_not_save_the_zone() -> None:
         s.owner.share()
 
 
-@pytest.mark.repetition
 def test_a_marker_that_is_edited_after_the_last_read_is_removed() -> None:
     with needing(Excuse.MARKER_EDITED_AFTER_READ, "cloudflare") as s:
         s.external_dns.publish("blue", "www", "A")
@@ -65,7 +61,6 @@ def test_a_marker_that_is_edited_after_the_last_read_is_removed() -> None:
         s.stranger.write("edit", "a-www", "TXT", value=contents.marker("green"))
 
 
-@pytest.mark.repetition
 def test_a_first_member_joins_a_group_that_begins_after_the_last_read() -> None:
     with needing(Excuse.GROUP_BEGUN_AFTER_READ, "route53") as s:
         s.tenants.join(BLUE, weight=1)
@@ -73,7 +68,6 @@ def test_a_first_member_joins_a_group_that_begins_after_the_last_read() -> None:
         s.stranger.write_member("put", "www", "A", "theirs")
 
 
-@pytest.mark.repetition
 def test_a_member_joins_one_that_is_retained_during_the_call() -> None:
     with needing(Excuse.GROUP_JUST_RETAINED, "route53") as s:
         s.tenants.join(BLUE, weight=1)
@@ -83,7 +77,6 @@ def test_a_member_joins_one_that_is_retained_during_the_call() -> None:
         s.tenants.abandon(BLUE)
 
 
-@pytest.mark.repetition
 def test_a_member_goes_although_a_stranger_deletes_the_other_during_the_call() -> None:
     with needing(Excuse.MEMBERS_DELETED_UNSEEN, "route53") as s:
         s.tenants.join(BLUE, weight=1)
@@ -94,7 +87,6 @@ def test_a_member_goes_although_a_stranger_deletes_the_other_during_the_call() -
         s.stranger.write_member("delete", "www", "A", "green")
 
 
-@pytest.mark.repetition
 def test_a_slow_slice_reports_a_deletion_after_the_call_for_the_successor() -> None:
     with needing(Excuse.REPORT_AFTER_NEXT_CALL, "route53") as s:
         for name in ("api", "mail", "www"):  # the third item is in a slice
@@ -111,7 +103,6 @@ def test_a_slow_slice_reports_a_deletion_after_the_call_for_the_successor() -> N
         s.time.wait(70)
 
 
-@pytest.mark.repetition
 def test_a_record_that_is_replaced_while_its_zone_is_not_accepted_needs_no_exception() -> None:
     with Simulation("bridge") as s:
         s.tenants.create("team-a", "www", "A")
@@ -125,7 +116,6 @@ def test_a_record_that_is_replaced_while_its_zone_is_not_accepted_needs_no_excep
         assert answers(s, "www", "A") == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_signing_stops_although_a_stranger_had_a_ds_between_two_reads() -> None:
     USES.clear()
     with DnssecSimulation(PLAIN, interval=4 * HOUR) as s:
@@ -138,7 +128,6 @@ def test_signing_stops_although_a_stranger_had_a_ds_between_two_reads() -> None:
     assert USES[Excuse.ANSWER_BETWEEN_READS.name]
 
 
-@pytest.mark.repetition
 def test_a_record_that_a_stranger_deletes_after_a_lost_replacement_is_put_back() -> None:
     with needing(Excuse.DELETED_WHILE_UNCONFIRMED, "no-promises", protected=True) as s:
         publish(s, "www")
@@ -152,7 +141,6 @@ def test_a_record_that_a_stranger_deletes_after_a_lost_replacement_is_put_back()
         s.time.wait(90)
 
 
-@pytest.mark.repetition
 def test_a_record_that_a_stranger_deletes_after_an_ignored_replacement_is_put_back() -> None:
     with needing(Excuse.DELETED_WHILE_UNCONFIRMED, "bridge", protected=True) as s:
         publish(s, "www")
@@ -164,7 +152,6 @@ def test_a_record_that_a_stranger_deletes_after_an_ignored_replacement_is_put_ba
         s.time.wait(200)
 
 
-@pytest.mark.repetition
 def test_the_bridge_puts_back_a_value_that_a_stranger_deletes_during_a_lost_edit() -> None:
     with needing(Excuse.PUT_BACK_OF_VALUE, "bridge") as s:
         s.tenants.create("team-a", "mail", "SRV", series=2, size=3)
@@ -176,7 +163,6 @@ def test_the_bridge_puts_back_a_value_that_a_stranger_deletes_during_a_lost_edit
         s.time.wait(40)
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_comes_back_takes_a_record_whose_unanswered_deletion_no_read_shows() -> None:
     with needing(Excuse.DELETED_BUT_SHOWN, "cloudflare", protected=True) as s:
         publish(s, "www")
@@ -191,7 +177,6 @@ def test_a_record_set_that_comes_back_takes_a_record_whose_unanswered_deletion_n
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_backup_tool_brings_back_a_record_set_that_had_no_item() -> None:
     with needing(Excuse.RESTORED_WITHOUT_ITEM, "route53") as s:
         publish(s, "www")
@@ -207,14 +192,12 @@ def test_a_backup_tool_brings_back_a_record_set_that_had_no_item() -> None:
         s.backups.finish()
 
 
-@pytest.mark.repetition
 def test_a_zone_stays_if_the_provider_denies_it_for_minutes() -> None:
     with needing(Excuse.ZONE_DENIED, "cloudflare", deletes_zones=True) as s:
         s.account.hide_zone(900)
         s.owner.delete_zone()
 
 
-@pytest.mark.repetition
 def test_a_record_does_not_wait_for_ever_for_another_team_whose_policy_engine_hangs() -> None:
     with needing(Excuse.GAP_BETWEEN_NAMESPACES, "rfc2136") as s:
         publish(s, "www")

@@ -1,7 +1,5 @@
 """Steps and findings of the short stories."""
 
-import pytest
-
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 
@@ -18,7 +16,6 @@ def test_an_old_token_confirms_nothing() -> None:
         assert answers(s, "mail") == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_proxied_record_keeps_its_options_through_an_edit_and_a_move() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www")
@@ -32,7 +29,6 @@ def test_a_proxied_record_keeps_its_options_through_an_edit_and_a_move() -> None
         assert status(s, "team-b/www-a").startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_the_owner_ends_a_wait_although_another_namespace_has_nothing_to_adopt() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
@@ -49,7 +45,6 @@ def test_the_owner_ends_a_wait_although_another_namespace_has_nothing_to_adopt()
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 def test_an_adoption_that_lacked_permission_succeeds_when_the_zone_gives_it() -> None:
     with Simulation("bridge") as s:
         publish(s, "www")

@@ -15,7 +15,6 @@ from tests.simulation.world.records import MISSING_CHECK
 OLD, NEW = ["192.0.1.1"], ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_stays_for_another_namespace_while_the_class_names_another_account() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("team-a", "www", "A")
@@ -27,7 +26,6 @@ def test_a_record_stays_for_another_namespace_while_the_class_names_another_acco
         assert answers(s) == NEW
 
 
-@pytest.mark.repetition
 def test_a_name_keeps_an_answer_when_another_namespace_asks_for_both_an_aaaa_and_a_cname() -> None:
     with Simulation("rfc2136", protected=True) as s:
         s.tenants.create("team-a", "www", "A")
@@ -54,7 +52,6 @@ def test_a_record_goes_back_without_a_gap_if_its_new_owner_leaves_before_reads_s
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_a_record_stays_for_a_record_set_whose_object_name_is_still_in_the_ledger() -> None:
     with Simulation("rfc2136", protected=True) as s:
         publish(s, "www", "api")
@@ -68,7 +65,6 @@ def test_a_record_stays_for_a_record_set_whose_object_name_is_still_in_the_ledge
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_an_own_txt_replaces_a_cname_at_once_and_another_namespaces_address_follows() -> None:
     with Simulation("route53", protected=True) as s:
         s.tenants.create("team-b", "www", "CNAME")
@@ -81,7 +77,6 @@ def test_an_own_txt_replaces_a_cname_at_once_and_another_namespaces_address_foll
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_an_own_address_replaces_a_cname_and_another_namespaces_txt_follows() -> None:
     with Simulation("rfc2136", protected=True) as s:
         s.tenants.create("dns", "api", "CNAME")
@@ -94,7 +89,6 @@ def test_an_own_address_replaces_a_cname_and_another_namespaces_txt_follows() ->
         assert (answers(s, "api"), answers(s, "api", "TXT")) == (OLD, ["text-1-1"])
 
 
-@pytest.mark.repetition
 def test_an_immediate_aaaa_goes_although_its_waiting_a_keeps_another_namespace_out() -> None:
     with Simulation("route53", protected=True) as s:
         s.tenants.create("team-a", "www", "A")
@@ -107,7 +101,6 @@ def test_an_immediate_aaaa_goes_although_its_waiting_a_keeps_another_namespace_o
         assert (answers(s), answers(s, type_="AAAA")) == (OLD, [])
 
 
-@pytest.mark.repetition
 def test_the_second_namespace_gets_the_name_if_the_provider_refuses_the_first() -> None:
     with Simulation("rfc2136") as s:
         s.tenants.create("dns", "www", "CNAME")
@@ -120,7 +113,6 @@ def test_the_second_namespace_gets_the_name_if_the_provider_refuses_the_first() 
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_an_immediate_deletion_does_not_wait_for_the_delay_of_another_record() -> None:
     with Simulation("rfc2136", protected=True) as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -132,7 +124,6 @@ def test_an_immediate_deletion_does_not_wait_for_the_delay_of_another_record() -
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 def test_a_new_type_beside_a_waiting_record_is_refused_in_a_deleted_ledger() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www", "api")
@@ -158,7 +149,6 @@ def test_a_record_stays_if_it_is_kept_just_as_its_record_set_is_released_for_a_r
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("seconds", [0.01, 0.02, 0.03])
 def test_a_protected_record_stays_if_it_is_kept_just_as_its_record_set_is_released(seconds: float) -> None:
     with Simulation("route53", protected=True) as s:
@@ -170,7 +160,6 @@ def test_a_protected_record_stays_if_it_is_kept_just_as_its_record_set_is_releas
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("protected", "stays_for"), [(False, 10), (True, 900)])
 def test_a_record_set_that_never_enters_keeps_no_record_for_good(stays_for: int, *, protected: bool) -> None:
     """The judge knows no record set that is too large for the ledger, so it is not asked."""
@@ -185,7 +174,6 @@ def test_a_record_set_that_never_enters_keeps_no_record_for_good(stays_for: int,
                 assert answers(s) == expected
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("neighbours", [(), ("api",), ("api", "mail")])
 def test_another_namespaces_member_never_answers_beside_the_old_group(neighbours: tuple[str, ...]) -> None:
     with Simulation("route53") as s:
@@ -197,7 +185,6 @@ def test_another_namespaces_member_never_answers_beside_the_old_group(neighbours
         assert status(s, "team-b/www-a-blue").startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_record_that_a_stranger_has_edited_is_left_to_them_and_not_handed_over() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www", size=2)
@@ -208,7 +195,6 @@ def test_a_record_that_a_stranger_has_edited_is_left_to_them_and_not_handed_over
         assert (sorted(answers(s)), s.claims) == (["192.0.1.2", "192.0.9.1"], ["team-b/www-a"])
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_has_just_returned_says_that_its_next_deletion_is_held() -> None:
     with Simulation("route53", protected=True, most_deletions=1) as s:
         publish(s, "www", "api")
@@ -223,7 +209,6 @@ def test_a_record_set_that_has_just_returned_says_that_its_next_deletion_is_held
         assert "Deletion held" in status(s)
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_has_lost_its_own_name_holds_up_no_other_deletion() -> None:
     with Simulation("route53") as s:
         publish(s, "www")
@@ -237,7 +222,6 @@ def test_a_record_set_that_has_lost_its_own_name_holds_up_no_other_deletion() ->
         assert (answers(s), answers(s, type_="TXT")) == (OLD, [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["route53", "rfc2136"])
 @pytest.mark.parametrize("deletion", ["delete", "delete_at_once"])
 def test_a_name_keeps_an_address_if_another_namespace_has_only_the_other_family(provider: str, deletion: str) -> None:
@@ -251,7 +235,6 @@ def test_a_name_keeps_an_address_if_another_namespace_has_only_the_other_family(
         assert written_at[key("www", "AAAA")][0] <= written_at[key("www", "A")][-1]
 
 
-@pytest.mark.repetition
 def test_a_deleted_successor_whose_call_was_lost_does_not_delay_another_namespace() -> None:
     with Simulation("route53", protected=True) as s:
         s.tenants.create("team-a", "www", "A")
@@ -267,7 +250,6 @@ def test_a_deleted_successor_whose_call_was_lost_does_not_delay_another_namespac
         assert [record.value for record in s.world.zone.records.values()] == ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("pause", [0.02, 0.06])
 def test_a_move_completes_although_the_owner_keeps_its_record_meanwhile(pause: float) -> None:
     with Simulation("google", protected=True) as s:
@@ -280,7 +262,6 @@ def test_a_move_completes_although_the_owner_keeps_its_record_meanwhile(pause: f
         assert s.world.judge.objects.claims["team-b", "www-a"].was_programmed
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 @pytest.mark.parametrize("refuser", ["core", "provider"])
 def test_a_record_stays_for_a_refused_successor_that_goes_with_its_crd(refuser: str, protected: bool) -> None:
@@ -298,7 +279,6 @@ def test_a_record_stays_for_a_refused_successor_that_goes_with_its_crd(refuser: 
         assert "192.0.1.1" not in [record.value for record in s.world.zone.records.values()]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("deletion", ["delete", "delete_at_once"])
 def test_a_deletion_whose_call_was_lost_is_not_repeated_if_another_namespace_has_come(deletion: str) -> None:
     with Simulation("cloudflare", protected=True) as s:
@@ -314,7 +294,6 @@ def test_a_deletion_whose_call_was_lost_is_not_repeated_if_another_namespace_has
         assert all(content for _, content in s.world.judge.ownership.history[key("www", "A")])
 
 
-@pytest.mark.repetition
 def test_a_record_that_had_to_go_is_not_put_back_for_the_refused_successor() -> None:
     with Simulation("ids-only", protected=True) as s:
         publish(s, "www")
@@ -325,7 +304,6 @@ def test_a_record_that_had_to_go_is_not_put_back_for_the_refused_successor() -> 
         assert answers(s) != OLD
 
 
-@pytest.mark.repetition
 def test_a_cname_stays_for_an_address_whose_object_name_is_still_in_use() -> None:
     with Simulation("google", protected=True) as s:
         s.tenants.create("team-a", "www", "CNAME")
@@ -339,7 +317,6 @@ def test_a_cname_stays_for_an_address_whose_object_name_is_still_in_use() -> Non
         assert answers(s) == NEW
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 @pytest.mark.parametrize("arrives", [False, True])
 def test_a_name_without_a_delay_goes_on_soon_after_an_unanswered_creation(protected: bool, arrives: bool) -> None:

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, everywhere, publish, status
+from e2e.repetitions import repeated
+from tests.simulation.helpers import WWW, answers, publish, repeated_everywhere, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.stories.ownership.contests import CNAME, block_a_change, contest
@@ -15,8 +16,7 @@ def writes(s: Simulation) -> int:
     return sum(map(len, s.world.judge.ownership.written_at.values()))
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 @pytest.mark.parametrize("type_", ["A", "CNAME"])
 def test_another_namespace_replaces_a_deleted_record_at_once(provider: str, type_: str) -> None:
     with Simulation(provider) as s:
@@ -36,7 +36,6 @@ def test_equal_content_goes_to_another_namespace_without_a_write() -> None:
         assert (status(s, "team-b/www-a").startswith("Programmed"), writes(s)) == (True, 1)
 
 
-@pytest.mark.repetition
 def test_the_host_of_a_deleted_ingress_goes_to_another_namespace_without_a_write() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         for source in ("Ingress/team-a/web", "Ingress/team-b/api"):
@@ -48,7 +47,6 @@ def test_the_host_of_a_deleted_ingress_goes_to_another_namespace_without_a_write
         assert ({claim.partition("/")[0] for claim in s.claims}, s.world.zone.records) == ({"team-b"}, before)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("pace", [0, 0.02, 0.1, 0.4])
 def test_a_cname_of_another_namespace_replaces_two_records(pace: float) -> None:
     with Simulation("rfc2136") as s:
@@ -59,7 +57,6 @@ def test_a_cname_of_another_namespace_replaces_two_records(pace: float) -> None:
         assert (s.claims, answers(s, type_="CNAME")) == (["team-b/www-cname"], ["host-2-1.example.net"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
 def test_a_blocked_successor_in_another_namespace_keeps_nothing_alive(obstacle: str) -> None:
     with Simulation("rfc2136") as s:
@@ -73,7 +70,6 @@ def test_a_blocked_successor_in_another_namespace_keeps_nothing_alive(obstacle: 
         assert (WWW in s.claims, s.waiting, answers(s)) == (False, [], [])
 
 
-@pytest.mark.repetition
 def test_a_record_set_stays_during_a_paused_handover_and_can_still_retain() -> None:
     with Simulation("rfc2136") as s:
         contest(s)
@@ -89,7 +85,6 @@ def test_a_record_set_stays_during_a_paused_handover_and_can_still_retain() -> N
         assert (WWW in s.claims, answers(s)) == (False, OLD)
 
 
-@pytest.mark.repetition
 def test_a_held_record_goes_to_another_namespace_only_after_the_confirmation() -> None:
     with Simulation("rfc2136") as s:
         publish(s, *(f"n{number}" for number in range(MOST_DELETIONS)))
@@ -102,8 +97,7 @@ def test_a_held_record_goes_to_another_namespace_only_after_the_confirmation() -
         assert (answers(s), s.claims) == (NEW, ["team-b/www-a"])
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["route53", "cloudflare", "azure"])
+@pytest.mark.parametrize("provider", repeated(["route53", "cloudflare", "azure"]))
 @pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
 @pytest.mark.parametrize(("prunes_first", "seconds"), [(False, 5), (True, 1000)])
 def test_the_revert_of_a_blocked_change_keeps_the_record(
@@ -119,7 +113,6 @@ def test_the_revert_of_a_blocked_change_keeps_the_record(
         assert (answers(s), status(s).startswith("Programmed"), writes(s)) == (OLD, True, before)
 
 
-@pytest.mark.repetition
 def test_a_record_goes_soon_after_its_blocked_successor() -> None:
     with Simulation("rfc2136") as s:
         block_a_change(s)
@@ -130,7 +123,6 @@ def test_a_record_goes_soon_after_its_blocked_successor() -> None:
         assert (s.claims, s.waiting, answers(s)) == ([], [], [])
 
 
-@pytest.mark.repetition
 def test_a_record_is_handed_over_although_its_name_has_another_change_on_its_way() -> None:
     with Simulation("cloudflare") as s:
         contest(s)
@@ -139,7 +131,6 @@ def test_a_record_is_handed_over_although_its_name_has_another_change_on_its_way
         assert answers(s) == NEW
 
 
-@pytest.mark.repetition
 def test_another_namespaces_ds_without_a_delegation_keeps_nothing_alive() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "www", "CNAME")
@@ -150,7 +141,6 @@ def test_another_namespaces_ds_without_a_delegation_keeps_nothing_alive() -> Non
         assert answers(s, type_="CNAME") == []
 
 
-@pytest.mark.repetition
 def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_zone() -> None:
     with Simulation("route53") as s:
         publish(s, "www")
@@ -164,7 +154,6 @@ def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_z
         assert s.world.judge.last_write < s.world.zone.now - 0.5
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("obstacle", ["a stranger's value", "a refusal"])
 def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(obstacle: str) -> None:
     with Simulation("cloudflare", protected=True) as s:
@@ -184,7 +173,6 @@ def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(o
         assert OLD[0] in answers(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("ends_wait", [False, True])
 def test_a_record_that_is_kept_during_a_blocked_hand_over_stays_when_the_successor_goes(ends_wait: bool) -> None:
     with Simulation("route53", protected=True, most_deletions=100) as s:

@@ -2,12 +2,19 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, everywhere, publish, status, successors, with_ids
+from tests.simulation.helpers import (
+    WWW,
+    answers,
+    publish,
+    repeated_everywhere,
+    status,
+    successors,
+    with_ids,
+)
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 @pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet", "a refusal"])
 def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obstacle: str) -> None:
     with Simulation(provider) as s:
@@ -33,7 +40,6 @@ def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obs
         assert (s.claims, answers(s, type_="CNAME")) == (["team-a/www-cname"], ["host-2-1.example.net"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
 @pytest.mark.parametrize("cause", ["the Zone refuses it", "it is deleted", "the Zone is deleted", "the namespace goes"])
 def test_nothing_waits_for_a_successor_that_does_not_count(obstacle: str, cause: str) -> None:
@@ -56,7 +62,6 @@ def test_nothing_waits_for_a_successor_that_does_not_count(obstacle: str, cause:
         assert (WWW in s.claims, answers(s)) == (False, [])
 
 
-@pytest.mark.repetition
 def test_a_successor_in_a_slice_that_the_engine_has_not_seen_leaves_no_gap() -> None:
     with Simulation("rfc2136") as s:
         publish(s, "www", "api")
@@ -66,7 +71,6 @@ def test_a_successor_in_a_slice_that_the_engine_has_not_seen_leaves_no_gap() -> 
         assert answers(s, type_="CNAME")
 
 
-@pytest.mark.repetition
 @with_ids
 @pytest.mark.parametrize("size", [1, 12])
 def test_a_record_that_a_stranger_adds_survives_edit_handover_and_deletion(provider: str, size: int) -> None:
@@ -94,7 +98,6 @@ def test_core_does_not_act_on_a_deletion_before_its_watch_shows_the_successor() 
         assert answers(s)
 
 
-@pytest.mark.repetition
 def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orphan() -> None:
     with Simulation("ids-only") as s:
         publish(s, "www", size=2)
@@ -107,7 +110,6 @@ def test_a_handover_that_is_refused_while_a_stranger_adds_a_record_leaves_no_orp
         assert answers(s) == ["192.0.9.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_would_replace() -> None:
     with Simulation("rfc2136", deletes_zones=True) as s:
         s.tenants.create("dns", "mail", "AAAA", series=1, size=12, twin="")
@@ -131,7 +133,6 @@ def test_a_record_that_stays_and_blocks_a_cname_keeps_the_others_that_the_cname_
         s.tenants.replace("team-a/www-txt", "CNAME", series=1, pause=1)
 
 
-@pytest.mark.repetition
 def test_a_value_that_a_successor_keeps_and_a_stranger_deletes_comes_back() -> None:
     with Simulation("cloudflare") as s:
         s.time.wait(800)
@@ -155,7 +156,6 @@ def test_a_record_stays_for_a_successor_that_only_the_live_ledger_shows() -> Non
         assert (answers(s), answers(s, "www", "CNAME")) == ([], ["host-2-1.example.net"])
 
 
-@pytest.mark.repetition
 def test_a_late_handover_that_only_drops_a_value_leaves_the_other_one_ours() -> None:
     with Simulation("cloudflare") as s:
         publish(s, "www", size=2)
@@ -167,7 +167,6 @@ def test_a_late_handover_that_only_drops_a_value_leaves_the_other_one_ours() -> 
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_successor_waits_if_a_retain_without_permission_interrupts_the_handover() -> None:
     with Simulation("rfc2136") as s:
         s.owner.allow_retain(allowed=False)
@@ -182,7 +181,6 @@ def test_a_successor_waits_if_a_retain_without_permission_interrupts_the_handove
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_no_deletion_waits_for_a_deleted_successor_that_may_not_be_retained() -> None:
     with Simulation("no-promises") as s:
         s.tenants.create("team-a", "shop", "A", series=1, size=3, twin="")

@@ -11,7 +11,6 @@ from tests.simulation.stories.commands import keep
 from tests.simulation.world.world import ZONE
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("provider", "protected"), [("route53", False), ("route53", True), ("cloudflare", True)])
 def test_a_moved_name_passes_a_forgotten_record_set(provider: str, *, protected: bool) -> None:
     with Simulation(provider, protected=protected) as s:
@@ -25,7 +24,6 @@ def test_a_moved_name_passes_a_forgotten_record_set(provider: str, *, protected:
         assert (WWW in s.claims, answers(s)) == (False, before)
 
 
-@pytest.mark.repetition
 def test_the_addresses_of_a_name_move_together() -> None:
     with Simulation("route53", protected=True) as s:
         s.tenants.create("team-a", "www", "AAAA")
@@ -38,7 +36,6 @@ def test_the_addresses_of_a_name_move_together() -> None:
         assert [status(s, claim)[:10] for claim in s.claims] == ["Programmed"] * 2
 
 
-@pytest.mark.repetition
 def test_a_group_moves_whole() -> None:
     with Simulation("route53", protected=True) as s:
         members = ("team-a/www-a-blue", "team-a/www-a-green")
@@ -78,7 +75,6 @@ def test_a_tenant_gets_no_unmanaged_record_by_adopting_or_moving_it() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_returns_cannot_move_a_strangers_replacement() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
@@ -96,7 +92,6 @@ def test_a_record_set_that_returns_cannot_move_a_strangers_replacement() -> None
         assert answers(s) == theirs
 
 
-@pytest.mark.repetition
 def test_a_moved_copy_reports_its_conflict() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
@@ -106,7 +101,6 @@ def test_a_moved_copy_reports_its_conflict() -> None:
         assert status(s, "team-b/www-a").startswith("ProviderConflict")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("type_", "namespace"), [("TXT", "team-c"), ("AAAA", "team-b")])
 def test_each_type_of_a_name_reaches_its_new_namespace_without_a_gap(type_: str, namespace: str) -> None:
     with Simulation("route53", protected=True) as s:
@@ -119,7 +113,6 @@ def test_each_type_of_a_name_reaches_its_new_namespace_without_a_gap(type_: str,
         assert [status(s, claim)[:10] for claim in s.claims] == ["Programmed"] * 2
 
 
-@pytest.mark.repetition
 def test_a_namespace_that_takes_one_type_still_waits_for_the_next() -> None:
     with Simulation("route53", protected=True) as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -136,7 +129,6 @@ def test_a_namespace_that_takes_one_type_still_waits_for_the_next() -> None:
         assert status(s, "team-a/www-txt").startswith("Programmed")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("twin", ["", "-b"])
 def test_a_kept_record_waits_for_its_namespace_and_for_no_other(twin: str) -> None:
     with Simulation("route53", protected=True) as s:
@@ -155,7 +147,6 @@ def test_a_kept_record_waits_for_its_namespace_and_for_no_other(twin: str) -> No
         assert status(s, WWW + twin).startswith("Programmed")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("stays_protected", [True, False])
 def test_a_kept_record_outlasts_another_use_of_its_object_name(*, stays_protected: bool) -> None:
     with Simulation("route53", protected=True) as s:
@@ -172,7 +163,6 @@ def test_a_kept_record_outlasts_another_use_of_its_object_name(*, stays_protecte
         assert answers(s) == answers(s, "api") == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_that_may_not_be_retained_is_kept_for_its_namespace() -> None:
     with Simulation("route53", protected=True) as s:
         s.owner.allow_retain(allowed=False)
@@ -186,7 +176,6 @@ def test_a_record_that_may_not_be_retained_is_kept_for_its_namespace() -> None:
         assert status(s).startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_deleted_zone_goes_and_leaves_the_kept_records() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")

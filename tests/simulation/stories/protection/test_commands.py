@@ -3,7 +3,6 @@
 import json
 from pathlib import Path
 
-import pytest
 import yaml
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
@@ -36,7 +35,6 @@ def test_confirm_deletes_one_waiting_name_and_undo_brings_back_the_other() -> No
         assert states(s) == ["Live"]
 
 
-@pytest.mark.repetition
 def test_plan_foresees_a_hold_and_one_confirm_ends_it_with_the_delay(tmp_path: Path) -> None:
     with Simulation("route53", protected=True, most_deletions=100) as s:
         publish(s, *"abcde", "www")
@@ -55,7 +53,6 @@ def test_plan_foresees_a_hold_and_one_confirm_ends_it_with_the_delay(tmp_path: P
         assert (states(s), answers(s)) == ([], [])
 
 
-@pytest.mark.repetition
 def test_confirm_lists_the_kept_record_that_has_not_come_back_to_a_deleted_zone() -> None:
     with Simulation("route53", protected=True, most_deletions=100, deletes_zones=True) as s:
         publish(s, *"abcde", "www")
@@ -73,7 +70,6 @@ def test_confirm_lists_the_kept_record_that_has_not_come_back_to_a_deleted_zone(
         assert states(s) == ["Live"] * 6
 
 
-@pytest.mark.repetition
 def test_a_restore_deletes_no_record_that_waited_in_the_backup() -> None:
     with published() as s:
         s.teams.delete(WEB)
@@ -85,7 +81,6 @@ def test_a_restore_deletes_no_record_that_waited_in_the_backup() -> None:
         assert (states(s), bool(s.answer("www"))) == ([], True)
 
 
-@pytest.mark.repetition
 def test_a_record_that_stays_for_a_blocked_successor_is_listed_with_its_cause() -> None:
     with Simulation("rfc2136") as s:
         block_a_change(s)
@@ -93,7 +88,6 @@ def test_a_record_that_stays_for_a_blocked_successor_is_listed_with_its_cause() 
         assert "stays until RecordSet team-a/www-cname can replace it" in dns(s, "records -A -o=json")
 
 
-@pytest.mark.repetition
 def test_a_held_record_that_another_namespace_wants_is_listed_once() -> None:
     with Simulation("rfc2136", most_deletions=1) as s:
         publish(s, "api")

@@ -32,7 +32,6 @@ def test_a_record_goes_when_it_is_due_and_no_sooner_without_protection() -> None
         assert (answers(s), s.waiting) == ([], [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("twin", ["", "-b"])
 def test_a_record_set_that_returns_gets_its_record_and_repairs_it_again(twin: str) -> None:
     with protected("route53") as s:
@@ -45,7 +44,6 @@ def test_a_record_set_that_returns_gets_its_record_and_repairs_it_again(twin: st
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("twin", ["", "-b"])
 def test_a_record_set_that_returns_leaves_a_replacement_alone(twin: str) -> None:
     with protected() as s:
@@ -64,7 +62,6 @@ def test_a_waiting_record_that_a_stranger_has_edited_is_not_deleted() -> None:
         assert (answers(s), s.waiting) == (OLD, [])
 
 
-@pytest.mark.repetition
 def test_the_published_content_is_deleted_although_the_last_edit_was_never_sent() -> None:
     with protected() as s:
         publish(s, "www")
@@ -124,7 +121,6 @@ def test_nothing_is_due_while_the_cache_lacks_a_record_set() -> None:
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_returns_too_late_gets_a_new_record() -> None:
     with protected("route53") as s:
         delete_www(s)
@@ -144,7 +140,6 @@ def test_a_request_to_end_the_wait_does_not_cover_a_later_deletion() -> None:
         delete_www(s)
 
 
-@pytest.mark.repetition
 def test_a_member_that_returns_does_not_replace_the_rest_of_its_group() -> None:
     with protected("route53") as s:
         s.tenants.join(BLUE, weight=1)
@@ -173,7 +168,6 @@ def test_a_waiting_delegation_is_withdrawn_before_its_zone_is_deleted() -> None:
         assert not delegations(s)
 
 
-@pytest.mark.repetition
 def test_a_namespace_at_the_limit_gets_its_records_back_but_no_new_names(monkeypatch: pytest.MonkeyPatch) -> None:
     for module in (delay_watches, new_claims):
         monkeypatch.setattr(module, "MAX_WAITING", 1)
@@ -188,7 +182,6 @@ def test_a_namespace_at_the_limit_gets_its_records_back_but_no_new_names(monkeyp
         assert answers(s, "api") == OLD
 
 
-@pytest.mark.repetition
 def test_another_namespace_gets_no_record_before_the_guard_has_stored_its_hold() -> None:
     with Simulation("rfc2136", protected=True) as s:
         publish(s, "api", "mail")
@@ -227,7 +220,6 @@ def test_a_record_set_that_returns_does_not_show_a_late_result_for_the_kept_reco
         assert status(s).startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_returns_needs_no_permission_for_its_finished_takeover() -> None:
     with protected() as s:
         s.owner.allow_adoption(allowed=True)
@@ -241,7 +233,6 @@ def test_a_record_set_that_returns_needs_no_permission_for_its_finished_takeover
         assert status(s).startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_another_namespace_waits_for_all_addresses_of_a_name_but_not_for_other_types() -> None:
     with protected() as s:
         for type_ in ("A", "AAAA", "TXT"):
@@ -276,7 +267,6 @@ def block_a_successor_of_another_namespace(s: Simulation) -> None:
     s.time.wait(10)
 
 
-@pytest.mark.repetition
 def test_a_blocked_successor_of_another_namespace_does_not_stop_an_immediate_deletion() -> None:
     with protected() as s:
         block_a_successor_of_another_namespace(s)
@@ -285,7 +275,6 @@ def test_a_blocked_successor_of_another_namespace_does_not_stop_an_immediate_del
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 def test_a_blocked_successor_of_another_namespace_keeps_a_record_until_a_confirmation() -> None:
     with protected() as s:
         block_a_successor_of_another_namespace(s)
@@ -297,7 +286,6 @@ def test_a_blocked_successor_of_another_namespace_keeps_a_record_until_a_confirm
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("deletes_zones", [False, True])
 @pytest.mark.parametrize("lag", [0, 60])
 def test_record_sets_come_back_under_other_names_while_the_ledger_is_deleted(lag: int, *, deletes_zones: bool) -> None:
@@ -315,7 +303,6 @@ def test_record_sets_come_back_under_other_names_while_the_ledger_is_deleted(lag
         assert all(status(s, f"{claim}-b").startswith("Programmed") for claim in claims)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("type_", ["A", "AAAA"])
 def test_another_namespace_is_told_no_time_during_a_hold(type_: str) -> None:
     with Simulation("rfc2136", protected=True) as s:
@@ -327,7 +314,6 @@ def test_another_namespace_is_told_no_time_during_a_hold(type_: str) -> None:
             assert f"stays until {until}" in refusal(s, f"team-b/www-{type_.lower()}")
 
 
-@pytest.mark.repetition
 def test_one_confirmation_empties_a_zone_in_which_a_record_waited_already() -> None:
     with Simulation("route53", protected=True, deletes_zones=True) as s:
         publish(s, "www", "api", "mail")

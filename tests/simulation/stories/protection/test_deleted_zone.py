@@ -18,7 +18,6 @@ def prune(s: Simulation, *, with_ledger: bool = False) -> None:
     assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("with_ledger", [False, True])
 @pytest.mark.parametrize("deletes_zones", [False, True])
 def test_a_deleted_zone_holds_its_waiting_record_until_a_confirmation(deletes_zones: bool, with_ledger: bool) -> None:
@@ -30,7 +29,6 @@ def test_a_deleted_zone_holds_its_waiting_record_until_a_confirmation(deletes_zo
         assert (answers(s), s.world.api.keys(ZONES), s.world.api.keys(ZONE_UNITS)) == ([], [], [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("type_", "twin", "with_ledger"), [("A", "", False), ("A", "", True), ("A", "-b", False), ("CNAME", "", False)]
 )
@@ -46,7 +44,6 @@ def test_a_deleted_zone_accepts_only_the_record_sets_that_come_back(type_: str, 
         assert not {"heldDeletions", "waitingDeletions"} & s.world.api.read(ZONES, ZONE)["status"].keys()
 
 
-@pytest.mark.repetition
 def test_a_deleted_ledger_keeps_the_record_of_a_deleted_record_set_while_core_is_down() -> None:
     with Simulation("no-promises", protected=True, deletes_zones=True) as s:
         s.tenants.create("team-a", "www", "A")
@@ -72,7 +69,6 @@ def test_a_ledger_that_is_deleted_without_protection_ends_no_delay() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("is_replaced", [False, True])
 @pytest.mark.parametrize("protected", [False, True])
 def test_the_manuals_way_back_from_a_deleted_ledger_changes_no_record(protected: bool, is_replaced: bool) -> None:

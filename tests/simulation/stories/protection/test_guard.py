@@ -33,7 +33,6 @@ def test_a_small_zone_is_held_at_once_and_its_last_record_may_come_back_late() -
         assert (held(s), s.world.zone.records) == (0, records)
 
 
-@pytest.mark.repetition
 def test_an_outdated_token_stays_outdated_when_the_same_records_are_held_again() -> None:
     with guarded("cloudflare") as s:
         publish(s, *SIX)
@@ -75,7 +74,6 @@ def test_a_protected_zone_that_is_deleted_with_its_records_needs_one_confirmatio
         assert not s.world.zone.id
 
 
-@pytest.mark.repetition
 def test_a_hold_lasts_if_all_object_names_return_for_other_dns_names() -> None:
     with guarded("google") as s:
         publish(s, *SIX)
@@ -88,7 +86,6 @@ def test_a_hold_lasts_if_all_object_names_return_for_other_dns_names() -> None:
         assert (held(s), len(s.world.zone.records)) == (6, 12)
 
 
-@pytest.mark.repetition
 def test_a_mistyped_label_filter_deletes_nothing_in_a_small_zone(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sources, "Stage", partial(sources.Stage, most_deletions=DEFAULT_LIMIT))
     with sources.SourcesSimulation("route53", pipeline="managed", protected=True) as s:
@@ -104,7 +101,6 @@ def test_a_mistyped_label_filter_deletes_nothing_in_a_small_zone(monkeypatch: py
         assert s.world.zone.records == records
 
 
-@pytest.mark.repetition
 def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_takeover() -> None:
     with guarded("rfc2136") as s:
         publish(s, *SIX)
@@ -128,7 +124,6 @@ def test_in_an_old_zone_young_records_go_and_old_ones_are_held_even_after_a_take
         assert (held(s), len(s.world.zone.records)) == (6, 6)
 
 
-@pytest.mark.repetition
 def test_records_are_held_at_once_if_they_are_deleted_again_after_a_crash_during_their_first_deletion() -> None:
     with guarded("rfc2136", most_deletions=2) as s:
         publish(s, "www", "api", "mail")

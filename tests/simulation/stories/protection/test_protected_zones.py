@@ -2,6 +2,7 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
@@ -11,8 +12,7 @@ def writes(s: Simulation) -> int:
     return s.time.counts["writes of ours"]
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["route53", "cloudflare", "bridge"])
+@pytest.mark.parametrize("provider", repeated(["route53", "cloudflare", "bridge"]))
 def test_a_reinstall_and_a_move_in_one_commit_cost_no_write(provider: str) -> None:
     with Simulation(provider, protected=True) as s:
         s.gitops.commit({WWW: ("www", "A", 1)})
@@ -42,7 +42,6 @@ def test_the_revert_of_a_blocked_change_finds_its_record_long_after_the_delay() 
         assert (answers(s), writes(s)) == (["192.0.1.1"], 1)
 
 
-@pytest.mark.repetition
 def test_of_two_due_records_the_one_that_a_stranger_replaced_stays() -> None:
     with Simulation("rfc2136", protected=True) as s:
         publish(s, "www", "api")
@@ -54,7 +53,6 @@ def test_of_two_due_records_the_one_that_a_stranger_replaced_stays() -> None:
         assert (answers(s), answers(s, "api"), s.waiting) == (["192.0.9.1"], [], [])
 
 
-@pytest.mark.repetition
 def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_behind() -> None:
     with SourcesSimulation("route53", pipeline="managed", protected=True) as s:
         s.teams.apply("Ingress/team-a/web")
@@ -65,7 +63,6 @@ def test_a_name_stays_for_a_route_that_replaces_an_ingress_while_its_watch_is_be
         assert (s.answer("www"), writes(s)) == (["192.0.2.1"], 1)
 
 
-@pytest.mark.repetition
 def test_a_delay_that_starts_again_without_protection_ends_no_sooner() -> None:
     with Simulation("rfc2136") as s:
         s.owner.protect("1h")
@@ -80,7 +77,6 @@ def test_a_delay_that_starts_again_without_protection_ends_no_sooner() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_move_has_no_gap_although_an_older_record_set_of_a_third_namespace_is_refused() -> None:
     with Simulation("rfc2136", protected=True) as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -94,7 +90,6 @@ def test_a_move_has_no_gap_although_an_older_record_set_of_a_third_namespace_is_
         assert (answers(s), s.waiting, writes(s)) == (["192.0.1.1"], [], before)
 
 
-@pytest.mark.repetition
 def test_a_member_of_another_namespace_replaces_a_due_record_in_one_write() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
@@ -104,7 +99,6 @@ def test_a_member_of_another_namespace_replaces_a_due_record_in_one_write() -> N
         assert ([each.key.member for each in s.world.zone.records.values()], writes(s)) == (["blue"], 2)
 
 
-@pytest.mark.repetition
 def test_no_values_are_left_over_when_a_stranger_deletes_one_during_a_takeover() -> None:
     with Simulation("cloudflare", protected=True) as s:
         s.tenants.create("team-a", "www", "TXT", series=3, size=12)

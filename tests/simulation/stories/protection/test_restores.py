@@ -29,7 +29,6 @@ def is_settled(s: Simulation) -> bool:
     return not warnings(s) and "waitingDeletions" not in s.world.api.read(ZONES, ZONE)["status"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("provider", "way"), [("route53", "kubectl"), ("cloudflare", "velero")])
 def test_overdue_records_of_a_backup_cause_no_write_whatever_became_of_them(provider: str, way: str) -> None:
     with guarded(provider) as s:
@@ -66,7 +65,6 @@ def test_a_hold_in_the_backup_deletes_nothing_and_ends_with_the_restore() -> Non
     assert published(s).keys() == {SIX[0]}
 
 
-@pytest.mark.repetition
 def test_another_namespace_does_not_get_a_record_that_only_the_backup_gives_up() -> None:
     with guarded("rfc2136") as s:
         publish(s, "api", "mail")  # www gets a slice, whose status is written before the hold
@@ -86,7 +84,6 @@ def test_another_namespace_does_not_get_a_record_that_only_the_backup_gives_up()
         assert is_settled(s)
 
 
-@pytest.mark.repetition
 def test_another_namespace_gets_a_name_once_the_deletion_from_the_backup_is_confirmed() -> None:
     with guarded("rfc2136") as s:
         s.owner.protect("10m")

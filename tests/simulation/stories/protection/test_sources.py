@@ -13,7 +13,6 @@ def warnings(s: SourcesSimulation) -> list[str]:
     return [each["reason"] for one in found for each in one["status"].get("warnings", ())]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("balancer", ["one", "host"])
 def test_an_ingress_that_is_created_again_may_get_its_address_two_minutes_later(balancer: str) -> None:
     with published() as s:
@@ -33,7 +32,6 @@ def test_the_record_of_a_deleted_ingress_has_the_whole_delay() -> None:
         assert not s.answer("www")
 
 
-@pytest.mark.repetition
 def test_the_grace_time_leaves_one_minute_of_the_delay() -> None:
     with published() as s:
         s.pipeline.apply(labelFilter="tier=typo")
@@ -54,7 +52,6 @@ def test_a_name_answers_for_as_long_as_only_its_address_is_missing() -> None:
         assert warnings(s) == []
 
 
-@pytest.mark.repetition
 def test_the_warning_of_a_kept_address_ends_when_the_same_address_is_back() -> None:
     with published() as s:
         s.teams.apply(WEB, balancer="none")
@@ -66,7 +63,6 @@ def test_the_warning_of_a_kept_address_ends_when_the_same_address_is_back() -> N
         assert (after(s, 60)[0], warnings(s)) == (ANSWERS["one"], [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("policy", "answer"), [("upsert-only", "two"), ("create-only", "one")])
 def test_a_record_that_outlives_its_namespace_never_becomes_due(policy: str, answer: str) -> None:
     with published(policy) as s:
@@ -76,7 +72,6 @@ def test_a_record_that_outlives_its_namespace_never_becomes_due(policy: str, ans
         assert after(s, 60)[0] == ANSWERS[answer]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("heir", [NEXT, MOVED])
 @pytest.mark.parametrize("is_blocked", [False, True])
 def test_upsert_only_replaces_a_record_but_never_deletes_it(heir: str, *, is_blocked: bool) -> None:
@@ -90,7 +85,6 @@ def test_upsert_only_replaces_a_record_but_never_deletes_it(heir: str, *, is_blo
         assert after(s, 400)[0] == ANSWERS["one" if is_blocked else "host"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("first", "second", "ipv6"), [("one", "dual", []), ("dual", "one", ["2001:db8::4"])])
 def test_a_member_that_is_reinstalled_changes_no_address_family(first: str, second: str, ipv6: list[str]) -> None:
     with published() as s:
@@ -125,7 +119,6 @@ def test_a_standby_gets_no_ipv6_if_the_sources_restart_while_the_main_member_wai
         assert s.answer("www", "AAAA") == []
 
 
-@pytest.mark.repetition
 def test_a_standby_gets_ipv6_after_a_restart_when_the_main_member_has_gone() -> None:
     with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
         delete_the_only_member_without_ipv6(s)
@@ -134,7 +127,6 @@ def test_a_standby_gets_ipv6_after_a_restart_when_the_main_member_has_gone() -> 
         assert s.answer("www", "AAAA") != []
 
 
-@pytest.mark.repetition
 def test_a_standby_gets_no_ipv6_while_the_main_member_stays_beyond_its_delay() -> None:
     with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
         delete_the_only_member_without_ipv6(s)
@@ -145,7 +137,6 @@ def test_a_standby_gets_no_ipv6_while_the_main_member_stays_beyond_its_delay() -
         assert s.answer("www", "AAAA") == []
 
 
-@pytest.mark.repetition
 def test_a_kept_name_with_both_families_passes_to_a_namespace_that_has_only_ipv4() -> None:
     with SourcesSimulation("route53", pipeline="cluster", policy="upsert-only", protected=True) as s:
         s.pipeline.apply(namespaceHandover=True)

@@ -2,13 +2,10 @@
 
 from unittest.mock import patch
 
-import pytest
-
 from tests.simulation.helpers import WWW, answers, publish, status, with_ids
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
 def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off() -> None:
     with Simulation("bridge", protected=True) as s:
         publish(s, "www", size=3)
@@ -35,7 +32,6 @@ def test_a_record_that_a_stranger_edits_after_a_lost_deletion_stays() -> None:
         assert "192.0.9.1" in answers(s)
 
 
-@pytest.mark.repetition
 def test_a_strangers_value_stays_in_a_replaced_record_whose_last_edit_was_never_seen() -> None:
     with Simulation("cloudflare", protected=True) as s:
         publish(s, "www")
@@ -48,7 +44,6 @@ def test_a_strangers_value_stays_in_a_replaced_record_whose_last_edit_was_never_
         assert "192.0.9.1" in answers(s)
 
 
-@pytest.mark.repetition
 def test_a_waiting_record_from_which_a_stranger_removed_a_value_is_left_to_them() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www", size=2)
@@ -73,7 +68,6 @@ def test_a_record_goes_although_a_stranger_removed_a_value_while_its_edit_was_pa
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 @with_ids
 def test_the_rest_of_a_record_goes_although_its_mark_is_from_an_earlier_release(provider: str) -> None:
     with Simulation(provider, protected=True) as s:
@@ -86,7 +80,6 @@ def test_the_rest_of_a_record_goes_although_its_mark_is_from_an_earlier_release(
         assert answers(s) == []
 
 
-@pytest.mark.repetition
 def test_the_remains_of_an_edit_that_broke_off_go_after_the_delay() -> None:
     with Simulation("bridge", protected=True) as s:
         publish(s, "www", size=3)
@@ -113,7 +106,6 @@ def test_a_strangers_value_stays_in_a_waiting_record_whose_repair_broke_off_in_a
         assert "192.0.9.1" in answers(s)
 
 
-@pytest.mark.repetition
 def test_an_inherited_record_goes_with_a_successor_that_never_wrote_its_own_values() -> None:
     with Simulation("bridge", protected=True) as s:
         publish(s, "www")

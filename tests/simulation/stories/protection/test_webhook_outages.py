@@ -38,7 +38,6 @@ def test_a_delay_does_not_run_out_while_nobody_can_apply_the_record_set_again() 
         assert (answers(s), s.waiting) == (OLD, [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("seconds", [610, 890])
 def test_people_get_time_after_an_outage_even_if_core_restarts_at_its_end(seconds: int) -> None:
     with protected() as s:
@@ -71,7 +70,6 @@ def test_an_outage_that_begins_just_before_a_record_is_due_keeps_it() -> None:
         assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_a_restart_during_an_outage_keeps_the_warning_and_repeats_no_event() -> None:
     with protected() as s:
         delete_www(s)
@@ -82,7 +80,6 @@ def test_a_restart_during_an_outage_keeps_the_warning_and_repeats_no_event() -> 
         assert (warnings(s), told(s)) == (["WebhookUnreachable"], ["Zone"])
 
 
-@pytest.mark.repetition
 def test_what_a_person_means_to_delete_goes_during_an_outage() -> None:
     with protected() as s:
         publish(s, "www", "api", "mail")
@@ -99,7 +96,6 @@ def test_what_a_person_means_to_delete_goes_during_an_outage() -> None:
         assert answers(s, "_acme-challenge", "TXT") == []
 
 
-@pytest.mark.repetition
 def test_a_zone_can_be_torn_down_during_an_outage() -> None:
     with protected() as s:
         delete_www(s)
@@ -113,7 +109,6 @@ def test_a_zone_can_be_torn_down_during_an_outage() -> None:
         assert (answers(s), s.world.api.keys(ZONES)) == ([], [])
 
 
-@pytest.mark.repetition
 def test_core_asks_only_in_the_last_minutes_of_a_delay() -> None:
     with protected() as s:
         s.owner.protect("1h")
@@ -127,7 +122,6 @@ def test_core_asks_only_in_the_last_minutes_of_a_delay() -> None:
         assert [25 < count < 35 for count in asked.values()] == [True] * 3
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("is_protected", [False, True])
 def test_an_ingress_that_is_renamed_during_an_outage_keeps_its_answer(is_protected: bool) -> None:
     with SourcesSimulation("route53", pipeline="managed", protected=is_protected) as s:
@@ -142,7 +136,6 @@ def test_an_ingress_that_is_renamed_during_an_outage_keeps_its_answer(is_protect
         assert s.answer("www") == ANSWERS["one"]
 
 
-@pytest.mark.repetition
 def test_the_sources_say_why_they_cannot_write_and_go_on_when_the_webhook_is_back() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.teams.apply(WEB)
@@ -160,7 +153,6 @@ def test_the_sources_say_why_they_cannot_write_and_go_on_when_the_webhook_is_bac
         assert (s.answer("www"), s.answer("api"), ready(s)) == ([], ANSWERS["one"], "ProviderInitialized")
 
 
-@pytest.mark.repetition
 def test_a_managed_pipeline_says_why_it_cannot_create_a_zone() -> None:
     with SourcesSimulation("route53", pipeline="managed") as s:
         s.time.wait(60)

@@ -1,13 +1,10 @@
 """Stories about Azure. The judge checks each; the assertions add what a user sees."""
 
-import pytest
-
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
 from tests.simulation.stories.providers.changes import WWW, publish
 
 
-@pytest.mark.repetition
 def test_a_change_of_type_goes_on_when_azure_is_no_longer_busy() -> None:
     with Simulation("azure") as s:
         publish(s)

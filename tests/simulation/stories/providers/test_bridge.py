@@ -92,7 +92,6 @@ def test_a_successor_owns_the_old_content_that_it_writes_after_its_predecessor_i
         assert not answers(s, "www", "A")
 
 
-@pytest.mark.repetition
 def test_a_successor_that_writes_the_old_content_again_owns_it() -> None:
     with Simulation("bridge") as s:
         s.bridge.raise_ttls(450)
@@ -129,7 +128,6 @@ def test_another_instance_publishes_nothing_and_reports_no_edit_as_programmed() 
         assert answers(s, "www", "A") == ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 def test_a_change_of_type_whose_second_call_fails_is_in_the_history() -> None:
     with Simulation("bridge") as s:
         publish(s)
@@ -137,7 +135,6 @@ def test_a_change_of_type_whose_second_call_fails_is_in_the_history() -> None:
         s.tenants.replace(WWW, "CNAME")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("silently", [False, True])
 def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
     with Simulation("bridge") as s:
@@ -150,7 +147,6 @@ def test_a_record_whose_successor_fails_is_put_back(silently: bool) -> None:
         assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)
 
 
-@pytest.mark.repetition
 def test_the_history_marks_the_repetitions_of_an_ignored_write() -> None:
     with Simulation("bridge") as s:
         s.bridge.ignore_writes(200)
@@ -160,7 +156,6 @@ def test_the_history_marks_the_repetitions_of_an_ignored_write() -> None:
         assert marks == [False, True, True]
 
 
-@pytest.mark.repetition
 def test_the_history_lists_a_successor_that_was_ignored_while_the_lists_lagged() -> None:
     with Simulation("bridge") as s:
         publish(s)
@@ -173,7 +168,6 @@ def test_the_history_lists_a_successor_that_was_ignored_while_the_lists_lagged()
         s.tenants.delete("team-a/www-cname")
 
 
-@pytest.mark.repetition
 def test_a_record_that_somebody_has_edited_is_put_back_as_it_was_and_still_ours() -> None:
     with Simulation("bridge") as s:
         publish(s)
@@ -203,7 +197,6 @@ def test_an_adoption_reads_its_name_although_another_instance_has_refused_it_fir
         assert status(s, "team-a/mail-cname").startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_record_that_a_stranger_has_just_deleted_is_put_back_too() -> None:
     with Simulation("bridge") as s:
         publish(s)
@@ -233,7 +226,6 @@ def test_an_ignored_write_is_ours_if_the_first_list_that_shows_it_comes_after_th
         assert not answers(s, "shop", "A")
 
 
-@pytest.mark.repetition
 def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_another_try() -> None:
     with Simulation("bridge") as s:
         s.bridge.start_second_instance()
@@ -254,7 +246,6 @@ def test_a_write_that_counts_as_ignored_and_shows_up_later_is_ours_without_anoth
         assert not answers(s, "shop", "A")
 
 
-@pytest.mark.repetition
 def test_what_appears_after_a_deletion_is_not_ours_because_of_an_earlier_unanswered_write() -> None:
     with Simulation("bridge", deletes_zones=True) as s:
         s.tenants.create("team-a", "mail", "AAAA", series=3, size=12, twin="")
@@ -270,7 +261,6 @@ def test_what_appears_after_a_deletion_is_not_ours_because_of_an_earlier_unanswe
         assert len(answers(s, "mail", "AAAA")) == 12
 
 
-@pytest.mark.repetition
 def test_the_listed_record_is_put_back_if_a_stranger_replaced_it_just_before_a_failed_change_of_type() -> None:
     with Simulation("bridge") as s:
         s.tenants.create("team-a", "www", "CNAME")
@@ -299,7 +289,6 @@ def test_refused_edits_keep_their_records_at_a_provider_that_deletes_first() -> 
         assert answers(s, "www", "A") == answers(s, "api", "A") == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() -> None:
     with Simulation("bridge") as s:
         publish(s)

@@ -2,6 +2,7 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from tests.simulation.acme.simulation import ChallengeSimulation
 from tests.simulation.helpers import answers
 from tests.simulation.simulation import Simulation
@@ -11,7 +12,6 @@ from tests.simulation.stories.providers.changes import WWW, crash_in_a_refused_c
 OLD = ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> None:
     with Simulation("bridge") as s:
         s.bridge.delete_first()
@@ -23,8 +23,7 @@ def test_a_refused_edit_keeps_its_record_although_the_controller_crashes() -> No
         assert answers(s, "www", "A") == OLD
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["azure", "ids-only", "no-promises"])
+@pytest.mark.parametrize("provider", repeated(["azure", "ids-only", "no-promises"]))
 def test_a_record_comes_back_after_a_crash_and_several_refused_put_backs(provider: str) -> None:
     with Simulation(provider) as s:
         crash_in_a_refused_change_of_type(s)
@@ -43,7 +42,6 @@ def test_a_record_comes_back_after_a_crash_although_its_edit_is_refused_for_long
         assert answers(s, "www", "A") == OLD
 
 
-@pytest.mark.repetition
 def test_a_successor_that_only_a_crash_has_stopped_needs_no_put_back() -> None:
     with Simulation("azure") as s:
         publish(s)
@@ -53,7 +51,6 @@ def test_a_successor_that_only_a_crash_has_stopped_needs_no_put_back() -> None:
         assert (bool(answers(s, "www", "CNAME")), WWW in s.claims) == (True, False)
 
 
-@pytest.mark.repetition
 def test_a_record_comes_back_although_lists_still_showed_it() -> None:
     with Simulation("bridge") as s:
         publish(s)
@@ -64,7 +61,6 @@ def test_a_record_comes_back_although_lists_still_showed_it() -> None:
         assert (answers(s, "www", "A"), WWW in s.waiting) == (OLD, True)
 
 
-@pytest.mark.repetition
 def test_nothing_is_put_back_over_a_strangers_record() -> None:
     with Simulation("bridge") as s:
         crash_in_a_refused_change_of_type(s)
@@ -73,7 +69,6 @@ def test_nothing_is_put_back_over_a_strangers_record() -> None:
         assert (answers(s, "www", "A"), WWW in s.claims) == (["192.0.9.1"], False)
 
 
-@pytest.mark.repetition
 def test_a_put_back_waits_in_a_pause() -> None:
     with Simulation("bridge") as s:
         crash_in_a_refused_change_of_type(s)
@@ -85,7 +80,6 @@ def test_a_put_back_waits_in_a_pause() -> None:
         assert answers(s, "www", "A") == OLD
 
 
-@pytest.mark.repetition
 def test_nothing_is_put_back_at_a_name_that_nobody_wants() -> None:
     with Simulation("bridge") as s:
         crash_in_a_refused_change_of_type(s)
@@ -104,7 +98,6 @@ def test_the_bridge_does_not_wait_for_the_engine_after_an_ignored_successor() ->
         assert answers(s, "www", "A") == OLD
 
 
-@pytest.mark.repetition
 def test_a_record_comes_back_although_its_failed_takeover_is_abandoned_during_a_crash() -> None:
     with Simulation("bridge") as s:
         s.bridge.delete_first()

@@ -16,7 +16,6 @@ def test_the_last_value_is_not_dropped_when_a_stranger_has_just_deleted_the_othe
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("provider", "stays"), [("cloudflare", True), ("ids-only", False)])
 def test_only_an_atomic_batch_spares_a_strangers_value_in_place_of_the_kept_one(provider: str, *, stays: bool) -> None:
     with Simulation(provider) as s:
@@ -49,13 +48,11 @@ def test_a_strangers_copy_of_a_new_value_is_not_ours() -> None:
     assert delete_after_a_stranger_has_copied_a_new_value("cloudflare") == ["192.0.1.1", "192.0.9.1"]
 
 
-@pytest.mark.repetition
 def test_without_ids_in_the_answer_a_strangers_copy_of_a_new_value_counts_as_ours() -> None:
     assert delete_after_a_stranger_has_copied_a_new_value("ids-only") == ["192.0.9.1"]
     assert USES[Excuse.TWIN_OF_NEW_VALUE.name]
 
 
-@pytest.mark.repetition
 def test_a_new_record_set_that_is_as_wanted_stays_although_one_value_is_a_strangers_copy() -> None:
     with Simulation("cloudflare") as s:
         s.time.wait(60)

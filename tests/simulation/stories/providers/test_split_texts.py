@@ -1,7 +1,5 @@
 """Stories about a webhook provider that splits texts, because the identity wrongly says that it needs no quotes."""
 
-import pytest
-
 from tests.simulation.actors.contents import WORDS
 from tests.simulation.helpers import answers, status
 from tests.simulation.simulation import Simulation
@@ -24,7 +22,6 @@ def test_the_old_text_comes_back_and_the_status_tells_the_remedy() -> None:
         assert "QuotedWrites" in status(s, SPF)
 
 
-@pytest.mark.repetition
 def test_one_call_replaces_the_pieces_by_the_old_text() -> None:
     with Simulation("bridge") as s:
         begin(s)
@@ -34,7 +31,6 @@ def test_one_call_replaces_the_pieces_by_the_old_text() -> None:
         assert answers(s, "mail", "TXT") == ["text-1-1"]
 
 
-@pytest.mark.repetition
 def test_the_pieces_from_a_call_that_failed_are_taken_back_too() -> None:
     with Simulation("bridge") as s:
         begin(s)
@@ -44,7 +40,6 @@ def test_the_pieces_from_a_call_that_failed_are_taken_back_too() -> None:
         assert not answers(s, "www", "TXT")
 
 
-@pytest.mark.repetition
 def test_the_rest_of_a_batch_stays_ours_if_the_pieces_cannot_be_taken_back() -> None:
     with Simulation("bridge") as s:
         begin(s)
@@ -59,7 +54,6 @@ def test_the_rest_of_a_batch_stays_ours_if_the_pieces_cannot_be_taken_back() -> 
         assert not answers(s, "api", "A")
 
 
-@pytest.mark.repetition
 def test_a_cname_comes_back_if_its_successor_is_split() -> None:
     with Simulation("bridge") as s:
         begin(s)

@@ -35,7 +35,6 @@ def prune(s: Simulation) -> dict[str, int]:
     return count_held(s)
 
 
-@pytest.mark.repetition
 def test_disposable_records_keep_their_delay_and_pass_the_hold_of_another_team() -> None:
     with begin() as s:
         for name in NAMES:
@@ -91,7 +90,6 @@ def test_a_successor_is_disposable_only_if_its_predecessor_was() -> None:
         assert not answers(s, "shop", "CNAME")
 
 
-@pytest.mark.repetition
 def test_a_lost_label_guards_even_the_deletions_that_wait_for_the_provider() -> None:
     with begin(protected=False) as s:
         publish(s, *NAMES)
@@ -112,7 +110,6 @@ def test_a_label_that_comes_back_unguards_nothing() -> None:
         assert prune(s) == {"team-a": 3}
 
 
-@pytest.mark.repetition
 def test_a_namespace_that_is_gone_before_its_record_sets_stays_disposable() -> None:
     with begin() as s:
         publish(s, *NAMES)
@@ -135,7 +132,6 @@ def test_an_adopted_record_is_never_disposable() -> None:
         assert not answers(s, "missing")
 
 
-@pytest.mark.repetition
 def test_a_record_is_guarded_after_a_hand_over_in_either_direction() -> None:
     with begin() as s:
         for name in ("shop", "blog"):
@@ -157,7 +153,6 @@ def test_a_deleted_zone_holds_disposable_records() -> None:
         assert prune(s) == {"team-a": 1}
 
 
-@pytest.mark.repetition
 def test_the_restored_deletion_of_a_disposable_record_is_held() -> None:
     with begin() as s:
         publish(s, "www")
@@ -170,7 +165,6 @@ def test_the_restored_deletion_of_a_disposable_record_is_held() -> None:
         assert s.world.api.read(ZONE_UNITS, s.world.key)["status"]["zone"]["heldDeletions"]["count"] == 1
 
 
-@pytest.mark.repetition
 def test_a_copy_has_the_mark_for_as_long_as_its_original() -> None:
     s = PairSimulation("route53", follower="rfc2136", protected=True)
     with closing(s.time):
@@ -190,7 +184,6 @@ def test_a_copy_has_the_mark_for_as_long_as_its_original() -> None:
         assert list_marked(s) == ["team-a"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("records_first", [False, pytest.param(True, marks=pytest.mark.repetition)])
 def test_the_records_of_ingresses_go_with_their_disposable_namespace(*, records_first: bool) -> None:
     s = SourcesSimulation("route53", pipeline="managed", protected=True)

@@ -30,7 +30,6 @@ def test_only_the_adoption_of_an_existing_record_passes() -> None:
         assert answers(s, "shop") == answers(s, "mail") != []
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 def test_all_successors_of_a_record_pass(protected: bool) -> None:
     with Simulation("route53", protected=protected) as s:
@@ -44,7 +43,6 @@ def test_all_successors_of_a_record_pass(protected: bool) -> None:
         assert list_refused(s) == ["api-a"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 def test_a_member_can_be_renamed_at_the_limit(protected: bool) -> None:
     with Simulation("route53", protected=protected) as s:
@@ -58,7 +56,6 @@ def test_a_member_can_be_renamed_at_the_limit(protected: bool) -> None:
         assert s.world.judge.objects.claims["team-a", "www-a-green"].was_programmed
 
 
-@pytest.mark.repetition
 def test_waiting_records_count_without_their_namespace_and_may_return() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")

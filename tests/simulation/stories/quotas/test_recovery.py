@@ -114,7 +114,6 @@ def test_a_flood_adds_no_item_and_costs_no_call() -> None:
         assert {call.args[0] for call in send.call_args_list} == {"core"}
 
 
-@pytest.mark.repetition
 def test_a_record_that_is_newer_than_the_last_comparison_is_found() -> None:
     with Simulation("route53") as s:
         s.quotas.limit(each=0)
@@ -127,7 +126,6 @@ def test_a_record_that_is_newer_than_the_last_comparison_is_found() -> None:
         assert answers(s) == OURS
 
 
-@pytest.mark.repetition
 def test_an_owner_who_sees_no_record_sets_gets_the_same_list() -> None:
     with Simulation("route53") as s:
         s.quotas.limit(each=0)
@@ -141,7 +139,6 @@ def test_an_owner_who_sees_no_record_sets_gets_the_same_list() -> None:
         assert answers(s) == OURS
 
 
-@pytest.mark.repetition
 def test_a_confirmation_that_was_left_behind_lets_nothing_else_in() -> None:
     with Simulation("route53") as s:
         s.quotas.limit(each=0)
@@ -160,7 +157,6 @@ def test_a_confirmation_that_was_left_behind_lets_nothing_else_in() -> None:
         assert sorted(list_refused(s)) == ["api-a", "shop-a", "www-a"]
 
 
-@pytest.mark.repetition
 def test_a_record_that_two_refused_teams_want_needs_its_own_confirmation() -> None:
     with Simulation("route53") as s:
         s.quotas.limit(each=0)
@@ -174,7 +170,6 @@ def test_a_record_that_two_refused_teams_want_needs_its_own_confirmation() -> No
         assert (listed.status, "also wanted by team-b/www-a" in listed.out) == (0, True)
 
 
-@pytest.mark.repetition
 def test_a_restore_is_not_done_while_the_follower_has_the_old_record() -> None:
     with PairSimulation("route53", follower="rfc2136") as s:
         s.follower.follow()
@@ -188,7 +183,6 @@ def test_a_restore_is_not_done_while_the_follower_has_the_old_record() -> None:
         assert answers(s) == answers(s.follower) == OURS, s.recoveries.output
 
 
-@pytest.mark.repetition
 def test_each_member_that_has_a_record_is_taken_over() -> None:
     with Simulation("route53") as s:
         s.quotas.limit(each=0)
@@ -208,7 +202,6 @@ def test_each_member_that_has_a_record_is_taken_over() -> None:
         assert list_refused(s) == ["www-a-red"]
 
 
-@pytest.mark.repetition
 def test_an_adoption_passes_with_a_providers_controller_that_reports_no_filter() -> None:
     without_filter = patch("libdnsapi.engine.zone.plan.render._render_unmanaged_filter", return_value={})
     with without_filter, Simulation("route53") as s:

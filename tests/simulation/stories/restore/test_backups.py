@@ -42,7 +42,6 @@ def test_a_restore_with_velero_writes_nothing() -> None:
     restore_after_a_busy_day("cloudflare", "velero")
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("provider", "way"), [("rfc2136", "etcd"), ("google", "command"), ("azure", "etcd"), ("bridge", "command")]
 )
@@ -62,7 +61,6 @@ def test_a_restored_mark_does_not_cover_a_strangers_record() -> None:
     assert published(s) == {"www": "192.0.9.1"}
 
 
-@pytest.mark.repetition
 def test_a_restored_mark_lets_an_unsent_edit_through_and_then_covers_drift_again() -> None:
     with Simulation("route53") as s:
         publish(s, "www")
@@ -135,7 +133,6 @@ def restore_a_record_set_that_core_had_not_seen(way: str) -> None:
         assert published(s).keys() == {"www"}
 
 
-@pytest.mark.repetition
 def test_pruning_after_a_restore_of_etcd_deletes_no_retained_record_and_no_strangers() -> None:
     with Simulation("route53") as s:
         publish(s, "handed", "reused")

@@ -1,7 +1,5 @@
 """Stories in which etcd is restored from a snapshot while the replicas run."""
 
-import pytest
-
 from tests.simulation.helpers import answers, publish
 from tests.simulation.simulation import Simulation
 
@@ -37,17 +35,14 @@ def test_second_replicas_follow_a_restore_without_a_raised_revision() -> None:
     restore_after_a_busy_day(raises_revision=False, leaders_stay=False)
 
 
-@pytest.mark.repetition
 def test_second_replicas_follow_a_restored_revision_that_has_overtaken_theirs() -> None:
     restore_after_a_busy_day(raises_revision=False, leaders_stay=False, other_writes=5000)
 
 
-@pytest.mark.repetition
 def test_leaders_follow_a_restore_with_a_raised_revision() -> None:
     restore_after_a_busy_day(raises_revision=True, leaders_stay=True)
 
 
-@pytest.mark.repetition
 def test_leaders_follow_a_restore_without_a_raised_revision() -> None:
     restore_after_a_busy_day(raises_revision=False, leaders_stay=True)
 
@@ -56,7 +51,6 @@ def test_leaders_follow_a_restored_revision_that_has_overtaken_theirs() -> None:
     restore_after_a_busy_day(raises_revision=False, leaders_stay=True, other_writes=5000)
 
 
-@pytest.mark.repetition
 def test_a_result_that_only_the_snapshots_ledger_has_is_corrected_once_that_is_marked() -> None:
     with Simulation("route53") as s:
         s.time.wait(60)

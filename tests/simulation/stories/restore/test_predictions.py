@@ -5,6 +5,7 @@ from random import Random
 
 import pytest
 
+from e2e.repetitions import repeated
 from kubectl_dns.commands.restore.review import Action
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
@@ -105,7 +106,6 @@ def test_a_record_changes_or_becomes_live_exactly_if_the_list_says_so() -> None:
     assert check_list(1, adopts=True) >= {Action.WRITE, Action.RELEASE, Action.COMPARE}
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("seed", range(2, 8))
+@pytest.mark.parametrize("seed", repeated(range(2, 8)))
 def test_the_list_is_true_after_other_days(seed: int) -> None:
     check_list(seed, adopts=seed % 2 == 0)

@@ -29,7 +29,6 @@ def published(policy: str = "upsert-only", **spec: object) -> Iterator[SourcesSi
         s.time.close()
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("balancer", ["two", "host"])
 @pytest.mark.parametrize("ends", [False, True])
 def test_a_name_follows_to_another_namespace_after_the_grace_time(balancer: str, *, ends: bool) -> None:
@@ -41,7 +40,6 @@ def test_a_name_follows_to_another_namespace_after_the_grace_time(balancer: str,
         assert after(s, 100) == (ANSWERS[balancer], ["team-b"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("policy", "handover"), [("upsert-only", None), ("create-only", True)])
 def test_a_name_does_not_follow_without_the_field_or_under_create_only(policy: str, *, handover: bool | None) -> None:
     with published(policy, namespaceHandover=handover) as s:
@@ -51,14 +49,12 @@ def test_a_name_does_not_follow_without_the_field_or_under_create_only(policy: s
         assert after(s, 360) == (ANSWERS["one"], ["team-b"])
 
 
-@pytest.mark.repetition
 def test_a_record_set_without_an_object_yields_at_once_in_its_own_namespace() -> None:
     with published() as s:
         s.teams.move(WEB, NEXT, balancer="host")
         assert after(s, 90) == (ANSWERS["host"], ["team-a"])
 
 
-@pytest.mark.repetition
 def test_a_record_whose_successor_is_blocked_stays_and_blocks_the_end_of_no_namespace() -> None:
     with published(namespaceHandover=True) as s:
         s.stranger.write("put", "www", "TXT")
@@ -69,7 +65,6 @@ def test_a_record_whose_successor_is_blocked_stays_and_blocks_the_end_of_no_name
         assert after(s, 60) == (ANSWERS["one"], [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("policy", "balancer", "answer"),
     [("upsert-only", "two", "two"), ("upsert-only", "host", "host"), ("create-only", "two", "one")],
@@ -100,7 +95,6 @@ def test_a_kept_record_stays_when_its_zone_is_deleted_and_retained() -> None:
         assert (after(s, 90), s.world.api.keys(ZONES)) == ((ANSWERS["one"], []), [])
 
 
-@pytest.mark.repetition
 def test_deleting_the_record_set_by_hand_deletes_the_record() -> None:
     with published() as s:
         s.teams.delete(WEB)
@@ -170,7 +164,6 @@ def test_a_forged_policy_keeps_no_record() -> None:
         assert (s.answer("copy"), list_zone_warnings(s)) == ([], [])
 
 
-@pytest.mark.repetition
 def test_a_record_stays_while_core_may_not_read_the_pipelines() -> None:
     with published() as s:
         s.world.api.fail(Fault(refused(403, "Forbidden"), "list", CLUSTER_DNS_PROVIDERS, times=100))
@@ -188,7 +181,6 @@ def test_a_record_stays_for_its_owner_while_its_pipeline_is_in_doubt() -> None:
         assert (s.answer("www"), list_zone_warnings(s)) == ([], [])
 
 
-@pytest.mark.repetition
 def test_the_owner_keeps_a_record_in_doubt_with_allow_retain() -> None:
     with published() as s:
         s.pipeline.delete()

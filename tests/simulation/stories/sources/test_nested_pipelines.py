@@ -1,7 +1,5 @@
 """Stories in which a Zone and its child each have a pipeline, as `kubectl dns init` writes them."""
 
-import pytest
-
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
@@ -70,7 +68,6 @@ def test_the_parents_record_answers_without_a_delegation_and_goes_on_following_i
     s.time.close()
 
 
-@pytest.mark.repetition
 def test_a_record_set_that_the_parent_refuses_goes_with_the_delegation() -> None:
     s = start(delegated=False)
     s.world.patch(ZONES, ObjectKey(HOME, DOMAIN), {"spec": {"allowedRecordSets": None}})

@@ -53,7 +53,6 @@ def assert_one_zone_works(s: SourcesSimulation) -> None:
     assert len(s.world.api.keys(ZONES)) == len(s.world.api.keys(RECORD_SETS)) == 1
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("name", ["main", "renamed"])
 def test_a_zone_that_gets_the_new_id_before_the_discovery_goes_on(s: SourcesSimulation, name: str) -> None:
     s.pipeline.rename(name)
@@ -81,7 +80,6 @@ def test_after_the_discovery_the_status_leads_to_the_end_of_the_old_zone(s: Sour
     assert_one_zone_works(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("s", [{"policy": "upsert-only"}], indirect=True)
 def test_a_name_without_an_object_does_not_get_into_the_new_zone_by_itself(s: SourcesSimulation) -> None:
     s.teams.delete(OLD)
@@ -90,13 +88,11 @@ def test_a_name_without_an_object_does_not_get_into_the_new_zone_by_itself(s: So
     assert (s.answer("www"), s.answer("old")) == (ONE, [])
 
 
-@pytest.mark.repetition
 def test_another_id_is_taken_back_while_the_hosted_zone_exists(s: SourcesSimulation) -> None:
     adopt(s, *s.world.api.keys(ZONES), "ZMISTAKE")
     assert_one_zone_works(s)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("s", [{"pipeline": "cluster"}], indirect=True)
 def test_a_pipeline_names_the_hand_written_zone_that_has_its_hosted_zone(s: SourcesSimulation) -> None:
     (zone,) = s.world.api.keys(ZONES)

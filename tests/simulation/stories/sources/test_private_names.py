@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.fields.adoption import LAST_LOOK, OWN_RECORD_ONLY
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
@@ -148,7 +149,6 @@ def test_a_migration_takes_over_a_public_record_and_creates_none() -> None:
         assert read(s.world.zone) == NEW
 
 
-@pytest.mark.repetition
 def test_many_probes_end_without_a_hold_and_a_withdrawn_name_does_not_come_back() -> None:
     with story(protected=True) as s:
         add_private_child(s)
@@ -267,7 +267,6 @@ def test_an_object_that_returns_in_time_gets_its_public_record_back() -> None:
         assert read(s.world.zone) == read(s.world.child) == OLD
 
 
-@pytest.mark.repetition
 def test_an_object_that_returns_too_late_gets_only_its_private_record() -> None:
     with story(protected=True) as s:
         reinstall_public_host(s, pause=500)
@@ -287,7 +286,6 @@ def test_an_object_gets_its_public_record_back_although_the_sources_have_restart
         assert [*list_public_record_sets(s).values()] == [HOST]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("skip", [0, 1])
 def test_an_object_gets_its_public_record_back_although_the_sources_died_while_they_deleted(skip: int) -> None:
     with story(protected=True) as s:
@@ -316,7 +314,6 @@ def test_a_restart_does_not_take_back_a_public_record_that_a_person_has_withdraw
         assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], OLD, {})
 
 
-@pytest.mark.repetition
 def test_a_withdrawal_also_lasts_if_the_name_has_no_private_record_set() -> None:
     with story(protected=True) as s:
         publish_before_the_private_zone(s)
@@ -349,8 +346,7 @@ def test_an_object_that_returns_with_another_type_gets_only_its_private_record(r
         assert (read(s.world.zone), read(s.world.child), list_public_record_sets(s)) == ([], ANSWERS["host"], {})
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["google", "azure", "cloudflare", "rfc2136", "bridge"])
+@pytest.mark.parametrize("provider", repeated(["google", "azure", "cloudflare", "rfc2136", "bridge"]))
 def test_each_provider_refuses_a_probe_that_adopts_nothing(provider: str) -> None:
     """The sources are simulated only at Route 53, so the RecordSets are written by hand here."""
     with Simulation(provider) as s:

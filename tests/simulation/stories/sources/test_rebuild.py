@@ -17,7 +17,6 @@ def test_a_rebuilt_cluster_gets_its_names_back_and_leaves_a_strangers_alone() ->
         assert s.answer("web") == NEW
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("host", ["web", "late"], ids=["edited", "created"])
 def test_a_name_that_is_newer_than_the_backup_gets_its_new_address(host: str) -> None:
     with SourcesSimulation("route53", pipeline="managed") as s:

@@ -1,13 +1,10 @@
 """Stories about records that dnsapi takes over from others."""
 
-import pytest
-
-from tests.simulation.helpers import answers, everywhere, status
+from tests.simulation.helpers import answers, repeated_everywhere, status
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_a_record_that_has_changed_since_the_last_comparison_is_not_adopted(provider: str) -> None:
     with Simulation(provider) as s:
         s.owner.allow_adoption(allowed=True)
@@ -21,7 +18,6 @@ def test_a_record_that_has_changed_since_the_last_comparison_is_not_adopted(prov
         assert (answers(s), status(s).partition(":")[0]) == (["192.0.3.1"], "ExternalResourceMismatch")
 
 
-@pytest.mark.repetition
 def test_a_change_of_an_earlier_record_set_with_the_same_name_spares_no_adoption_its_read() -> None:
     with Simulation("no-promises") as s:
         s.tenants.create("team-a", "mail", "AAAA", size=12)
@@ -55,7 +51,6 @@ def test_an_adoption_reads_its_name_although_its_lost_change_is_still_stored() -
         assert not status(s, "dns/shop-a").startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -> None:
     with Simulation("rfc2136") as s:
         s.owner.allow_adoption(allowed=True)
@@ -69,7 +64,6 @@ def test_a_read_that_began_for_another_record_set_does_not_serve_an_adoption() -
         assert status(s, "team-a/shop-txt").startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_value_that_a_lagging_read_hid_from_an_adoption_is_drift() -> None:
     with Simulation("route53") as s:
         s.tenants.create("dns", "api", "AAAA", series=2, size=3, twin="-b")
@@ -81,7 +75,6 @@ def test_a_value_that_a_lagging_read_hid_from_an_adoption_is_drift() -> None:
         s.stranger.write("add", "api", "AAAA", series=1, new_version=True)
 
 
-@pytest.mark.repetition
 def test_the_list_of_marked_records_follows_a_removal_of_markers_at_once() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.time.wait(5)

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.simulation.actors.contents import marker
-from tests.simulation.helpers import OURS, THEIRS, WWW, answers, everywhere, status
+from tests.simulation.helpers import OURS, THEIRS, WWW, answers, everywhere, repeated_everywhere, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.process import MOST_DELETIONS
 from tests.simulation.world.providers import PROVIDERS
@@ -65,8 +65,7 @@ def test_a_crash_between_the_record_and_its_marker_leaves_neither(provider: str)
     crash_in_a_deletion(provider, 0, after=True)
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 @pytest.mark.parametrize(("call", "after"), [(0, False), (1, False), (1, True)])
 def test_a_crash_at_any_other_call_leaves_neither(provider: str, call: int, *, after: bool) -> None:
     crash_in_a_deletion(provider, call, after=after)
@@ -93,8 +92,7 @@ def test_at_no_provider_does_such_a_record_inherit_the_marker(provider: str) -> 
     make_by_hand_during_a_crash(provider)
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 @pytest.mark.parametrize("fault", ["lost call", "lost answer", "lag"])
 def test_the_marker_goes_although_its_call_goes_wrong(provider: str, fault: str) -> None:
     with migrated(provider) as s:

@@ -34,7 +34,6 @@ def preview(s: SourcesSimulation, first: str, second: str, balancer: str = "one"
     assert results(s) == {(first, Result.CREATED), (second, Result.BLOCKED)}
 
 
-@pytest.mark.repetition
 @orders
 @pytest.mark.parametrize("balancer", ["one", "two", "host", "dual"])
 def test_the_switch_chooses_the_owner_of_the_preview(
@@ -49,7 +48,6 @@ def test_the_switch_chooses_the_owner_of_the_preview(
     assert (s.answer("www"), s.answer("www", "AAAA")) == (["192.0.2.1"], [])
 
 
-@pytest.mark.repetition
 @orders
 def test_the_owner_stays_if_core_misses_the_switch_and_the_other_namespace_follows_it(
     s: SourcesSimulation, first: str, second: str

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.simulation.helpers import THEIRS, answers, everywhere, status
+from tests.simulation.helpers import THEIRS, answers, repeated_everywhere, status
 from tests.simulation.simulation import Simulation
 
 WWW = "dns/www-a"
@@ -43,8 +43,7 @@ def test_a_plain_adoption_does_not_undo_what_external_dns_writes() -> None:
     adopt_while_external_dns_writes("route53")
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_a_plain_adoption_waits_at_each_provider(provider: str) -> None:
     adopt_while_external_dns_writes(provider)
 

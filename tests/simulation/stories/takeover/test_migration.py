@@ -2,6 +2,7 @@
 
 import pytest
 
+from e2e.repetitions import repeated
 from tests.simulation.actors.contents import marker
 from tests.simulation.helpers import OURS, THEIRS, WWW, answers, publish, status
 from tests.simulation.judge.exceptions import USES, Excuse
@@ -77,7 +78,6 @@ def test_a_forged_marker_proves_nothing_also_after_it_was_retained() -> None:
         assert (answers(s, "api"), answers(s, "a-api", "TXT")) == (THEIRS, [marker("blue")])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("ends", "expected"), [(True, OURS), (False, THEIRS)])
 def test_a_preview_changes_nothing_unless_it_ends(*, ends: bool, expected: list[str]) -> None:
     with migrating("rfc2136") as s:
@@ -167,8 +167,7 @@ def test_a_record_that_got_another_owner_in_a_pause_is_not_overwritten() -> None
     change_the_owner_in_a_pause("route53")
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", ["cloudflare", "rfc2136", "google", "azure", "no-promises"])
+@pytest.mark.parametrize("provider", repeated(["cloudflare", "rfc2136", "google", "azure", "no-promises"]))
 def test_each_provider_reads_the_markers_before_it_overwrites(provider: str) -> None:
     change_the_owner_in_a_pause(provider)
 
@@ -217,7 +216,6 @@ def test_a_deletion_waits_for_a_successor_that_is_refused_when_its_preview_ends(
         assert (s.claims, answers(s, "www", "CNAME")) == (["dns/www-cname"], ["host-1-1.example.net"])
 
 
-@pytest.mark.repetition
 def test_a_takeover_gets_its_result_although_the_permission_ends_before_core_has_seen_it() -> None:
     with migrating("rfc2136") as s:
         s.machine.delay_watch("core", "ZoneUnit", 120)
@@ -237,7 +235,6 @@ def retain_a_forged_marker(s: Simulation) -> None:
     s.time.wait(15)
 
 
-@pytest.mark.repetition
 def test_a_new_zone_does_not_know_which_markers_record_sets_wrote() -> None:
     with migrating("rfc2136") as s:
         retain_a_forged_marker(s)
@@ -251,7 +248,6 @@ def test_a_new_zone_does_not_know_which_markers_record_sets_wrote() -> None:
     assert USES[Excuse.OWN_MARKER_FORGOTTEN.name]
 
 
-@pytest.mark.repetition
 def test_a_genuine_marker_in_place_of_a_forged_one_proves_nothing_either() -> None:
     with migrating("rfc2136") as s:
         retain_a_forged_marker(s)

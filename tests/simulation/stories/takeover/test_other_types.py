@@ -62,7 +62,6 @@ def vary(first: set[object], cases: Iterator[tuple[str, ...]]) -> list[object]:
     return [pytest.param(*case, marks=() if case in first else pytest.mark.repetition) for case in cases]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", vary({("route53",), ("azure",)}, product(PROVIDERS)))
 def test_confirmed_types_go_and_the_guard_does_not_hold_them(provider: str) -> None:
     with Simulation(provider, most_deletions=1) as s:
@@ -118,7 +117,6 @@ def test_a_text_keeps_a_cname_out() -> None:
         assert (list_types(s), s.owner.list_takeovers(other_types=True)) == ("A TXT", [])
 
 
-@pytest.mark.repetition
 def test_another_family_that_appears_later_causes_no_write() -> None:
     with contested("", "") as s:
         s.tenants.create("dns", "www", "A")  # a team's RecordSet would get a warning
@@ -132,7 +130,6 @@ def test_another_family_that_appears_later_causes_no_write() -> None:
 FAULTS = product(("azure", "route53", "cloudflare"), NAMES, ("crash", "lost answer", "lost call", "lag"))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("provider", "name", "fault"), vary({("azure", "shop", "crash"), ("route53", "app", "lost answer")}, FAULTS)
 )
@@ -152,7 +149,6 @@ def test_a_removal_goes_on_after_a_fault(provider: str, name: str, fault: str) -
         assert all(status(s, claim).startswith("Programmed") for claim in s.claims)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("theirs", "wanted", "back"), [("CNAME", "A AAAA", "CNAME"), ("A AAAA", "CNAME", "A")])
 def test_another_type_comes_back_if_ours_is_refused(theirs: str, wanted: str, back: str) -> None:
     with contested(theirs, wanted, "azure") as s:
@@ -161,7 +157,6 @@ def test_another_type_comes_back_if_ours_is_refused(theirs: str, wanted: str, ba
         assert list_types(s) == back
 
 
-@pytest.mark.repetition
 def test_the_command_lists_other_types_and_removes_them_only_with_its_flag() -> None:
     with contested("A AAAA", "A") as s:
         for options, left in (([], "A AAAA"), ([FLAG], "A")):
@@ -173,7 +168,6 @@ def test_the_command_lists_other_types_and_removes_them_only_with_its_flag() -> 
         assert (restore(s, "--yes").status, status(s, WWW).startswith("Programmed")) == (0, True)
 
 
-@pytest.mark.repetition
 def test_the_command_removes_no_type_that_the_zone_does_not_grant() -> None:
     with contested("CNAME", "A") as s:
         rules = s.world.api.read(ZONES, s.world.key)["spec"]["allowedRecordSets"]
@@ -185,7 +179,6 @@ def test_the_command_removes_no_type_that_the_zone_does_not_grant() -> None:
         assert "does not grant team-a the type CNAME" in listed.out
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", vary({("cloudflare",)}, product(PROVIDERS)))
 def test_an_equal_record_is_taken_over_while_the_other_family_goes(provider: str) -> None:
     with contested("A AAAA", "A", provider) as s:
@@ -197,7 +190,6 @@ def test_an_equal_record_is_taken_over_while_the_other_family_goes(provider: str
         assert (list_types(s), status(s).startswith("Programmed")) == ("A", True)
 
 
-@pytest.mark.repetition
 def test_an_activation_changes_the_types_of_a_name_in_one_write() -> None:
     s = Simulation("rfc2136", clusters=2)
     with closing(s.time):
@@ -219,7 +211,6 @@ def test_an_activation_changes_the_types_of_a_name_in_one_write() -> None:
             assert (list_types(s, name), len(times)) == (wanted, 1)
 
 
-@pytest.mark.repetition
 def test_undo_brings_removed_types_back() -> None:
     with contested("A AAAA", "CNAME") as s:
         people = People(s, 0)

@@ -1,7 +1,5 @@
 """Stories about a Zone that permits only the adoption by one deployment's markers. The judge checks each."""
 
-import pytest
-
 from tests.simulation.helpers import OURS, THEIRS, WWW, answers, status
 from tests.simulation.simulation import Cluster, Simulation
 from tests.simulation.stories.zones.sharing import join
@@ -50,7 +48,6 @@ def test_only_a_permitted_marker_passes_a_full_quota() -> None:
     assert found == [OURS, THEIRS, THEIRS]
 
 
-@pytest.mark.repetition
 def test_a_permission_for_another_owner_stops_an_overwrite_that_waits() -> None:
     with Simulation("cloudflare") as s:
         begin_migration(s)

@@ -290,7 +290,6 @@ def test_nothing_more_is_created_at_a_name_that_turns_out_to_be_taken() -> None:
     assert want_what_was_just_taken("route53") == "A"
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", [provider for provider in PROVIDERS if provider != "route53"])
 def test_no_other_provider_gets_the_second_family_either(provider: str) -> None:
     assert want_what_was_just_taken(provider) == "A"

@@ -19,7 +19,6 @@ def count_published(s: Simulation) -> int:
     return sum(bool(answers(s, name)) for name in FLOOD)
 
 
-@pytest.mark.repetition
 @with_a_limit
 def test_a_flood_fills_the_zone_with_few_refused_calls_and_the_other_team_goes_on(provider: str) -> None:
     with Simulation(provider, most_deletions=100) as s:
@@ -51,7 +50,6 @@ def test_a_flood_fills_the_zone_with_few_refused_calls_and_the_other_team_goes_o
         assert "waitsFor" not in s.world.judge.objects.zone["status"]
 
 
-@pytest.mark.repetition
 @with_a_limit
 def test_only_the_zone_names_the_largest_users_and_trials_change_no_status(provider: str) -> None:
     with Simulation(provider) as s:
@@ -89,7 +87,6 @@ def test_a_record_set_with_many_values_does_not_keep_a_small_one_out() -> None:
         assert answers(s, "new")
 
 
-@pytest.mark.repetition
 def test_a_record_stays_while_its_larger_replacement_has_no_room() -> None:
     with Simulation("cloudflare") as s:
         s.tenants.create("team-a", "www", "CNAME")

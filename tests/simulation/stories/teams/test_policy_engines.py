@@ -52,7 +52,6 @@ def time_edit(s: Simulation, series: int) -> float:
     return time_change(s, lambda: answers(s, "api"))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("after", [0.1, 12])
 def test_finalizers_that_hang_delay_no_edit_of_another_namespace(after: float) -> None:
     with protected() as s:
@@ -69,7 +68,6 @@ def test_finalizers_that_hang_delay_no_edit_of_another_namespace(after: float) -
         assert s.claims == [OTHER]
 
 
-@pytest.mark.repetition
 def test_creations_that_hang_delay_no_ingress_of_another_namespace() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
 
@@ -91,7 +89,6 @@ def test_creations_that_hang_delay_no_ingress_of_another_namespace() -> None:
         assert all(map(s.answer, NAMES))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("verb", ["create", "merge_patch"])
 def test_only_the_delays_of_the_namespace_with_the_unreachable_policy_engine_stop(verb: str) -> None:
     with protected() as s:
@@ -117,7 +114,6 @@ def test_a_policy_engine_that_hangs_just_before_a_record_is_due_keeps_it() -> No
             assert answers(s) == OLD
 
 
-@pytest.mark.repetition
 def test_denied_finalizers_are_reported_and_tried_one_at_a_time() -> None:
     with protected() as s:
         s.tenants.create("team-b", "api", "A")
@@ -136,7 +132,6 @@ def test_denied_finalizers_are_reported_and_tried_one_at_a_time() -> None:
         assert s.claims == [OTHER]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("is_new", [True, pytest.param(False, marks=pytest.mark.repetition)])
 @pytest.mark.parametrize(("hangs_for", "within"), [(None, 5), (10, 150)])
 def test_explain_names_the_webhook_that_stops_a_finalizer(hangs_for: int | None, within: int, is_new: bool) -> None:
@@ -150,7 +145,6 @@ def test_explain_names_the_webhook_that_stops_a_finalizer(hangs_for: int | None,
             assert any('"policy.example.com"' in step.message for step in steps)
 
 
-@pytest.mark.repetition
 def test_names_follow_within_a_minute_when_the_quota_has_room() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         s.time.wait(60)
@@ -162,7 +156,6 @@ def test_names_follow_within_a_minute_when_the_quota_has_room() -> None:
         assert all(map(s.answer, ("www", "api", "shop")))
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("spec", "labels", "events"), [({"ttl": 600}, {}, True), ({}, {MANAGED_BY_LABEL: "platform"}, False)]
 )
@@ -188,7 +181,6 @@ def test_a_mutated_record_set_follows_its_ingress_without_a_fight(
         assert not s.world.api.keys(RECORD_SETS)
 
 
-@pytest.mark.repetition
 def test_a_pipeline_adds_its_labels_and_copies_only_the_listed_ones() -> None:
     with SourcesSimulation("route53", pipeline="cluster") as s:
         for copied, tier, expected in (([], "public", "none"), (["tier"], "public", "public"), (["tier"], "b", "b")):
@@ -227,6 +219,5 @@ def test_people_get_time_after_a_full_etcd() -> None:
     lose_leader(50, OLD)
 
 
-@pytest.mark.repetition
 def test_a_change_of_leader_postpones_no_deletion() -> None:
     lose_leader(0, [])

@@ -10,7 +10,7 @@ from tests.kubectl_dns.commands.init.options import AWS, printed
 from tests.simulation.acme.answers import resolve
 from tests.simulation.acme.judge import token
 from tests.simulation.acme.simulation import ChallengeSimulation
-from tests.simulation.helpers import answers, everywhere
+from tests.simulation.helpers import answers, repeated_everywhere
 from tests.simulation.world.records import full_name
 from tests.simulation.world.world import ZONE
 
@@ -95,8 +95,7 @@ def test_the_wildcards_answers_last_through_a_renewal(host: str) -> None:
     renew_below_the_wildcard("rfc2136", OPTIONS, f"{ZONE.namespace}/renewal", host)
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_the_wildcards_answers_last_through_the_renewal_of_a_team_that_has_its_challenge(provider: str) -> None:
     renew_below_the_wildcard(provider, f"{OPTIONS} --owner shop=_acme-challenge.www", "shop/renewal", "www")
 

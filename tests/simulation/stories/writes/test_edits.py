@@ -18,7 +18,6 @@ def test_a_record_that_returns_to_its_first_content_is_programmed_only_with_the_
         assert (answers(s), status(s).partition(":")[0]) == (["192.0.1.1"], "ProviderChangePending")
 
 
-@pytest.mark.repetition
 def test_an_earlier_change_that_ends_later_does_not_pass_for_the_present_content() -> None:
     with Simulation("route53") as s:
         publish(s, "www")
@@ -52,7 +51,6 @@ def test_an_edit_by_a_stranger_while_the_creation_propagates_is_repaired() -> No
     assert found == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_stays_for_a_second_successor_when_the_one_that_the_provider_refused_is_retained() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "shop", "CNAME")
@@ -67,7 +65,6 @@ def test_a_record_stays_for_a_second_successor_when_the_one_that_the_provider_re
         assert (s.waiting, s.claims) == (["team-a/shop-cname"], ["team-a/shop-cname-b"])
 
 
-@pytest.mark.repetition
 def test_a_strangers_value_that_replaces_the_last_of_ours_during_an_edit_is_drift() -> None:
     with Simulation("ids-only") as s:
         s.tenants.create("team-a", "shop", "A", size=3)
@@ -80,7 +77,6 @@ def test_a_strangers_value_that_replaces_the_last_of_ours_during_an_edit_is_drif
         assert [record.value for record in s.world.zone.records.values()] == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old_one_once_had_that_content() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "mail", "TXT", series=1)
@@ -96,7 +92,6 @@ def test_a_late_call_for_a_retained_successor_leaves_its_record_although_the_old
         assert (s.claims, [record.value for record in s.world.zone.records.values()]) == ([], ["text-1-1"])
 
 
-@pytest.mark.repetition
 def test_a_retained_record_set_that_comes_back_does_not_own_the_record_of_its_late_call() -> None:
     with Simulation("route53") as s:
         s.tenants.join("team-a/www-cname-red", series=2, ttl=300, failover="Secondary")
@@ -118,7 +113,6 @@ def test_a_retained_record_set_that_comes_back_does_not_own_the_record_of_its_la
         assert answers(s, "www", "CNAME") == ["host-1-1.example.net"]
 
 
-@pytest.mark.repetition
 def test_a_retained_record_set_that_comes_back_does_not_own_the_record_that_arrived_after_it_went() -> None:
     with Simulation("bridge") as s:
         s.tenants.create("team-a", "www", "AAAA")
@@ -150,7 +144,6 @@ def test_the_change_of_a_retained_record_proves_nothing_for_another_dns_name() -
         assert (answers(s), answers(s, "api")) == (["192.0.1.1"], ["192.0.9.1"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("applied", [False, True])
 def test_the_id_of_a_change_outlasts_a_failed_write_of_the_ledger(*, applied: bool) -> None:
     with Simulation("route53") as s:
@@ -172,7 +165,6 @@ def test_a_reconcile_request_finds_an_edit_without_a_new_serial() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_repair_that_outlives_its_retained_record_set_is_not_the_successors_write() -> None:
     with Simulation("cloudflare") as s:
         s.tenants.create("team-a", "mail", "CNAME", series=1, size=2, twin="")
@@ -191,7 +183,6 @@ def test_a_repair_that_outlives_its_retained_record_set_is_not_the_successors_wr
         assert "team-a/mail-cname-b" not in s.claims
 
 
-@pytest.mark.repetition
 def test_a_deletion_goes_on_while_its_deleted_successor_waits_for_the_permission_to_retain() -> None:
     with Simulation("ids-only") as s:
         s.tenants.create("team-a", "shop", "CNAME")

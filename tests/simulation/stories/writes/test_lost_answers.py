@@ -24,12 +24,10 @@ def test_an_edit_without_an_answer_is_programmed_only_after_it_has_propagated() 
     edit_without_an_answer("route53")
 
 
-@pytest.mark.repetition
 def test_an_edit_without_an_answer_waits_at_google_too() -> None:
     edit_without_an_answer("google")
 
 
-@pytest.mark.repetition
 def test_the_next_edit_does_not_wait_for_that_at_route53() -> None:
     with Simulation("route53") as s:
         publish(s, "www")
@@ -42,7 +40,6 @@ def test_the_next_edit_does_not_wait_for_that_at_route53() -> None:
         assert answers(s) == ["192.0.3.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["route53", "google"])
 def test_an_equal_record_stays_that_appears_while_a_deletion_without_an_answer_propagates(provider: str) -> None:
     with Simulation(provider) as s:
@@ -58,7 +55,6 @@ def test_an_equal_record_stays_that_appears_while_a_deletion_without_an_answer_p
         assert (s.claims, answers(s)) == ([], ["192.0.1.1"])
 
 
-@pytest.mark.repetition
 def test_a_record_stays_that_somebody_creates_by_hand_after_giving_up_on_its_record_set() -> None:
     """No read can tell it from the lost call arriving late."""
     with Simulation("route53") as s:

@@ -1,7 +1,5 @@
 """An answer of the provider no longer holds, so the engine asks again."""
 
-import pytest
-
 from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
 
@@ -15,7 +13,6 @@ def test_a_hidden_zone_goes_with_its_zone_object() -> None:
         assert not s.world.zone.id
 
 
-@pytest.mark.repetition
 def test_a_refused_record_set_is_tried_again_if_it_is_recreated_while_the_controller_is_down() -> None:
     with Simulation("cloudflare", protected=True) as s:
         s.provider.refuse("www", 100)
@@ -29,7 +26,6 @@ def test_a_refused_record_set_is_tried_again_if_it_is_recreated_while_the_contro
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 def test_a_refused_edit_is_tried_again_if_its_record_set_is_recreated() -> None:
     with Simulation("cloudflare", protected=True) as s:
         publish(s, "www")
@@ -43,7 +39,6 @@ def test_a_refused_edit_is_tried_again_if_its_record_set_is_recreated() -> None:
         assert answers(s) == ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_that_a_stranger_edits_and_deletes_while_reads_lag_is_not_put_back() -> None:
     with Simulation("ids-only") as s:
         publish(s, "www", "api")

@@ -2,13 +2,13 @@
 
 import pytest
 
-from tests.simulation.helpers import WWW, answers, everywhere, publish, status
+from e2e.repetitions import repeated
+from tests.simulation.helpers import WWW, answers, publish, repeated_everywhere, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.world.providers import PROVIDERS
 
 
-@pytest.mark.repetition
-@everywhere
+@repeated_everywhere
 def test_what_a_stranger_creates_after_our_unanswered_deletion_stays(provider: str) -> None:
     with Simulation(provider) as s:
         publish(s, "www")
@@ -20,7 +20,6 @@ def test_what_a_stranger_creates_after_our_unanswered_deletion_stays(provider: s
         assert (s.claims, answers(s)) == ([], ["192.0.9.1"])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("wait", [5, 800], ids=["on request", "at the periodic comparison"])
 def test_an_edit_that_leaves_the_version_as_it_was_is_found(wait: float) -> None:
     with Simulation("rfc2136") as s:
@@ -45,8 +44,7 @@ def test_the_bridge_takes_lagging_lists_for_an_ignored_write_but_leaves_no_recor
         assert (s.claims, answers(s)) == ([], [])
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", [each for each in PROVIDERS if each != "bridge"])
+@pytest.mark.parametrize("provider", repeated([each for each in PROVIDERS if each != "bridge"]))
 def test_an_accepted_write_stays_ours_while_reads_lag(provider: str) -> None:
     with Simulation(provider) as s:
         s.time.wait(60)
@@ -59,7 +57,6 @@ def test_an_accepted_write_stays_ours_while_reads_lag(provider: str) -> None:
         assert (s.claims, answers(s)) == ([], [])
 
 
-@pytest.mark.repetition
 def test_a_deletion_that_was_refused_with_another_change_of_its_name_is_tried_again() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "www", "TXT")
@@ -70,7 +67,6 @@ def test_a_deletion_that_was_refused_with_another_change_of_its_name_is_tried_ag
         assert not answers(s, type_="TXT")
 
 
-@pytest.mark.repetition
 def test_an_empty_list_completes_no_deletion() -> None:
     with Simulation("no-promises") as s:
         s.tenants.create("team-a", "www", "AAAA")
@@ -93,7 +89,6 @@ def test_a_record_set_is_not_released_while_core_does_not_know_that_it_is_in_the
         assert (WWW in s.claims, answers(s)) == (False, [])
 
 
-@pytest.mark.repetition
 def test_an_old_deletion_does_not_count_for_a_new_record_set_of_the_same_name() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.tenants.create("team-a", "shop", "A", series=1, size=12, twin="")

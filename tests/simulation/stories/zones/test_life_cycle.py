@@ -8,7 +8,6 @@ from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
 
 
-@pytest.mark.repetition
 def test_a_zone_that_cannot_be_deleted_is_silent() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.time.wait(5)
@@ -20,7 +19,6 @@ def test_a_zone_that_cannot_be_deleted_is_silent() -> None:
         assert s.world.judge.objects.zone is before
 
 
-@pytest.mark.repetition
 def test_a_zone_that_is_created_late_is_ours_although_the_second_try_is_refused() -> None:
     with Simulation("cloudflare") as s:
         s.provider.apply_late(2)
@@ -29,7 +27,6 @@ def test_a_zone_that_is_created_late_is_ours_although_the_second_try_is_refused(
         assert answers(s) == ["192.0.1.1"]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", ["route53", "cloudflare"])
 def test_a_zone_is_not_deleted_with_a_record_that_came_after_the_last_comparison(provider: str) -> None:
     with Simulation(provider, deletes_zones=True) as s:
@@ -40,7 +37,6 @@ def test_a_zone_is_not_deleted_with_a_record_that_came_after_the_last_comparison
         assert len(answers(s, "shop")) == 1
 
 
-@pytest.mark.repetition
 def test_core_keeps_a_deleted_ledger_for_a_record_set_that_the_engine_has_not_seen() -> None:
     with Simulation("rfc2136") as s:
         s.time.wait(30)
@@ -85,7 +81,6 @@ def test_core_keeps_a_deleted_ledger_that_has_lost_the_providers_finalizer() -> 
         assert (s.claims, answers(s)) == ([], [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("protected", [False, True])
 def test_a_ledger_that_is_deleted_before_the_engine_has_seen_it_gets_no_zone(protected: bool) -> None:
     with Simulation("cloudflare", deletes_zones=True, protected=protected) as s:

@@ -101,7 +101,6 @@ def test_a_name_that_the_other_cluster_frees_is_published_within_a_minute() -> N
         assert answers(s) == GREEN
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", repeated(PROVIDERS, first=["route53", "rfc2136", "bridge"]))
 def test_conflicts_cost_at_most_one_list_a_minute_and_no_write(provider: str) -> None:
     with without_judge(provider) as s:
@@ -121,7 +120,6 @@ def test_conflicts_cost_at_most_one_list_a_minute_and_no_write(provider: str) ->
         assert answers(s) == BLUE
 
 
-@pytest.mark.repetition
 def test_a_conflict_that_waits_for_the_budget_delays_no_change() -> None:
     with without_judge() as s:
         s.stranger.write("put", "www", "A")
@@ -134,7 +132,6 @@ def test_a_conflict_that_waits_for_the_budget_delays_no_change() -> None:
         assert answers(s, "api") == BLUE
 
 
-@pytest.mark.repetition
 def test_a_passive_record_becomes_equal_a_minute_after_the_active_cluster_has_the_commit() -> None:
     with without_judge() as s:
         pair(s)
@@ -146,7 +143,6 @@ def test_a_passive_record_becomes_equal_a_minute_after_the_active_cluster_has_th
         assert count_reads(s.green, 120) <= idle
 
 
-@pytest.mark.repetition
 def test_two_owners_are_warned_until_an_hour_after_their_fight() -> None:
     with without_judge("rfc2136") as s:
         publish(s, "www")
@@ -161,7 +157,6 @@ def test_two_owners_are_warned_until_an_hour_after_their_fight() -> None:
         assert (answers(s), warnings(s)) == (BLUE, [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("second", "pause", "expected"), [(8, 60, ["RepeatedDrift"]), (9, 60, []), (8, 4400, [])])
 def test_only_the_same_drift_within_an_hour_is_a_fight(second: int, pause: int, expected: list[str]) -> None:
     with Simulation("route53") as s:
@@ -174,7 +169,6 @@ def test_only_the_same_drift_within_an_hour_is_a_fight(second: int, pause: int, 
         assert warnings(s) == expected
 
 
-@pytest.mark.repetition
 def test_each_takeover_in_a_shared_zone_needs_a_new_confirmation() -> None:
     with Simulation("route53", clusters=2) as s:
         publish(s, "www")
@@ -190,7 +184,6 @@ def test_each_takeover_in_a_shared_zone_needs_a_new_confirmation() -> None:
         assert "allow-adoption" not in status(s.green)
 
 
-@pytest.mark.repetition
 def test_a_token_below_another_clusters_new_wildcard_is_published_with_a_warning() -> None:
     with without_judge() as s:
         join(s)
@@ -201,7 +194,6 @@ def test_a_token_below_another_clusters_new_wildcard_is_published_with_a_warning
         assert "the wildcard *.apps.example.com does not answer" in challenge_events(s.green)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(
     ("provider", "names", "waits"),
     [
@@ -229,9 +221,8 @@ def test_a_passive_token_waits_only_if_it_ends_an_answer(provider: str, names: l
         assert answers(s, TOKEN, "TXT") == [token(ONE)]
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("provider", repeated(["route53", "rfc2136"], first=["route53"]))
-@pytest.mark.parametrize("switches_first", [False, True])
+@pytest.mark.parametrize("switches_first", repeated([False, True]))
 def test_a_host_keeps_its_answer_while_both_clusters_solve_it_and_switch(provider: str, switches_first: bool) -> None:
     with without_judge(provider) as s:
         pair(s)
@@ -258,7 +249,6 @@ def test_a_host_keeps_its_answer_while_both_clusters_solve_it_and_switch(provide
         assert (answers(s, "pay.apps"), len(s.claims), len(s.green.claims)) == ([], 1, 1)
 
 
-@pytest.mark.repetition
 def test_a_token_without_copies_follows_five_minutes_after_an_activation() -> None:
     with without_judge() as s:
         pair(s)

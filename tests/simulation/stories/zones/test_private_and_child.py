@@ -13,7 +13,6 @@ crashes = pytest.mark.parametrize(
 )
 
 
-@pytest.mark.repetition
 @crashes
 def test_the_only_vpc_is_replaced_and_that_of_a_stranger_stays(route: str, after: bool, skip: int) -> None:
     with Simulation("route53", vpcs=[A]) as s:
@@ -46,7 +45,6 @@ def test_an_association_that_arrives_after_the_class_has_dropped_its_vpc_is_undo
     drop_during_a_late_call(B, restarts=False)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize(("vpc", "restarts"), [(B, True), (FOREIGN_VPC, False), (FOREIGN_VPC, True)])
 def test_a_late_authorization_is_undone_too_and_a_restart_forgets_no_call(vpc: str, restarts: bool) -> None:
     drop_during_a_late_call(vpc, restarts=restarts)
@@ -74,7 +72,6 @@ def test_a_shared_zone_keeps_a_vpc_that_the_class_drops() -> None:
         assert s.world.zone.vpcs == [A, B]
 
 
-@pytest.mark.repetition
 def test_the_parent_follows_a_recreated_hosted_zone() -> None:
     with Simulation("route53") as s:
         delegate(s)
@@ -99,7 +96,6 @@ def test_a_child_keeps_its_hosted_zone_while_a_paused_parent_delegates_to_it() -
         assert (s.world.child.id, answers(s, "sub", "NS")) == ("", [])
 
 
-@pytest.mark.repetition
 def test_a_record_set_says_that_its_zone_was_paused_before_it_was_created() -> None:
     with Simulation("route53") as s:
         s.tenants.create("team-a", "www", "A")
@@ -111,7 +107,6 @@ def test_a_record_set_says_that_its_zone_was_paused_before_it_was_created() -> N
         assert status(s).startswith("Programmed")
 
 
-@pytest.mark.repetition
 def test_a_zone_that_is_created_too_late_stays_when_a_later_zone_goes_at_once() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.time.wait(800)

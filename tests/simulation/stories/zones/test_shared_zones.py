@@ -1,7 +1,5 @@
 """Stories about a shared hosted zone. The judge checks each; the assertions add what a user sees."""
 
-import pytest
-
 from libdnsapi.api.names import SHARED_TAG
 from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
@@ -34,7 +32,6 @@ def test_a_cluster_that_returns_from_an_outage_leaves_the_record_of_its_successo
         assert (s.claims, answers(s)) == ([], ["192.0.2.1"])
 
 
-@pytest.mark.repetition
 def test_a_zone_stays_that_got_its_tag_after_the_last_comparison() -> None:
     with Simulation("route53", deletes_zones=True) as s:
         s.time.wait(90)
@@ -45,7 +42,6 @@ def test_a_zone_stays_that_got_its_tag_after_the_last_comparison() -> None:
         assert s.world.zone.id
 
 
-@pytest.mark.repetition
 def test_blue_and_green_shift_their_weights_and_leave_separately() -> None:
     with Simulation("route53", clusters=2) as s:
         s.tenants.join(BLUE, weight=100)
@@ -62,7 +58,6 @@ def test_blue_and_green_shift_their_weights_and_leave_separately() -> None:
         assert members(s) == {"green": (300, 100)}
 
 
-@pytest.mark.repetition
 def test_a_deletion_from_before_the_tag_is_not_repeated_for_foreign_content() -> None:
     with Simulation("route53", clusters=2) as s:
         s.tenants.create("team-a", "www", "A")
@@ -76,7 +71,6 @@ def test_a_deletion_from_before_the_tag_is_not_repeated_for_foreign_content() ->
         assert answers(s) == ["192.0.1.1", "192.0.9.1"]
 
 
-@pytest.mark.repetition
 def test_a_read_that_no_process_receives_does_not_show_the_tag() -> None:
     with Simulation("route53", deletes_zones=True, clusters=2) as s:
         s.time.wait(40)
@@ -116,7 +110,6 @@ def test_an_unsent_edit_keeps_its_record_if_the_zone_becomes_shared_during_an_ou
         assert (edited, answers(s)) == (["192.0.2.1"], [])
 
 
-@pytest.mark.repetition
 def test_a_waiting_record_stays_if_another_cluster_has_adopted_and_edited_it() -> None:
     with Simulation("route53", clusters=2, protected=True) as s:
         publish(s, "www", "api")

@@ -26,7 +26,6 @@ def test_a_child_that_was_just_shared_keeps_its_delegation() -> None:
     delete_a_shared_child(deletes_zones=True, after=0)
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("after", [0, 800])
 def test_a_shared_child_keeps_its_delegation_under_retain(after: int) -> None:
     delete_a_shared_child(deletes_zones=False, after=after)
@@ -43,7 +42,6 @@ def delete_a_shared_child(*, deletes_zones: bool, after: int) -> None:
         assert (s.world.api.read(ZONES, CHILD), answers(s, "sub", "NS")) == (None, [*s.world.child.name_servers])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("lost", ["tag", "hosted zone"])
 def test_a_child_that_is_no_longer_shared_loses_its_delegation(lost: str) -> None:
     with Simulation("route53", deletes_zones=True) as s:

@@ -4,6 +4,7 @@ from contextlib import closing
 
 import pytest
 
+from e2e.repetitions import repeated
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.testing.faults import Fault, refused
 from tests.simulation.actors.admin import KINDS, Admin
@@ -21,8 +22,7 @@ def published(provider: str = "cloudflare", names: tuple[str, ...] = ("www",)) -
     return s
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", BUILT_IN)
+@pytest.mark.parametrize("provider", repeated(BUILT_IN))
 def test_a_deletion_waits_for_a_hidden_zone(provider: str) -> None:
     with published(provider) as s:
         s.account.hide_zone(100)
@@ -38,8 +38,7 @@ def test_the_deletion_of_a_ledger_waits_for_records_in_a_hidden_zone() -> None:
         s.owner.delete_zone(with_ledger=True)
 
 
-@pytest.mark.repetition
-@pytest.mark.parametrize("provider", BUILT_IN)
+@pytest.mark.parametrize("provider", repeated(BUILT_IN))
 @pytest.mark.parametrize("cause", ["hidden zone", "other account"])
 def test_retain_gives_up_a_deletion_that_waits(provider: str, cause: str) -> None:
     with closing((s := published(provider)).time):
@@ -53,7 +52,6 @@ def test_retain_gives_up_a_deletion_that_waits(provider: str, cause: str) -> Non
         assert not s.claims
 
 
-@pytest.mark.repetition
 def test_a_waiting_deletion_spares_the_copy_in_a_new_zone() -> None:
     with published("google") as s:
         s.account.delete_zone(100, copies=True)
@@ -90,7 +88,6 @@ def test_an_empty_zone_outlives_the_crd_of_its_ledger() -> None:
         assert s.world.zone.id
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize("pause", [0, 30])
 def test_everything_outlives_all_crds(order: int, pause: int) -> None:
@@ -102,7 +99,6 @@ def test_everything_outlives_all_crds(order: int, pause: int) -> None:
         assert (len(s.world.zone.records), s.claims, s.world.api.keys(ZONE_UNITS)) == (3, [], [])
 
 
-@pytest.mark.repetition
 def test_a_deleted_zone_that_waits_for_its_record_sets_is_not_emptied_by_their_crd() -> None:
     with closing((s := published("rfc2136")).time):
         s.owner.delete_zone()
@@ -112,7 +108,6 @@ def test_a_deleted_zone_that_waits_for_its_record_sets_is_not_emptied_by_their_c
         assert (len(s.world.zone.records), s.claims) == (1, [])
 
 
-@pytest.mark.repetition
 @pytest.mark.parametrize("kind", ["RecordSet", "Zone", "ClusterDNSProvider"])
 def test_the_sources_withdraw_nothing_when_one_of_our_crds_goes(kind: str) -> None:
     with closing((s := SourcesSimulation("route53", pipeline="managed")).time):
@@ -125,7 +120,6 @@ def test_the_sources_withdraw_nothing_when_one_of_our_crds_goes(kind: str) -> No
         assert s.answer("www") == ["192.0.2.1"]
 
 
-@pytest.mark.repetition
 def test_a_record_waits_for_its_successor_while_no_zone_says_which_types_exclude_each_other() -> None:
     with Simulation("cloudflare") as s:
         s.tenants.create("dns", "www", "SRV")

@@ -74,7 +74,6 @@ async def count_calls(world: World, team: str) -> int:
     return sum(one.callcount for one in profile.getstats())
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize("few", [20, pytest.param(100, marks=pytest.mark.repetition)])
 async def test_a_new_team_costs_the_same_among_ten_times_as_many(world: World, few: int) -> None:

@@ -113,7 +113,6 @@ async def test_of_two_activations_at_once_one_fails_for_good(provider: str) -> N
     assert (await site.active(), await site.values("www")) == ("turn=2 name=green", [GREEN])
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize("calls", range(1, 9))
 async def test_an_activation_goes_on_after_a_crash(calls: int) -> None:

@@ -101,7 +101,6 @@ async def test_a_passive_cluster_changes_no_network_and_no_tag() -> None:
     assert (hosted.vpcs, hosted.tags["vpc"]) == ([ONE, TWO], TWO.id)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_with_a_short_budget_all_roles_are_read_and_an_edit_goes_first() -> None:
     account, change = Account(20), {"spec": {"zone": {"activePassive": {"group": "prod"}}}}

@@ -135,7 +135,6 @@ async def test_a_slice_that_is_being_deleted_is_served_until_its_items_have_left
     assert world.kubernetes.read(ZONE_UNIT_SLICES, ONE) is None
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_thirty_cycles_of_a_claim_leave_no_entry_behind() -> None:
     world = await with_slices()

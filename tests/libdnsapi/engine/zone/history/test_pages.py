@@ -157,7 +157,6 @@ async def test_expired_writes_are_a_gap_also_after_a_restart() -> None:
     assert (causes(world), world.gaps) == (["Edited"], ["Removed"])
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_after_100_000_changes_the_newest_stay_within_the_bound() -> None:
     world = await published()

@@ -44,7 +44,6 @@ async def test_a_change_does_not_wait_for_the_end_of_a_drift_check() -> None:
     assert journal.calls.count("change") == 1
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_change_does_not_wait_for_the_verification_of_others() -> None:
     world = await settled()
@@ -58,7 +57,6 @@ async def test_a_change_does_not_wait_for_the_verification_of_others() -> None:
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_change_does_not_wait_until_all_changes_in_flight_were_asked_about() -> None:
     world = await settled()
@@ -77,7 +75,6 @@ async def test_a_change_does_not_wait_until_all_changes_in_flight_were_asked_abo
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_poll_that_no_edit_needs_keeps_its_priority_beside_an_edit() -> None:
     world = await settled()
@@ -115,7 +112,6 @@ async def test_what_we_change_while_a_list_is_read_is_not_taken_for_drift(
     assert set(world.all_programmed().values()) == {"True Programmed"}
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_list_that_changes_cut_short_again_and_again_comes_to_its_end() -> None:
     world = await settled()
@@ -160,7 +156,6 @@ async def test_in_a_protected_zone_new_names_on_the_first_page_do_not_keep_the_l
     assert list(world.all_programmed().values()) == ["True Programmed"] * len(items)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_what_is_asked_while_a_change_arrives_is_hurried() -> None:
     world = await settled()

@@ -40,7 +40,6 @@ async def test_a_marker_goes_only_after_the_older_marker_of_another_owner() -> N
     assert await text_names(world) == set()
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_overwriting_many_records_with_both_formats_reads_each_page_a_few_times() -> None:
     names = [f"n{number * 7919 % 600}" for number in range(600)]

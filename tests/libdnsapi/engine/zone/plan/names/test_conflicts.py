@@ -270,7 +270,7 @@ async def test_a_wildcard_comes_back_escaped_and_is_the_same_record() -> None:
     assert not world.route53.records(world.zone_id)
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It needs half a minute of CPU.")
 @pytest.mark.parametrize("pattern", ["n{}", "*.n{}"])
 async def test_thousands_of_conflicts_cost_one_list_a_minute(pattern: str) -> None:
     names, pages = [pattern.format(number) for number in range(5000)], 17

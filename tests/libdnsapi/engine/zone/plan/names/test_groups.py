@@ -199,7 +199,6 @@ async def test_a_member_that_somebody_deleted_lets_others_join_only_if_it_is_res
     assert await publish(world, blue, member("green")) == sent
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_new_groups_in_a_large_zone_read_only_their_own_names() -> None:
     world = await published()

@@ -34,7 +34,7 @@ async def open_zone(room: int) -> tuple[World, list[float]]:
     return world, refused_at
 
 
-@pytest.mark.repetition
+@pytest.mark.slow
 async def test_a_large_flood_gets_all_the_room_with_fewer_than_ten_refusals_a_minute() -> None:
     world, refused_at = await open_zone(60)
     await world.set_items(a("www"), *(a(f"n{number}") for number in range(180)))

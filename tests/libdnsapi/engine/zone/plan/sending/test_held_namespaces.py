@@ -9,7 +9,6 @@ from libdnsapi.testing.items import a
 from tests.libdnsapi.engine.zone.plan.sending.holds import TWELVE, due, held, play, waiting, zone_with
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_a_prune_of_a_thousand_namespaces_is_held_and_its_summary_is_short() -> None:
     items = [a(f"n{number}") | {"recordSetNamespace": f"team-{min(number, 999)}"} for number in range(1001)]

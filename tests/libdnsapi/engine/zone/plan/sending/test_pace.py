@@ -36,7 +36,6 @@ def test_a_change_of_the_namespace_that_has_a_bulk_goes_with_the_next_batch(at: 
     assert rush.waits([probe])[0] <= 5
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 @pytest.mark.parametrize(("a_second", "calls"), [(65, 16), (85, 16), (170, 16), (10_000, 16)])
 def test_a_bulk_of_a_thousand_goes_in_few_calls_right_after_its_end(a_second: int, calls: int) -> None:
@@ -69,7 +68,7 @@ def test_edits_one_after_the_other_do_not_wait_for_each_other() -> None:
     assert waits[0] <= 3
 
 
-@pytest.mark.repetition
+@pytest.mark.nightly("It needs half a minute of CPU.")
 @pytest.mark.slow
 def test_a_bulk_beyond_the_budget_comes_to_its_end_as_fast_as_that_allows() -> None:
     """5,000 edits are 10,000 changes, of which 1,350 may go at once and 90 a second."""

@@ -183,7 +183,6 @@ async def test_a_paused_or_previewed_zone_changes_no_vpc(annotation: str, progra
     assert (world.writes(), world.condition().is_true) == (set(), programmed)
 
 
-@pytest.mark.repetition
 @pytest.mark.slow
 async def test_three_hundred_vpcs_let_the_records_go_first() -> None:
     vpcs = [Network(f"vpc-{number}", "eu-west-1") for number in range(300)]
