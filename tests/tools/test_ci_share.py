@@ -1,4 +1,4 @@
-"""What `.ci/run` must keep when tests become nightly: most tests, and those of safety rules and of the specification."""
+"""What `.ci/run` must keep: nearly all tests, and above all those of safety rules and of the specification."""
 
 import ast
 from functools import cache
