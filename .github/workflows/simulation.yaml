@@ -9,7 +9,7 @@ permissions:
 jobs:
   simulate:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -21,6 +21,6 @@ jobs:
       - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
         with:
           python-version: "3.14"
-      - run: make "$TARGET" MINUTES=50
+      - run: make "$TARGET" MINUTES=50 FAULTS=0
         env:
           TARGET: ${{ matrix.target }}

@@ -54,4 +54,24 @@ REPEATED_MOVE = Cause(
     (r"pipeline\.add_zones", r"mistyped=True"),
     "a restart of the sources led to a write",
 )
-CAUSES = (LOST_DELEGATION, UNREADABLE_KEYS, RELEASED_DELEGATION, REVERTED_RETURN, REPEATED_MOVE)
+EDIT_AFTER_RETAIN = Cause(
+    "A controller whose watch is behind sends the last edit of a retained record",
+    "Strangers are safe",
+    (r"tenants\.(retain|abandon|move)", r"tenants\.edit", r'delay_watch\("engine", "ZoneUnit'),
+    "a stranger's record was changed",
+)
+UNSEEN_RECORD = Cause(
+    "Core, whose watch is behind, does not know that a refused record was published after all",
+    "No gap",
+    (r"provider\.refuse", r'delay_watch\("core", "ZoneUnit'),
+    "its successor .* was not created",
+)
+CAUSES = (
+    LOST_DELEGATION,
+    UNREADABLE_KEYS,
+    RELEASED_DELEGATION,
+    REVERTED_RETURN,
+    REPEATED_MOVE,
+    EDIT_AFTER_RETAIN,
+    UNSEEN_RECORD,
+)

@@ -4,11 +4,13 @@ import pytest
 
 from tests.simulation.causes import (
     CAUSES,
+    EDIT_AFTER_RETAIN,
     LOST_DELEGATION,
     RELEASED_DELEGATION,
     REPEATED_MOVE,
     REVERTED_RETURN,
     UNREADABLE_KEYS,
+    UNSEEN_RECORD,
     Cause,
 )
 from tests.simulation.dnssec.provider import PLAIN
@@ -17,6 +19,12 @@ from tests.simulation.mutations import MUTATIONS
 from tests.simulation.search import Failure
 from tests.simulation.story import Story, step
 
+FILL_ZONE_UNIT = [
+    step("tenants.create", "dns", "api", "AAAA"),
+    step("tenants.create", "dns", "mail", "TXT"),
+    step("time.wait", 30),
+]
+"""Further items go into slices."""
 STORIES = {
     LOST_DELEGATION: Story(
         "route53",
@@ -87,6 +95,33 @@ STORIES = {
             step("teams.apply", "Ingress/team-a/web", mistyped=True),
             step("time.wait", 60),
             step("stranger.delegate_child"),
+        ],
+    ),
+    EDIT_AFTER_RETAIN: Story(
+        "rfc2136",
+        {},
+        [
+            *FILL_ZONE_UNIT,
+            step("tenants.create", "team-a", "www", "A"),
+            step("time.wait", 60),
+            step("tenants.edit", "team-a/www-a", series=2),
+            step("admin.point_at_other_account", 5),
+            step("machine.delay_watch", "engine", "ZoneUnitSlice", 100),
+            step("tenants.abandon", "team-a/www-a"),
+            step("time.wait", 60),
+        ],
+    ),
+    UNSEEN_RECORD: Story(
+        "rfc2136",
+        {},
+        [
+            *FILL_ZONE_UNIT,
+            step("provider.refuse", "api", 5),
+            step("tenants.create", "dns", "api", "A"),
+            step("time.wait", 5),
+            step("machine.delay_watch", "core", "ZoneUnitSlice", 100),
+            step("time.wait", 80),
+            step("tenants.replace", "dns/api-a", "CNAME", pause=0.02),
         ],
     ),
 }

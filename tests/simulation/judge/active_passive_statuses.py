@@ -1,5 +1,6 @@
 """Promises 6 and 7 for clusters that replace each other: roles, marks and comparisons follow the record."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator
 from math import inf
@@ -44,7 +45,8 @@ class RoleStatusJudge:
             return
         active = self._roles.find_active(self._ownership.records)
         possible = {self._roles.ledger: ["Active"], DAMAGED: ["Unknown"], "": ["Passive", "Unknown"]}
-        if (role := self._status.get("role")) not in possible.get(active, ["Passive"]):
+        beside_another = ["Passive", "Unknown"] if self._has_gone_back() else ["Passive"]
+        if (role := self._status.get("role")) not in possible.get(active, beside_another):
             yield TRUE, f"the role is {role}, and the record does not say so"
         if role == "Passive":
             text = " ".join(record.value for record in at(self._ownership.records, self._roles.key))
@@ -52,6 +54,12 @@ class RoleStatusJudge:
             if self._status.get("active", "") != (cluster_name or active):
                 yield TRUE, "the status names another active cluster than the record"
             yield from self._find_marks()
+
+    def _has_gone_back(self) -> bool:
+        """Return True if the record had a later turn before. A cluster that saw it asks for a person."""
+        history = self._ownership.history.get(self._roles.key, ())
+        turns = [int(turn) for _, content in history for turn in re.findall(r"turn=(\d+)", str(content))]
+        return bool(turns) and turns[-1] < max(turns)
 
     def find_unfinished(self) -> Iterator[Finding]:
         objects = self._objects

@@ -121,6 +121,8 @@ class Claim:
     """Until when a pause, a hold or the Zone's end held its record up."""
     refused_until: float = -inf
     """Until when its entry or its status said that it is refused."""
+    conflict_since: float = inf
+    """Since when its status has said that another RecordSet has its name."""
     inherits: bool = False
     """It came for a waiting record."""
     yields_to: str = ""
@@ -325,6 +327,8 @@ class Objects:
         claim.versions.setdefault(metadata["generation"], Version(self.now, content_of(spec)))
         claim.values[metadata["generation"]] = _values(spec)
         claim.document = document
+        has_conflict = claim.condition("Accepted")["reason"] == "RecordSetConflict"
+        claim.conflict_since = min(claim.conflict_since, self.now) if has_conflict else inf
         retains = claim.deletion_policy == "Retain"
         claim.retains_since = min(claim.retains_since, self.now) if retains else claim.kept_since
         claim.stopped_since = inf if claim.deletion_policy == "Delete" else min(claim.stopped_since, self.now)
