@@ -42,8 +42,8 @@ RELEASED_DELEGATION = Cause(
     "It ends",
     (r"parent\.delegate", r'backups\.recover\("velero', r"(blue|green)\.delete\("),
 )
-REVERTED_RETURN = Cause(
-    "A stranger reverts the first write of a RecordSet that came back",
+CHANGED_RETURN = Cause(
+    "A stranger changes the first write of a RecordSet that came back",
     "It ends",
     (r"tenants\.(create|apply_again)|gitops\.", r"stranger\.write_at_call"),
     "still says .*which no RecordSet of this Zone owns",
@@ -70,7 +70,7 @@ CAUSES = (
     LOST_DELEGATION,
     UNREADABLE_KEYS,
     RELEASED_DELEGATION,
-    REVERTED_RETURN,
+    CHANGED_RETURN,
     REPEATED_MOVE,
     EDIT_AFTER_RETAIN,
     UNSEEN_RECORD,

@@ -8,7 +8,7 @@ from tests.simulation.causes import (
     LOST_DELEGATION,
     RELEASED_DELEGATION,
     REPEATED_MOVE,
-    REVERTED_RETURN,
+    CHANGED_RETURN,
     UNREADABLE_KEYS,
     UNSEEN_RECORD,
     Cause,
@@ -67,7 +67,7 @@ STORIES = {
             step("rest"),
         ],
     ),
-    REVERTED_RETURN: Story(
+    CHANGED_RETURN: Story(
         "rfc2136",
         {"protected": True},
         [
