@@ -985,3 +985,9 @@
   old: 'return is_as_marked or '
   new: 'return '
   provider: route53
+- rule: A DS waits for the move to its Zone, also without spec.dnssec
+  story: test_the_ds_of_a_zone_without_the_field_waits_for_the_move_although_the_old_child_is_deleted
+  function: engine.plan.names.dnssec_guard:_check_delegation_elsewhere
+  old: ' or is_next:'
+  new: ':'
+  provider: dnssec

@@ -292,3 +292,17 @@ def test_a_zone_without_the_field_needs_no_dnssec_calls(trouble: str, *, was_rea
         s.parent.paste()
         s.time.wait(1)
         assert s.ds != ds
+
+
+def test_the_ds_of_a_zone_without_the_field_waits_for_the_move_although_the_old_child_is_deleted() -> None:
+    with DnssecSimulation(PLAIN) as s:
+        s.blue.create("Signed")
+        s.time.wait(1500)
+        s.green.create("Signed")
+        s.time.wait(0.2)
+        s.parent.move("green")
+        s.blue.ask(None)
+        s.rest()
+        s.parent.move("blue")
+        s.time.wait(0.05)
+        s.green.delete()

@@ -258,8 +258,10 @@ def _check_delegation_elsewhere(name: _Delegation, values: Sequence[str]) -> Wai
         return Wait(WaitCause.DS_MISMATCH, text) if is_early else None
 
     for zone in name.zones:
-        # Without `spec.dnssec`, a Zone cannot list other names for its servers. Its first DS would then wait for ever.
-        if zone.had_dnssec or published:
+        # Without `spec.dnssec`, a Zone cannot list other names for its servers. Its first DS would then wait for ever,
+        # unless the delegation is about to move there.
+        is_next = not name.wanted_servers.isdisjoint(zone.servers)
+        if zone.had_dnssec or published or is_next:
             wait = name.check_servers(zone.servers, check_child)
             if wait:
                 return wait
