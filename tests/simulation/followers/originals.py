@@ -190,6 +190,11 @@ class Originals:
                 self._our_records.update(each.id for each in there)
                 self.contents[key].add(self.copied(item))
                 self.deleted[key].note(zone.now, value=False)
+        elif "recordName" in entry.get("provider", {}).get("state", {}) and at(zone.records, key):
+            # After a call without an answer, a record can become ours without a write or a report.
+            is_staying = item.get("allowed", True) and not item.get("deletionRequested")
+            if is_staying and self._leader.judge.ownership.owners[key]:
+                self._published.add(key)
 
     def _note_deletion(self, key: Key) -> None:
         """A record that goes with the leader's Zone must stay at the follower."""

@@ -68,6 +68,8 @@ class NameJudge:
 def _counts(part: KeyWrite, claim: Claim) -> bool:
     """Return True if a claim is admitted, and was known when the write was decided."""
     sent_at, olds = part.write.sent_at, [old for old in part.owners if old is not claim]
+    if claim.real_since > sent_at:
+        return False  # the call was already on its way
     is_known = all(old.deleting for old in olds) or part.objects.noticed(claim.placed_at, sent_at)
     staying = (each for each in part.objects.at(claim.key.name) if each.placed_at < inf and not each.deleting)
     is_refused = claim.placed_at == inf and any(part.provider.excludes(each.key, claim.key) for each in staying)

@@ -298,14 +298,19 @@ class KeyWrite:
         )
 
     def _passes_over(self, old: Claim, new: Claim) -> bool:
-        policy = self.objects.network.admission.policies.get(new.namespace)
-        is_kept_out = (
-            policy and policy.calls and not policy.is_over() and not new.document["metadata"].get("finalizers")
-        )
-        is_unchecked = new.placed_at == inf and (bool(is_kept_out) or new.condition("Accepted")["status"] == "Unknown")
+        # The name is promised to the oldest RecordSet, so a younger one waits behind it.
+        older = (claim for claim in self.objects.at(new.key.name) if claim.real_since <= new.real_since)
+        is_kept_out = any(self._lacks_finalizer(claim) for claim in older if not claim.deleting)
+        is_unchecked = new.placed_at == inf and (is_kept_out or new.condition("Accepted")["status"] == "Unknown")
         claims = (*self.objects.claims.values(), *self.objects.former)
         own = (each for each in claims if each.namespace == old.namespace and each.deleted_at > old.deleted_at)
         return is_unchecked or any(each.key == old.key or self.provider.excludes(each.key, old.key) for each in own)
+
+    def _lacks_finalizer(self, claim: Claim) -> bool:
+        """Return True if a policy engine keeps refusing it."""
+        policy = self.objects.network.admission.policies.get(claim.namespace)
+        is_refusing = bool(policy and policy.calls and not policy.is_over())
+        return is_refusing and not claim.document["metadata"].get("finalizers")
 
     def _waits_for(self, old: Claim, new: Claim, sent_at: float) -> bool:
         """Return True if the successor was admitted all the time, and came early enough."""
