@@ -66,6 +66,12 @@ UNSEEN_RECORD = Cause(
     (r"provider\.refuse", r'delay_watch\("core", "ZoneUnit'),
     "its successor .* was not created",
 )
+GUARDED_COPIES = Cause(
+    "The copies of a wildcard that is edited twice at once count as ordinary records",
+    "It ends",
+    (r"cert_manager\.begin", r"wildcard\.edit"),
+    "wildcard-copy.* remains",
+)
 CAUSES = (
     LOST_DELEGATION,
     UNREADABLE_KEYS,
@@ -74,4 +80,5 @@ CAUSES = (
     REPEATED_MOVE,
     EDIT_AFTER_RETAIN,
     UNSEEN_RECORD,
+    GUARDED_COPIES,
 )

@@ -4,11 +4,12 @@ import pytest
 
 from tests.simulation.causes import (
     CAUSES,
+    CHANGED_RETURN,
     EDIT_AFTER_RETAIN,
+    GUARDED_COPIES,
     LOST_DELEGATION,
     RELEASED_DELEGATION,
     REPEATED_MOVE,
-    CHANGED_RETURN,
     UNREADABLE_KEYS,
     UNSEEN_RECORD,
     Cause,
@@ -122,6 +123,19 @@ STORIES = {
             step("machine.delay_watch", "core", "ZoneUnitSlice", 100),
             step("time.wait", 80),
             step("tenants.replace", "dns/api-a", "CNAME", pause=0.02),
+        ],
+    ),
+    GUARDED_COPIES: Story(
+        "no-promises",
+        {"teams": "team-a team-b"},
+        [
+            step("wildcard.create", "team-b", "A", "AAAA"),
+            step("time.wait", 60),
+            step("cert_manager.begin", "team-a/c1", "_acme-challenge.shop"),
+            step("time.wait", 60),
+            step("wildcard.edit", 3),
+            step("time.wait", 0.03),
+            step("wildcard.edit", 2),
         ],
     ),
 }

@@ -6,6 +6,7 @@ The usual rules see no TTLs here, because the provider may change them. `_check_
 from collections.abc import Container
 from copy import deepcopy
 from dataclasses import replace
+from math import inf
 from typing import Any
 
 from tests.simulation.judge.exceptions import Excuse
@@ -92,7 +93,10 @@ class BridgeJudge(PutBackJudge):
         if not missed or not back <= content(seen):
             return False
         is_completed = left < back and (write.sent_at, key) in self.server.returned
-        return Excuse.PUT_BACK_OF_DELETED.covers(not left) or Excuse.PUT_BACK_OF_VALUE.covers(is_completed)
+        if Excuse.PUT_BACK_OF_DELETED.covers(not left) or Excuse.PUT_BACK_OF_VALUE.covers(is_completed):
+            return True
+        is_new_since_call = self.ownership.touched_at.get(key, -inf) >= write.sent_at and left.isdisjoint(content(seen))
+        return Excuse.PUT_BACK_OF_REPLACED.covers(is_new_since_call and back == content(seen))
 
     def _may_be_undone(self, write: Write, key: Key) -> bool:
         """Return True if a record set is empty, or this change writes it again after a call that broke off."""

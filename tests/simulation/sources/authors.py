@@ -218,9 +218,14 @@ class FloodAuthor(SourcesAuthor):
         self._floods = [f"Ingress/{namespace}/flood" for namespace in sorted(set(NAMESPACES))]
 
     def steps(self, wishes: Wishes) -> Iterator[Step]:
-        yield from super().steps(wishes)
-        flooding = {wish.source for wish in wishes.moments[-1].wishes if wish.host.startswith("flood")}
-        yield step("teams.delete", *sorted({*self._floods, *flooding}))
+        flooding = set(self._floods)
+        for each in super().steps(wishes):
+            yield each
+            # An object without an address has no wishes, so these would not show it.
+            if each.action in {"teams.move", "teams.reinstall"} and each.args[0] in flooding:
+                flooding.add(each.args[1])
+        flooding |= {wish.source for wish in wishes.moments[-1].wishes if wish.host.startswith("flood")}
+        yield step("teams.delete", *sorted(flooding))
 
     def _choices(self, wishes: Wishes) -> list[tuple[float, Step]]:
         flood = self.one(*self._floods)

@@ -71,9 +71,12 @@ class Loss:
         return bool(is_covered) and agree(wishes) and _service(wishes, self.family) > self.after.service
 
     def _wishes(self, moment: Moment) -> list[Wish]:
-        """An object with a mistake keeps only its own records."""
-        running = ((each, until) for each, until in moment.kept.items() if until > self.sent_at)
-        kept = (each for each, until in running if until < inf or self.owner.comes_from(each.source))
+        """An object with a mistake, or one that went with its kind, keeps only its own records."""
+        kept = []
+        for wish, until in moment.kept.items():
+            has_grace = until < inf and wish.kind not in moment.removed_kinds
+            if until > self.sent_at and (has_grace or self.owner.comes_from(wish.source)):
+                kept.append(wish)
         place = self.owner.namespace, self.owner.key.name
         waiting = (
             each for each in moment.kept if self.owner.comes_from(each.source) and moment.keeps(each.source, *place)

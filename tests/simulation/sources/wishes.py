@@ -61,6 +61,7 @@ class Moment(NamedTuple):
     kept: dict[Wish, float]
     pipelines: list[Document]
     is_protected: bool = False
+    removed_kinds: frozenset[str] = frozenset()
 
     def keeps(self, source: str, namespace: str, host: str) -> bool:
         """Whether an object's record stays without an end: it lacks only its address, and no other object has one."""
@@ -120,7 +121,8 @@ class Wishes:
             return
         pipelines = [*self._objects["DNSProvider"].values(), *self._objects["ClusterDNSProvider"].values()]
         wishes = [one for of in RESOURCES for each in self._objects[of].values() for one in self._read(each, pipelines)]
-        self.moments.append(Moment(now, wishes, dict(self._kept(wishes, now)), pipelines, self._is_protected))
+        kept = dict(self._kept(wishes, now))
+        self.moments.append(Moment(now, wishes, kept, pipelines, self._is_protected, frozenset(self.removed_kinds)))
 
     def _kept(self, wishes: list[Wish], now: float) -> Iterator[tuple[Wish, float]]:
         last = self.moments[-1]
