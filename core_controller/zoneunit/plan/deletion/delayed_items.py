@@ -21,6 +21,7 @@ from core_controller.zoneunit.plan.ownership.returns import free_key, is_copy
 from core_controller.zoneunit.plan.ownership.successors import (
     are_standbys,
     foreign_successors,
+    outlasts_refusal,
     own_successors,
     provider_refuses,
 )
@@ -101,7 +102,7 @@ def _awaits_manifests(name: NameState, item: RecordSetItem) -> bool:
 
 def _is_offered_in_vain(name: NameState, item: RecordSetItem) -> bool:
     """Return True if a record goes to another namespace, whose RecordSet the provider refuses."""
-    if item.successor_namespace == item.key.namespace:
+    if item.successor_namespace == item.key.namespace or outlasts_refusal(name, item):
         return False
     live = (facts for facts in name.group.claims if not facts.claim.metadata.deleting)
     return any(facts.claim.key == successor_of(item) and provider_refuses(facts) for facts in live)
