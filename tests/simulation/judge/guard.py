@@ -48,5 +48,7 @@ class GuardJudge:
                 claim.tokens |= new
             keys = (f"{claim.namespace}/{name}" for name in claim.item_names or [claim.name])
             claim.is_held = claim.leaves and any(sha256(key.encode()).hexdigest()[:8] in held for key in keys)
+            if hold and claim.is_held and not claim.was_programmed:
+                claim.tokens.add(hold["token"])  # the provider never saw it return, so the earlier deletion goes on
             claim.held_since = min(claim.held_since, self._objects.now) if claim.is_held else inf
             claim.was_held |= claim.is_held and is_new  # an old status may be about an earlier RecordSet
