@@ -91,7 +91,8 @@ def _never_deletes(made: Made, moments: list[Moment]) -> bool:
 
     An orphan has the policy of its last pipeline, whichever covers its name now.
     """
-    if made.with_namespace and made.is_orphan and POLICY_ANNOTATION not in made.document["metadata"]["annotations"]:
+    annotations = made.document["metadata"].get("annotations", {})
+    if made.with_namespace and made.is_orphan and POLICY_ANNOTATION not in annotations:
         return False
     policies = [each.policies(made.namespace, made.key.name) for each in moments]
     return not any("sync" in each for each in policies) and (not made.with_namespace or all(policies))
