@@ -33,7 +33,7 @@ class Made:
 
     @property
     def is_orphan(self) -> bool:
-        return ORPHANED in self.document["metadata"]["labels"]
+        return ORPHANED in self.document["metadata"].get("labels", {})
 
     @property
     def is_probe(self) -> bool:

@@ -194,8 +194,10 @@ def test_another_team_does_not_inherit_the_target_of_an_unmanaged_record(protect
         write_by_hand(s, ("www", "CNAME", "app.example.com"))
         new = want(s, "app", namespace="team-b", series=2)
         s.tenants.delete(old)
-        s.time.wait(900)
-        assert (waits(s, new), answers(s, "app")) == (True, ["192.0.1.1"] if protected else [])
+        s.time.wait(120)
+        assert answers(s, "app") == (["192.0.1.1"] if protected else [])
+        s.time.wait(780)
+        assert (waits(s, new), answers(s, "app")) == (True, [])
 
         ask_owner(s, new)
         assert answers(s, "app") == ["192.0.2.1"]
@@ -211,17 +213,16 @@ def test_another_team_does_not_inherit_a_target_from_a_delegation() -> None:
         assert (waits(s, new), answers(s, "app", "CNAME")) == (True, [])
 
 
-def test_a_deleted_record_goes_when_the_owner_refuses_the_team_that_waits_for_it() -> None:
+def test_a_team_that_waits_for_the_owner_does_not_extend_the_delay_of_a_deleted_record() -> None:
     with zone_with() as s:
         old = want(s, "app", namespace="dns")
         write_by_hand(s, ("www", "CNAME", "app.example.com"))
         want(s, "app", series=2)
         s.tenants.delete(old)
-        s.time.wait(900)
+        s.time.wait(280)
         assert answers(s, "app") == ["192.0.1.1"]
 
-        s.owner.allow("other")
-        s.time.wait(900)
+        s.time.wait(60)
         assert answers(s, "app") == []
 
 
