@@ -1,4 +1,4 @@
-"""The Zone's owner applies a deleted RecordSet again, while its record waits for a team that cannot publish."""
+"""The Zone's owner applies a deleted RecordSet again, while a team that cannot publish waits for its name."""
 
 import pytest
 
@@ -13,6 +13,7 @@ def test_the_owner_gets_its_record_back(provider: str, down_for: int) -> None:
     with Simulation(provider, protected=True, most_deletions=100) as s:
         s.owner.protect("1m")
         s.tenants.create("dns", "shop", "NS")
+        s.time.wait(30)  # the stranger can only write once the zone exists
         s.stranger.write("put", "a.shop", "TXT")
         s.time.wait(800)
         servers = answers(s, "shop", "NS")
