@@ -154,8 +154,9 @@ def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_z
         assert s.world.judge.last_write < s.world.zone.now - 0.5
 
 
-@pytest.mark.parametrize("obstacle", ["a stranger's value", "a refusal"])
-def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(obstacle: str) -> None:
+@pytest.mark.parametrize(("obstacle", "left"), [("a stranger's value", ["192.0.9.1"]), ("a refusal", [])])
+def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(obstacle: str, left: list[str]) -> None:
+    """Both obstacles need a person, so the old record goes when its delay ends."""
     with Simulation("cloudflare", protected=True) as s:
         contest(s)
         s.tenants.delete(WWW)
@@ -170,7 +171,7 @@ def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(o
         s.owner.end_wait()
         s.time.wait(10)
         assert s.world.judge.last_write < s.world.zone.now - 5
-        assert OLD[0] in answers(s)
+        assert answers(s) == left
 
 
 @pytest.mark.parametrize("ends_wait", [False, True])
@@ -178,7 +179,7 @@ def test_a_record_that_is_kept_during_a_blocked_hand_over_stays_when_the_success
     with Simulation("route53", protected=True, most_deletions=100) as s:
         contest(s)
         publish(s, "api")
-        s.provider.refuse("www", 900)
+        s.provider.deny(450, "write")
         s.tenants.delete(WWW)
         s.time.wait(400)
         s.tenants.delete("team-a/api-a")
@@ -189,7 +190,7 @@ def test_a_record_that_is_kept_during_a_blocked_hand_over_stays_when_the_success
         if ends_wait:
             s.owner.end_wait()
         s.tenants.delete("team-b/www-a")
-        s.time.wait(400)
+        s.time.wait(800)  # until the controller has tried to write again
         assert answers(s) == OLD
 
 
