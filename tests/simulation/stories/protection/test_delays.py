@@ -275,13 +275,12 @@ def test_a_blocked_successor_of_another_namespace_does_not_stop_an_immediate_del
         assert answers(s) == []
 
 
-def test_a_blocked_successor_of_another_namespace_keeps_a_record_until_a_confirmation() -> None:
+def test_a_blocked_successor_of_another_namespace_keeps_a_record_only_for_its_delay() -> None:
     with protected() as s:
         block_a_successor_of_another_namespace(s)
         s.tenants.delete(WWW)
-        s.time.wait(400)
+        s.time.wait(290)
         assert answers(s) == OLD
-        s.owner.end_wait()
         s.time.wait(60)
         assert answers(s) == []
 
