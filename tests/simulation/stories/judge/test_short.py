@@ -29,7 +29,7 @@ def test_a_proxied_record_keeps_its_options_through_an_edit_and_a_move() -> None
         assert status(s, "team-b/www-a").startswith("Programmed")
 
 
-def test_the_owner_ends_a_wait_although_another_namespace_has_nothing_to_adopt() -> None:
+def test_a_delay_ends_although_another_namespace_has_nothing_to_adopt() -> None:
     with Simulation("route53", protected=True) as s:
         publish(s, "www")
         s.stranger.write("delete", "www", "A")
@@ -38,9 +38,8 @@ def test_the_owner_ends_a_wait_although_another_namespace_has_nothing_to_adopt()
         s.stranger.write("delete", "www", "CNAME")
         s.stranger.imitate(WWW)
         s.tenants.delete(WWW)
-        s.time.wait(400)
+        s.time.wait(290)
         assert answers(s) == ["192.0.1.1"]
-        s.owner.end_wait()
         s.time.wait(60)
         assert answers(s) == []
 
