@@ -20,9 +20,25 @@ def repeated(values: Iterable[object], *, first: Iterable[object] | None = None)
 def pytest_pycollect_makeitem(collector: pytest.Collector, name: str) -> Generator[None, object, object]:
     """Check each test with all its parameters, before the command line selects some."""
     made = yield
-    if isinstance(made, list) and (mistake := _find_mistake(made)):
+    if not isinstance(made, list):
+        return made
+    _keep_sample(made)
+    if mistake := _find_mistake(made):
         pytest.fail(f"{collector.nodeid}::{name} {mistake}", pytrace=False)
     return made
+
+
+def _keep_sample(parameters: list[pytest.Item]) -> None:
+    """Leave as many parameters in `.ci/run` as the marker `sample` says, evenly spread. The others are repetitions."""
+    sample = parameters[0].get_closest_marker("sample") if parameters else None
+    if sample is None:
+        return
+    (size,) = sample.args
+    candidates = [parameter for parameter in parameters if not parameter.get_closest_marker("repetition")]
+    kept = {step * len(candidates) // size for step in range(size)}
+    for position, parameter in enumerate(candidates):
+        if position not in kept:
+            parameter.add_marker(pytest.mark.repetition)
 
 
 def _find_mistake(parameters: list[pytest.Item]) -> str | None:

@@ -48,6 +48,7 @@ def published(scene: Scene, name: str) -> list[str]:
     return [value for one in records if one.name == f"{name}." for value in one.values]
 
 
+@pytest.mark.nightly("A journey in the browser takes half a minute.")
 def test_the_owner_finds_out_whose_name_it_is_and_what_changed(sign_in: SignIn) -> None:
     owner = sign_in(OWNER, "--allow-changes", "--no-dns")
     assert f"system:serviceaccount:{PLATFORM}:{OWNER}" in owner.page.get_by_role("banner").inner_text()
@@ -152,6 +153,7 @@ def bring_back(team: Person, name: str) -> None:
     team.refresh_until(lambda: name in team.text and team.table("Records", "State") == [("Live",)])
 
 
+@pytest.mark.nightly("A journey in the browser takes half a minute.")
 def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: SignIn, scene: Scene, kube: Kube) -> None:
     name, address = "old.shop.example.com", "198.51.100.70"
     apply_and_wait(kube, [record_set("shop/old", {"name": "old.shop", "type": "A", "a": {"addresses": [address]}})])
@@ -195,6 +197,7 @@ def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: Si
     repair(owner, scene, name)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     ("width", "has_script"), [(390, True), (800, False), pytest.param(1280, True, marks=pytest.mark.repetition)]
 )
@@ -259,6 +262,7 @@ def repair(owner: Person, scene: Scene, name: str) -> None:
     eventually(lambda: published(scene, name) == wanted, what="the repaired record")
 
 
+@pytest.mark.nightly("A journey in the browser takes half a minute.")
 def test_the_console_says_what_it_may_not_or_cannot_do(sign_in: SignIn, scene: Scene, tmp_path: Path) -> None:
     visitor = sign_in(VISITOR)
     for page in ("Names", "Deletions", "Start"):

@@ -121,6 +121,7 @@ def test_a_tool_that_uses_kstatus_fails_on_a_conflict(cluster: Cluster, tool: To
         tool.sync([*git.platform, git.cname()])
 
 
+@pytest.mark.sample(1)
 @with_tools("flux", "argo")
 def test_a_pause_outlasts_a_sync_and_stops_no_wave(cluster: Cluster, tool: Tool, git: Repository) -> None:
     later = [one | {"metadata": one["metadata"] | {"annotations": {WAVE: "1"}}} for one in git.www]

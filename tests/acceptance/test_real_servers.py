@@ -188,6 +188,7 @@ SCENARIOS = [
 ]
 
 
+@pytest.mark.sample(4)
 @pytest.mark.apiserver
 @pytest.mark.usefixtures("scenario", "provider", "helm", "controllers")
 @pytest.mark.parametrize(

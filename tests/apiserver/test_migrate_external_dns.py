@@ -67,6 +67,7 @@ def migrate(kubeconfig: Path, *arguments: object) -> Ended:
     return called(f"--kubeconfig={kubeconfig}", "migrate", "external-dns", "--pipeline-namespace", HOME, *arguments)
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_the_crd_and_the_webhook_accept_the_pipelines_and_drop_no_field(sample: str, kube: Kube) -> None:
     pipelines = translated(*SAMPLES[sample], options=WITNESS).pipelines

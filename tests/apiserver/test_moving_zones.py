@@ -45,6 +45,7 @@ def test_manifests_come_back_as_they_went(dns: Program) -> None:
     assert list(yaml.safe_load_all(run_import(exported.out))) == claims
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("form", ["bind", "octodns", "json"])
 def test_other_formats_say_the_same(dns: Program, form: str) -> None:
     exported = dns("export", KEY, "--output", form)

@@ -119,6 +119,7 @@ def typed(command: str, desk: Path) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.sample(7)
 @pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
 def test_a_command_finds_what_it_is_about_from_another_namespace(page: Path, kube: Kube, desk: Path) -> None:
     if page.stem == "certificates":

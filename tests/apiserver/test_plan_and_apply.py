@@ -120,6 +120,7 @@ def planned(folder: Path, new: Repository, old: Repository, *options: str) -> Ve
     return found
 
 
+@pytest.mark.nightly("It compares many plans with a real cluster.")
 def test_a_plan_says_what_applying_does(cluster: Kube, kubeconfig: Path, tmp_path: Path) -> None:
     author, main = Author(SEED), {key_of(one): one for one in map(zone, PROVIDERS)}
     seen: list[str] = []

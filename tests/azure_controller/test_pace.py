@@ -48,6 +48,7 @@ async def rest(world: TestedZone) -> None:
         await world.clock.sleep(wait)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("private", "count", "minutes"), [(False, 500, 3.5), (True, 100, 2.5)])
 def test_a_bulk_gets_no_429_and_does_not_hold_up_another_zone(

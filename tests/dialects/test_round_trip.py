@@ -108,6 +108,7 @@ def test_what_admission_takes_is_read_back_as_written(provider: str, type_: str,
     check_trip(spec, provider)
 
 
+@pytest.mark.sample(5)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("provider", "type_"),

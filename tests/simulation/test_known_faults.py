@@ -149,6 +149,7 @@ def test_the_story_of_a_known_fault_keeps_the_promises(cause: Cause) -> None:
         raise error
 
 
+@pytest.mark.sample(2)
 @each_cause
 def test_the_search_names_the_cause(cause: Cause) -> None:
     story = STORIES[cause]

@@ -21,7 +21,7 @@ from tests.golden.cluster import at_rest, await_word, claim
 from tests.golden.sites import Site, settle, side_by_side
 
 CLAIMS = ("Zone", "RecordSet")
-OLDEST, *_, LAST = releases.BY_VERSION
+*_, LAST = releases.BY_VERSION
 
 
 @dataclass(frozen=True)
@@ -46,7 +46,7 @@ class Released:
         return at_rest(self.kube)
 
 
-@pytest.fixture(params=repeated(releases.BY_VERSION, first=(OLDEST, LAST)))
+@pytest.fixture(params=repeated(releases.BY_VERSION, first=[LAST]))
 def released(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Released]:
     """A release at rest, with all types and with claims that are refused. Since 0.3.0 it also has pipelines."""
     with side_by_side(releases.BY_VERSION[request.param], tmp_path) as (stack, kube, sites):

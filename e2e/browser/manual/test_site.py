@@ -35,6 +35,7 @@ def first_results(tab: Page, words: str) -> list[str]:
     return [urlsplit(address).path.strip("/") for address in addresses]
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("words", SEARCHES)
 def test_a_right_page_is_among_the_first_three(tab: Page, words: str) -> None:
     found = first_results(tab, words)
@@ -42,6 +43,7 @@ def test_a_right_page_is_among_the_first_three(tab: Page, words: str) -> None:
     assert set(found) & set(SEARCHES[words]), found
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("name", NAMES)
 def test_the_page_with_a_whole_name_is_among_the_first_three(tab: Page, name: str) -> None:
     assert NAMES[name] in first_results(tab, name)
@@ -63,6 +65,7 @@ def test_the_search_has_no_decisions_or_internals(site: Path) -> None:
     assert [place for place in places if place.startswith(unwanted)] == []
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("page", ["tutorial", "how-to/install", "how-to/uninstall"])
 def test_a_copy_button_gives_the_commands_without_prompts_and_output(tab: Page, address: str, page: str) -> None:
     tab.goto(f"{address}{page}/")
@@ -82,6 +85,7 @@ def test_a_copy_button_gives_the_commands_without_prompts_and_output(tab: Page, 
             assert sorted(pasted) == sorted(commands + continuations)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("kind", ["recordset", "zone", "clusterdnsprovider", "providers/route53", "internal/provider"])
 def test_no_field_name_breaks_in_a_word_and_no_table_scrolls(tab: Page, address: str, kind: str) -> None:
     tab.goto(f"{address}reference/fields/{kind}/")

@@ -34,6 +34,7 @@ def fail_writes(monkeypatch: pytest.MonkeyPatch, failure: Failure, *, forbidden:
     monkeypatch.setattr(Calls, "change", failing_change)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize(
     ("provider", "forbidden"),
     [
@@ -99,6 +100,7 @@ def test_a_refused_record_fires_until_it_is_accepted(watch: Watch) -> None:
         prometheus.expect()
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("change", ["edit", "create"])
 def test_a_zone_that_always_has_a_change_on_its_way_fires_nothing(change: str, watch: Watch) -> None:
     with unaligned(watch(s := Simulation("route53"))) as prometheus:

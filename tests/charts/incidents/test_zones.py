@@ -93,6 +93,7 @@ def test_an_old_conflict_of_one_team_hides_no_problem_of_another(watch: Watch) -
         prometheus.expect(old, NOT_PROGRAMMED, new)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("provider", FULL_ZONE)
 def test_a_full_zone_fires_its_alert_until_there_is_room(
     provider: str, watch: Watch, monkeypatch: pytest.MonkeyPatch

@@ -44,6 +44,7 @@ def test_the_transcript_is_unchanged(
         pytest.fail("\n".join(list(lines)[:MOST_LINES]), pytrace=False)
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize("has_old_crds", [False, True], ids=["selecting", "old-crds"])
 @pytest.mark.parametrize("user", HOMES)

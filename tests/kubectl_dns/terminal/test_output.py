@@ -46,6 +46,7 @@ def test_without_kubectl_its_absence_is_told(
     assert capsys.readouterr().err == "error: kubectl is needed to reach the cluster, and it is not on the PATH\n"
 
 
+@pytest.mark.sample(3)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("terminal", "environment", "options", "coloured"),

@@ -49,6 +49,7 @@ def start_preview(running: Publishing, table: Table) -> None:
     running.run()
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("table", AT_ROUTE53.values(), ids=AT_ROUTE53)
 def test_the_preview_explains_each_difference_and_writes_nothing(

@@ -196,6 +196,7 @@ def play(seed: int, folder: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[s
                 s.time.wait(SETTLED)
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(len(KINDS)))
 def test_a_plan_agrees_with_core_in_each_kind_of_zone(

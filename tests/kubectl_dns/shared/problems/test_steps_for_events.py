@@ -25,6 +25,7 @@ from tests.libdnsapi.sources.kinds.service.pods import PODS
 from tests.sources_controller import world as kinds
 
 
+@pytest.mark.sample(10)
 @pytest.mark.slow
 @pytest.mark.parametrize("story", STORIES.values(), ids=STORIES)
 def test_the_name_answers_after_the_step_for_its_reason(story: Story, install: Callable[..., Installation]) -> None:

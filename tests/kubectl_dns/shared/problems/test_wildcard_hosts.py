@@ -109,6 +109,7 @@ ENDINGS: dict[str, Change] = {
 }
 
 
+@pytest.mark.sample(5)
 @pytest.mark.parametrize("ending", ENDINGS.values(), ids=ENDINGS)
 def test_the_host_is_in_order_for_as_long_as_the_wildcard_answers_as_it_asks(ending: Change, install: Install) -> None:
     cluster = start(install, stranger("mail", "A", OTHER_ADDRESS))

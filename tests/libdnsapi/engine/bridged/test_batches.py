@@ -31,6 +31,7 @@ async def test_a_settled_zone_takes_one_list_for_each_comparison() -> None:
     assert world.fake.calls == {"GET /records": 6}
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("bad", "seconds"), [("n00", 0), ("n25", 0), ("n49", 0), ("n00", 4)])
 async def test_one_bad_record_in_fifty_leaves_the_others_published(bad: str, seconds: int) -> None:

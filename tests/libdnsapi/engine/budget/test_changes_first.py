@@ -8,6 +8,7 @@ from tests.libdnsapi.engine.budget.callers import NEW, publish, records
 from tests.libdnsapi.engine.zone.world import a
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("zones", "rest"), [(60, False), (30, True)])
 async def test_a_failover_in_many_zones_needs_little_more_than_a_call_for_each(zones: int, *, rest: bool) -> None:

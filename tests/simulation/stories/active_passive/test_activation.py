@@ -52,6 +52,7 @@ def activate_with_crash(provider: str, route: Route, call: int) -> bool:
         return bool(s.green.world.network.crashes["engine"])
 
 
+@pytest.mark.sample(1)
 @at_five
 @pytest.mark.parametrize("route", ["write", "engine", pytest.param("read", marks=pytest.mark.repetition)])
 def test_an_activation_goes_on_after_a_crash_at_each_call(provider: str, route: Route) -> None:

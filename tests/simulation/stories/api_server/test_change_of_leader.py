@@ -35,6 +35,7 @@ def test_a_new_leader_lists_a_kind_whose_watch_hangs() -> None:
     hand_over_after_a_busy_minute("core", "RecordSet", TOO_LATE)
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("late_by", [WORTH_WAITING, TOO_LATE])
 @pytest.mark.parametrize("kind", ["ZoneUnit", "ZoneUnitSlice"])
 @pytest.mark.parametrize("process", ["core", "engine"])

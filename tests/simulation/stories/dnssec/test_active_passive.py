@@ -75,6 +75,7 @@ def read_delegation(s: DnssecSimulation) -> list[object]:
     return [(answer.values, answer.since) for answer in map(s.world.judge.caches.current, ("NS", "DS"))]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     "zones", [(CHILD,), (CHILD, PARENT), pytest.param((PARENT, CHILD), marks=pytest.mark.repetition)], ids="-".join
 )

@@ -49,6 +49,7 @@ def test_a_follower_does_not_begin_to_serve_with_a_leader_that_signs_by_itself()
         assert state(s)[0] == "Serving"
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     ("leader", "follower", "hosts"),
     [("cloudflare", "rfc2136", ["shop"]), ("route53", "cloudflare", ["shop"]), ("route53", "rfc2136", [])],

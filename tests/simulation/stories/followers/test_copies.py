@@ -103,6 +103,7 @@ def test_edited_and_deleted_copies_are_restored() -> None:
         assert (answers(s.follower), state(s)) == (FIRST, ("Equal", 2, 0))
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(("namespace", "type_"), [("team-a", "A"), ("team-a", "CNAME"), ("dns", "A")])
 def test_an_override_wins_at_once_and_can_be_taken_back(namespace: str, type_: str) -> None:
     with equal_pair("www") as s:

@@ -262,6 +262,7 @@ def test_a_move_completes_although_the_owner_keeps_its_record_meanwhile(pause: f
         assert s.world.judge.objects.claims["team-b", "www-a"].was_programmed
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("protected", [False, True])
 @pytest.mark.parametrize("refuser", ["core", "provider"])
 def test_a_record_stays_for_a_refused_successor_that_goes_with_its_crd(refuser: str, protected: bool) -> None:

@@ -40,6 +40,7 @@ def test_a_record_stays_while_its_successor_cannot_be_created(provider: str, obs
         assert (s.claims, answers(s, type_="CNAME")) == (["team-a/www-cname"], ["host-2-1.example.net"])
 
 
+@pytest.mark.sample(2)
 @pytest.mark.parametrize("obstacle", ["a stranger's record", "another RecordSet"])
 @pytest.mark.parametrize("cause", ["the Zone refuses it", "it is deleted", "the Zone is deleted", "the namespace goes"])
 def test_nothing_waits_for_a_successor_that_does_not_count(obstacle: str, cause: str) -> None:

@@ -69,6 +69,7 @@ def test_a_ledger_that_is_deleted_without_protection_ends_no_delay() -> None:
         assert answers(s) == ["192.0.1.1"]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("is_replaced", [False, True])
 @pytest.mark.parametrize("protected", [False, True])
 def test_the_manuals_way_back_from_a_deleted_ledger_changes_no_record(protected: bool, is_replaced: bool) -> None:

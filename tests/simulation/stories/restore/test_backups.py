@@ -42,6 +42,7 @@ def test_a_restore_with_velero_writes_nothing() -> None:
     restore_after_a_busy_day("cloudflare", "velero")
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize(
     ("provider", "way"), [("rfc2136", "etcd"), ("google", "command"), ("azure", "etcd"), ("bridge", "command")]
 )

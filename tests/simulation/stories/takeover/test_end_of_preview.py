@@ -34,6 +34,7 @@ def preview(s: SourcesSimulation, first: str, second: str, balancer: str = "one"
     assert results(s) == {(first, Result.CREATED), (second, Result.BLOCKED)}
 
 
+@pytest.mark.sample(2)
 @orders
 @pytest.mark.parametrize("balancer", ["one", "two", "host", "dual"])
 def test_the_switch_chooses_the_owner_of_the_preview(

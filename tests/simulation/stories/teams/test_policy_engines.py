@@ -52,6 +52,7 @@ def time_edit(s: Simulation, series: int) -> float:
     return time_change(s, lambda: answers(s, "api"))
 
 
+@pytest.mark.sample(1)
 @pytest.mark.parametrize("after", [0.1, 12])
 def test_finalizers_that_hang_delay_no_edit_of_another_namespace(after: float) -> None:
     with protected() as s:

@@ -88,6 +88,7 @@ def play(story: Story) -> object:
 stories = pytest.mark.parametrize("story", [second_edit, held_and_kept, paused_and_repaired, unreadable_zone])
 
 
+@pytest.mark.sample(1)
 @stories
 def test_nonsense_messages_change_no_decision(story: Story, monkeypatch: pytest.MonkeyPatch) -> None:
     usual = play(story)
@@ -97,6 +98,7 @@ def test_nonsense_messages_change_no_decision(story: Story, monkeypatch: pytest.
     assert play(story) == usual
 
 
+@pytest.mark.sample(1)
 @stories
 def test_a_crd_that_drops_the_field_changes_no_write(story: Story, monkeypatch: pytest.MonkeyPatch) -> None:
     usual, store = play(story), ApiServer._store

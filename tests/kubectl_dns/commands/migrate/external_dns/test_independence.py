@@ -56,6 +56,7 @@ def selection(draft: Draft, values: Document) -> Document:
     }
 
 
+@pytest.mark.sample(40)
 @pytest.mark.slow
 @pytest.mark.parametrize("flag", FLAGS)
 def test_a_pipeline_selects_what_it_would_alone_or_is_refused_for_a_named_conflict(flag: str) -> None:

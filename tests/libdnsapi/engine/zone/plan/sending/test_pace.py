@@ -16,6 +16,7 @@ def bulk(a_second: int, count: int = 1000, *, step: float = 0.1, edit: bool = Fa
     return [Arrival(index // each * step, f"n{index * PRIME % count:05d}", edit=edit) for index in range(count)]
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.spec("R53-WR-015")
 @pytest.mark.parametrize("a_second", [20, 100, 250, 10_000])
@@ -26,6 +27,7 @@ def test_single_changes_beside_a_bulk_of_others_do_not_wait(a_second: int) -> No
     assert rush.waits(probes)[0] <= 1
 
 
+@pytest.mark.sample(2)
 @pytest.mark.slow
 @pytest.mark.spec("R53-WR-015")
 @pytest.mark.parametrize("at", [0.03, 1.5, 4.5, 8.0, 25.0])
@@ -36,6 +38,7 @@ def test_a_change_of_the_namespace_that_has_a_bulk_goes_with_the_next_batch(at: 
     assert rush.waits([probe])[0] <= 5
 
 
+@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("a_second", "calls"), [(65, 16), (85, 16), (170, 16), (10_000, 16)])
 def test_a_bulk_of_a_thousand_goes_in_few_calls_right_after_its_end(a_second: int, calls: int) -> None:
