@@ -154,15 +154,19 @@ def test_core_rests_if_a_zone_is_paused_while_a_handover_waits_for_the_missing_z
         assert s.world.judge.last_write < s.world.zone.now - 0.5
 
 
-@pytest.mark.parametrize(("obstacle", "left"), [("a stranger's value", ["192.0.9.1"]), ("a refusal", [])])
+@pytest.mark.parametrize(
+    ("obstacle", "left"), [("a stranger's value", ["192.0.9.1"]), ("a refusal", []), ("denied writes", OLD)]
+)
 def test_a_blocked_hand_over_comes_to_rest_although_the_old_record_set_is_back(obstacle: str, left: list[str]) -> None:
-    """Both obstacles need a person, so the old record goes when its delay ends."""
+    """A refused successor extends no delay. Only denied writes keep the hand-over open."""
     with Simulation("cloudflare", protected=True) as s:
         contest(s)
         s.tenants.delete(WWW)
         s.time.wait(5)
         if obstacle == "a refusal":
             s.provider.refuse("www", 900)
+        elif obstacle == "denied writes":
+            s.provider.deny(900, "write")
         else:
             s.stranger.write("add", "www", "A")
         s.time.wait(400)
