@@ -188,7 +188,6 @@ SCENARIOS = [
 ]
 
 
-@pytest.mark.sample(4)
 @pytest.mark.apiserver
 @pytest.mark.usefixtures("scenario", "provider", "helm", "controllers")
 @pytest.mark.parametrize(

@@ -23,7 +23,6 @@ WORLD_WITH_WRITE = {
 """After its set-up, the first world of these subjects writes nothing to the provider, and may read nothing."""
 
 
-@pytest.mark.sample(6)
 @pytest.mark.parametrize("subject", SUBJECTS)
 def test_the_first_small_worlds_keep_the_promises(subject: str) -> None:
     play(subject, [0])

@@ -298,7 +298,6 @@ QUOTED = "FATAL problem: ARRDATAIllegalIPv4Address (Value is not a valid IPv4 ad
 VAGUE = "Something about the request was not to my liking"
 
 
-@pytest.mark.sample(1)
 @pytest.mark.spec("R53-IB-003", "R53-IB-004")
 @pytest.mark.parametrize(("message", "extra"), [(NAMED, 1), (QUOTED, 1), (VAGUE, 25)])
 async def test_one_bad_record_never_holds_up_the_others(message: str, extra: int) -> None:

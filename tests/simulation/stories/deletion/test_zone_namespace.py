@@ -91,7 +91,6 @@ def test_records_of_yesterday_outlast_the_zones_namespace_until_a_confirmation(z
         assert (published(s), is_empty(s)) == ([], True)
 
 
-@pytest.mark.sample(2)
 @everywhere
 def test_the_namespace_of_a_new_zone_goes_with_its_records(provider: str) -> None:
     with simulation(provider) as s:

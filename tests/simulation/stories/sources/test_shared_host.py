@@ -55,7 +55,6 @@ def list_events(s: SourcesSimulation) -> list[tuple[str, str]]:
     return [(event.type, event.reason) for event in on_ingresses if event.regarding.namespace == "team-b"]
 
 
-@pytest.mark.sample(3)
 @pytest.mark.parametrize("balancer", LOAD_BALANCERS)
 @pytest.mark.parametrize("departure", DEPARTURES)
 @pytest.mark.parametrize("protected", [False, True], ids=["unprotected", "protected"])

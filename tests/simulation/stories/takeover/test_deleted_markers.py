@@ -47,7 +47,6 @@ def test_a_team_does_not_overwrite_what_was_made_by_hand_after_a_deletion() -> N
     make_by_hand_after_a_deletion("route53")
 
 
-@pytest.mark.sample(2)
 @elsewhere
 def test_each_provider_deletes_the_marker_with_its_record(provider: str) -> None:
     make_by_hand_after_a_deletion(provider)
@@ -88,7 +87,6 @@ def test_a_record_that_is_made_by_hand_during_a_crash_does_not_inherit_the_marke
     make_by_hand_during_a_crash("route53")
 
 
-@pytest.mark.sample(2)
 @elsewhere
 def test_at_no_provider_does_such_a_record_inherit_the_marker(provider: str) -> None:
     make_by_hand_during_a_crash(provider)

@@ -58,7 +58,6 @@ def test_a_cascading_deletion_of_the_zone_waits_for_an_engine_that_is_down() -> 
         assert not s.world.zone.id
 
 
-@pytest.mark.sample(4)
 @pytest.mark.parametrize("provider", ["route53", "cloudflare"])
 @pytest.mark.parametrize("earlier_writes", range(6))
 def test_a_failed_ledger_write_does_not_delay_the_deletion_of_a_zone(provider: str, earlier_writes: int) -> None:

@@ -127,7 +127,6 @@ def list_cases() -> Iterator:
         yield pytest.param(first, length, marks=[] if is_in_ci else [pytest.mark.repetition])
 
 
-@pytest.mark.sample(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("first", "length"), list(list_cases()))
 async def test_no_order_ends_in_a_fight_or_in_silence(first: str, length: int) -> None:
