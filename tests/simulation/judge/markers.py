@@ -26,7 +26,7 @@ class Markers:
 
     def note_own_write(self, write: Write, key: Key, owners: Collection[Claim]) -> None:
         """Remember the marker of a record that goes for good. Any later record of ours gives it a use again."""
-        places = {f"{type_}-{key.name}" for type_ in TYPE_WORDS}
+        places = typed_places(key)
         if any(created.name == key.name for created in write.creates):
             self.outlived = {each: why for each, why in self.outlived.items() if each.key.name not in places}
         elif len(owners) == 1 and not key.member and not at(write.after, key):
@@ -54,6 +54,11 @@ class Markers:
         if any(each.value != HERITAGE + owner for each in found):
             return []
         return [each.key.name for each in found if each in self._genuine]
+
+
+def typed_places(key: Key) -> set[str]:
+    """Return the names of the markers with a type that may be about a record's name."""
+    return {f"{type_}-{key.name}" for type_ in (*TYPE_WORDS, key.type.lower())}
 
 
 def markers_at(name: str, records: Records) -> list[Record]:

@@ -6,7 +6,7 @@ from math import inf
 from libdnsapi.engine.adapter import Guard
 from tests.simulation.judge.delays import came_back_in_time, is_protected
 from tests.simulation.judge.exceptions import Excuse
-from tests.simulation.judge.markers import TYPE_WORDS, marker_names, markers_at
+from tests.simulation.judge.markers import marker_names, markers_at, typed_places
 from tests.simulation.judge.objects import PREPARATION, Claim, Content, Objects, Version, is_copy
 from tests.simulation.judge.ownership import Ownership, content
 from tests.simulation.judge.ranking import has_lost_name, is_outranked
@@ -82,7 +82,7 @@ class KeyWrite:
         objects, sent_at = self.objects, self.write.sent_at
         recent = (old for old in objects.former if old.gone_at > sent_at - PREPARATION)
         for claim in (*objects.claims.values(), *recent):
-            is_about_it = self.key.name in (claim.key.name, *(f"{type_}-{claim.key.name}" for type_ in TYPE_WORDS))
+            is_about_it = self.key.name in (claim.key.name, *typed_places(claim.key))
             is_deleted = claim.may_be_deleted and claim.placed_at < inf
             if is_about_it and is_deleted and not self._marks_a_live_record(claim.key):
                 yield from filter(None, [claim.marked_by])
@@ -232,7 +232,16 @@ class KeyWrite:
 
     def _withdraws(self) -> bool:
         """Return True if new records leave a record set that turned out to have a stranger's records, too."""
-        return self.provider.has_ids and bool(self._kept) and any(not claim.was_programmed for claim in self.owners)
+        if not self.provider.has_ids or not self._kept:
+            return False
+        return any(not claim.was_programmed for claim in self.owners) or self._undoes_late_creation()
+
+    def _undoes_late_creation(self) -> bool:
+        """Return True if a stranger's record came while our call to create a lost record again was on its way."""
+        history = self.ownership.history[self.key]
+        was_without_ours = [found for _, found in history[-2:-1]] == [self._kept]
+        leaves_only_theirs = set(self.removed) == set(self.ownership.ours_at(self.key))
+        return was_without_ours and leaves_only_theirs and content(self.removed) in self.ownership.unanswered[self.key]
 
     def _was_asked_for(self) -> Iterator[Finding]:
         """A record that the Zone's owner keeps for its namespace may still be replaced."""

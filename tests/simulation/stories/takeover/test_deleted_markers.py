@@ -265,3 +265,16 @@ def test_a_host_that_is_deleted_and_created_again_needs_no_further_step() -> Non
         s.tenants.take_over(WWW, owner="blue")
         s.time.wait(60)
         assert (answers(s), markers(s)) == (OURS, [])
+
+
+def test_the_marker_of_a_rare_type_goes_with_its_record() -> None:
+    with migrated("google") as s:
+        s.tenants.create("team-a", "mail", "HTTPS")
+        s.external_dns.mark("blue", "mail", "HTTPS")
+        s.owner.ask_for_comparison()
+        s.time.wait(90)
+        assert markers(s, "https-mail") == BLUE
+
+        s.tenants.delete("team-a/mail-https")
+        s.time.wait(120)
+        assert markers(s, "https-mail") == []

@@ -4,7 +4,7 @@ import pytest
 
 from libdnsapi.api.dns.zoneunit import ZONE_UNITS
 from libdnsapi.api.names import ZONEUNIT_FINALIZER
-from tests.simulation.helpers import WWW, answers, publish
+from tests.simulation.helpers import WWW, answers, publish, status
 from tests.simulation.simulation import Simulation
 
 
@@ -90,3 +90,24 @@ def test_a_ledger_that_is_deleted_before_the_engine_has_seen_it_gets_no_zone(pro
         s.owner.delete_zone(with_ledger=True)
         s.time.wait(100)
         assert not s.world.zone.id
+
+
+def test_a_late_creation_in_a_new_zone_gives_way_to_a_strangers_record() -> None:
+    """The faults delay both creations of the record. The stranger writes while the second is on its way."""
+    with Simulation("cloudflare", deletes_zones=True) as s:
+        s.time.wait(40)
+        s.provider.apply_late(20)
+        s.machine.kill_at("write", after=False, skip=1, down_for=1)
+        s.machine.kill_at("write", after=False, skip=0, down_for=40)
+        s.provider.apply_late(20)
+        s.tenants.create("dns", "api", "AAAA", series=2, size=2)
+        s.time.wait(90)
+        s.account.delete_zone(5, copies=False)
+        s.time.wait(80)
+        s.stranger.write("put", "api", "AAAA", series=1, new_version=False)
+        s.time.wait(20)
+        assert len(answers(s, "api", "AAAA")) == 3
+
+        s.time.wait(60)
+        assert answers(s, "api", "AAAA") == ["2001:db8::1:1"]
+        assert status(s, "dns/api-aaaa").startswith("ProviderConflict")
