@@ -62,9 +62,10 @@ class ZoneReader:
         if not goes_on():
             return {}
         found: dict[str, tuple[ListedSet, ...]] = dict.fromkeys(names, ())
+        # The other names are returned too. The engine must not write beside a stranger's record that a list has shown.
         for record_set in await self.everything():
-            if record_set.key.name in found:
-                found[record_set.key.name] += (record_set,)
+            name = record_set.key.name
+            found[name] = (*found.get(name, ()), record_set)
         return found
 
     @property

@@ -69,7 +69,7 @@ class AzureService(RestService):
     async def look_up(
         self, zone_id: str, names: Collection[str], known: int, goes_on: Callable[[], bool], priority: Priority
     ) -> Mapping[str, tuple[RecordSet, ...]]:
-        """Return all record sets at these names."""
+        """Return all record sets at these names, and at all others if a list is faster."""
         return await ZoneReader(self.azure, zone_id, self.known[zone_id], priority).names(names, known, goes_on)
 
     async def read_txt(self, zone_id: str, name: str, priority: Priority) -> tuple[RecordSet, ...]:

@@ -170,7 +170,9 @@ async def test_names_are_read_by_the_calls_that_end_sooner(size: int, calls: dic
         azure.zone_id, [f"www.{DOMAIN}", f"no.{DOMAIN}"], size, lambda: True, Priority.USER
     )
 
-    assert found == {f"www.{DOMAIN}": (listed["www A"], listed["www TXT"]), f"no.{DOMAIN}": ()}
+    other_names = {DOMAIN} if "ListRecordSets" in calls else set()
+    assert found.keys() == {f"www.{DOMAIN}", f"no.{DOMAIN}", *other_names}
+    assert (found[f"www.{DOMAIN}"], found[f"no.{DOMAIN}"]) == ((listed["www A"], listed["www TXT"]), ())
     assert azure.world.calls == calls
 
 

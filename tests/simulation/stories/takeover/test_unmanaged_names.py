@@ -320,3 +320,15 @@ def test_an_ingress_is_followed_beside_the_ipv6_alias_that_external_dns_has_left
         s.teams.apply("Ingress/team-a/web", balancer="other-elb")
         s.time.wait(120)
         assert "web-456" in s.answer("www")[0]
+
+
+def test_a_list_for_another_name_reveals_a_strangers_new_address_at_azure() -> None:
+    with Simulation("azure") as s:
+        s.time.wait(5)
+        s.stranger.write("put", "api", "A")
+        s.tenants.create("dns", "shop", "TXT")
+        s.time.wait(5)
+        s.tenants.create("team-a", "api", "AAAA")
+        s.time.wait(30)
+        assert answers(s, "api", "AAAA") == []
+        assert status(s, "team-a/api-aaaa").startswith("ProviderConflict")
