@@ -10,6 +10,7 @@ from core_controller.zoneunit.facts.placed_items import PlacedItem
 from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision
 from core_controller.zoneunit.plan.ownership.items import is_served, live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
+from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.meta import ObjectKey
@@ -113,7 +114,8 @@ def _is_on_its_way(name: NameState, decision: ClaimDecision, old: PlacedItem) ->
         return True
 
     lacks_key = bool(decision.facts.placed) and not decision.facts.own_places
-    return lacks_key or decision.awaits_finalizer
+    awaits_namesake = decision.verdict == AWAITS_PROVIDER  # the deletion of its own earlier record may be under way
+    return lacks_key or awaits_namesake or decision.awaits_finalizer
 
 
 def _is_recreated(facts: ClaimFacts) -> bool:

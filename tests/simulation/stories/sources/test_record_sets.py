@@ -232,3 +232,18 @@ def test_a_name_keeps_its_address_while_a_text_keeps_its_cname_out() -> None:
         s.teams.delete("DNSEndpoint/team-a/proof")
         s.time.wait(60)
         assert s.answer("www") == ["lb.example.net"]
+
+
+@pytest.mark.parametrize("protected", [True, False])
+def test_a_cname_stays_for_an_address_whose_earlier_record_is_still_being_deleted(protected: bool) -> None:
+    """The AAAA of the CDN is ready first. It must not replace the CNAME alone."""
+    with SourcesSimulation("route53", pipeline="cluster", protected=protected) as s:
+        s.teams.apply(WEB, hosts="mail")
+        s.time.wait(60)
+        s.teams.apply(WEB, balancer="host")
+        s.time.wait(5)
+        s.teams.apply(WEB, balancer="cdn")
+        s.time.wait(2)
+        assert sorted(each.key.type for each in s.world.zone.records.values()) in (["CNAME"], ["A", "AAAA"])
+        s.time.wait(120)
+        assert sorted(each.key.type for each in s.world.zone.records.values()) == ["A", "AAAA"]
