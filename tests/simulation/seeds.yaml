@@ -1,6 +1,6 @@
 # The seeds that `make test-all` plays. They were chosen from a larger set, so that they reach the same lines of the
 # product and the same transitions of a ledger item. test_seeds.py says which of them `.ci/run` plays.
-azure: [220, 222, 223]
+azure: [220, 222, 223, 930000]
 azure-unseen: [0]
 bridge: [240, 242, 243, 244]
 bridge-unseen: [0, 1]
@@ -101,7 +101,7 @@ sources-policies: [1]
 sources-private: [1, 7]
 sources-rebuilt: [0, 1, 2]
 sources-unmanaged: [0, 1, 3]
-switches: [1]
+switches: [1, 930000]
 unmanaged: [0, 1, 2, 910000]
 unmanaged-proxy: [0, 2]
 unmanaged-stepwise: [4, 5]

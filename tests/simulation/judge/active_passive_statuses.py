@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from math import inf
 
 from tests.simulation.judge.active_passive import DAMAGED, PROMISE, RoleJudge
+from tests.simulation.judge.answers import select_harmed
 from tests.simulation.judge.objects import COMPARISON, REACTION, Claim, Document, condition
 from tests.simulation.judge.writes import Finding
 from tests.simulation.world.records import Key, at
@@ -126,9 +127,16 @@ class RoleStatusJudge:
         near = [record.key for record in ownership.records.values() if record.key.name == claim.key.name]
         adoption = claim.document["spec"].get("adoption")
         needs_record = adoption and adoption.get("whenMissing") != "Create"
-        if needs_record or any(ownership.excludes(key, claim.key) for key in near):
+        if needs_record or any(ownership.excludes(key, claim.key) for key in near) or self._takes_clients(claim):
             return ["Differing"]
         return ["Missing", "Differing"] if near and claim.key.member else ["Missing"]
+
+    def _takes_clients(self, claim: Claim) -> bool:
+        """Return True if a team's record would wait for an address that no RecordSet here asks for."""
+        at_name = [record for record in self._ownership.records.values() if record.key.name == claim.key.name]
+        wanted = {other.key for other in self._objects.at(claim.key.name) if other.placed_at < inf}
+        unwanted = {record for record in at_name if record.key not in wanted}
+        return claim.namespace != "dns" and bool(select_harmed(claim.wanted, at_name, unwanted))
 
     def _was_passed_over(self, entry: Document) -> bool:
         """Return True for a row of the last activation's list that is offered again as it was."""

@@ -90,6 +90,7 @@ class ReplacementJudge(Judge):
         if holders and not part.writers:
             self._unasked.update(record.id for record in part.added)
         part.writers += holders
+        part.is_put_back = bool(holders)
 
     def _seems_lost_by_us(self, part: KeyWrite) -> bool:
         """Return True if a stranger has deleted the content that comes back, and our call may have done the same."""

@@ -30,6 +30,7 @@ class KeyWrite:
         self.owners = sorted(ownership.owners[key], key=lambda each: (str(each), each.deleted_at))
         self.is_replaced = any(provider.excludes(key, new) for new in write.creates) or self._yields_to_members()
         self.writers = self._find_writers()
+        self.is_put_back = False
         self.deletes = key not in write.creates and not self._only_drops_values()
 
     def outlived_its_claim(self, stored: Iterable[float]) -> bool:
