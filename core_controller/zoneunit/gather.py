@@ -43,6 +43,7 @@ from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.contract.versions import Contract
 from libdnsapi.dns.names import fqdn
@@ -230,7 +231,7 @@ class CoreGatherer:
         facts = [await self._facts(entries, claim, view, contract, waiting_namespaces) for claim in claims]
         return NameGroup(
             name=name,
-            claims=tuple(facts),
+            claims=_note_lost_heirs(facts),
             items=places,
             owners={item.key: self._owner(unit, item) for item in items},
             unreadable=frozenset(item.key for item in items if self._is_unreadable(item.key)),
@@ -392,3 +393,14 @@ def _following(facts: ClaimFacts, view: VisibleZone) -> Visibility:
     if servers:
         return replace(seen, delegates_past=None, delegation=Delegation.SERVED)
     return seen if placed_values(facts) else replace(seen, delegates_past=None)
+
+
+def _note_lost_heirs(claims: Collection[ClaimFacts]) -> tuple[ClaimFacts, ...]:
+    """Mark those claims of one DNS name that yield to a namespace without a live claim there."""
+    asking = {facts.claim.key.namespace for facts in claims if not facts.claim.metadata.deleting}
+    noted = []
+    for facts in claims:
+        heir = facts.claim.metadata.annotations.get(YIELDS_TO_ANNOTATION)
+        is_lost = heir is not None and heir not in asking
+        noted.append(replace(facts, has_lost_heir=True) if is_lost else facts)
+    return tuple(noted)

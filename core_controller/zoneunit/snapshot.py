@@ -134,6 +134,8 @@ class ClaimFacts:
     is_disposable: bool | None = None
     """Whether its namespace is disposable now, or for a copy its original. None if that or the Zone is missing."""
     namespace_deleted_at: datetime | None = None
+    has_lost_heir: bool = False
+    """True if the annotation `yields-to` names a namespace that no longer asks for this DNS name."""
     wildcard_copy: WildcardCopy | None = None
     """None unless the claim has the label of a wildcard's copy, and a wildcard that it may copy."""
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 import structlog
 from pydantic import ValidationError
 
-from core_controller.zoneunit.plan.acceptance.deletion_policy import asks_to_outlive_namespace
+from core_controller.zoneunit.plan.acceptance.deletion_policy import asks_to_be_kept
 from core_controller.zoneunit.snapshot import PolicyMark, UnitSnapshot
 from libdnsapi.api.dns.annotations import is_true
 from libdnsapi.api.dns.recordset import RecordSet
@@ -37,7 +37,7 @@ async def with_policy_marks(client: Kubernetes, snapshot: UnitSnapshot) -> UnitS
     """Add to a snapshot what the pipelines say about its marked RecordSets. Most passes have none, and ask nothing."""
     claims = []
     for group in snapshot.groups:
-        claims += [facts.claim for facts in group.claims if asks_to_outlive_namespace(facts)]
+        claims += [facts.claim for facts in group.claims if asks_to_be_kept(facts)]
     if not claims:
         return snapshot
 

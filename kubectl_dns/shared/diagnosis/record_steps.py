@@ -22,7 +22,9 @@ _SIGNING_WARNINGS = {
 }
 _UNCLAIMED = {
     KEPT: Step(
-        "ledger", ExplanationResult.INFO, "the RecordSet ended with its namespace or by `keep`; the record stays"
+        "ledger",
+        ExplanationResult.INFO,
+        "the RecordSet ended with its namespace, in a hand-over or by `keep`; the record stays",
     ),
     ORPHANED: Step("ledger", ExplanationResult.WARN, "the RecordSet does not exist, and the name is reserved for it"),
 }

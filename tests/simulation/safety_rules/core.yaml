@@ -403,13 +403,13 @@
 # The sources
 - rule: A record of a pipeline that never deletes outlives its namespace
   story: test_a_kept_record_stays_when_its_zone_is_deleted_and_retained
-  function: core.plan.acceptance.deletion_policy:asks_to_outlive_namespace
+  function: core.plan.acceptance.deletion_policy:asks_to_be_kept
   old: facts.namespace_deleting
   new: 'False'
   provider: sources-pipelines
 - rule: A record whose RecordSet was deleted before its namespace does not outlive it
   story: test_an_orphan_that_is_deleted_just_before_its_namespace_takes_its_record_along
-  function: core.plan.acceptance.deletion_policy:asks_to_outlive_namespace
+  function: core.plan.acceptance.deletion_policy:asks_to_be_kept
   old: _was_deleted_by_hand(facts)
   new: 'False'
   provider: sources-pipelines

@@ -53,16 +53,23 @@ def outcome_in(key: ObjectKey, zone: Zone | None, claim: RecordSet) -> Outcome |
     return Outcome.RETAINED if claim.metadata.namespace == key.namespace else _permission(key, zone)
 
 
-def asks_to_outlive_namespace(facts: ClaimFacts) -> bool:
-    """Return True if a claim ends with its namespace, and says that its pipeline never deletes."""
+def asks_to_be_kept(facts: ClaimFacts) -> bool:
+    """Return True if a deleted claim says that its pipeline never deletes, and nobody asked to delete its record.
+
+    That is so if it ends with its namespace, or has made way for a successor that is gone.
+    """
     meta = facts.claim.metadata
-    ends = meta.deleting and facts.namespace_deleting and POLICY_ANNOTATION in meta.annotations
-    return ends and not _was_deleted_by_hand(facts)
+    if not meta.deleting or POLICY_ANNOTATION not in meta.annotations:
+        return False
+    if facts.namespace_deleting:
+        return not _was_deleted_by_hand(facts)
+    has_request = any(place.item is not None and place.item.is_leaving for place in facts.placed)
+    return facts.has_lost_heir and not has_request
 
 
-def outlives_namespace(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
-    """Return True if a claim of a pipeline that never deletes ends with its namespace, and is not retained anyway."""
-    if not asks_to_outlive_namespace(facts):
+def is_kept_by_policy(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
+    """Return True if the record of a pipeline that never deletes outlives its claim, and is not retained anyway."""
+    if not asks_to_be_kept(facts):
         return False
 
     # A team can write the annotation itself. But a record that is kept already stays, whatever becomes of the pipeline.

@@ -8,7 +8,7 @@ from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     Outcome,
     can_be_delayed,
     deletion_outcome,
-    outlives_namespace,
+    is_kept_by_policy,
 )
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.decisions import (
@@ -67,7 +67,7 @@ class Deletion(NamedTuple):
 def record_goes(deletion: Deletion) -> bool:
     """Return True if the record is to be deleted. A RecordSet's policy does not cover that of an earlier namesake."""
     name, facts, _, _ = deletion
-    if deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED and not outlives_namespace(name.snapshot, facts):
+    if deletion_outcome(name.snapshot, facts.claim) is Outcome.DELETED and not is_kept_by_policy(name.snapshot, facts):
         return True
     return not deletion.is_own
 

@@ -5,7 +5,7 @@ from core_controller.zoneunit.plan.acceptance.deletion_policy import (
     RETAIN,
     Outcome,
     deletion_outcome,
-    outlives_namespace,
+    is_kept_by_policy,
 )
 from core_controller.zoneunit.plan.actions import EmitEvent
 from core_controller.zoneunit.plan.ownership.conflicts import end_of_wait
@@ -37,7 +37,7 @@ def release_without_item(snapshot: UnitSnapshot, facts: ClaimFacts) -> ClaimDeci
     if not had_item(snapshot, facts):
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts))
     stays = is_released(facts.claim) or deletion_outcome(snapshot, facts.claim) is Outcome.RETAINED
-    if stays or outlives_namespace(snapshot, facts):
+    if stays or is_kept_by_policy(snapshot, facts):
         event = _retained(snapshot, facts.claim)
         return ClaimDecision(facts, None, finalizers=without_finalizer(facts, events=(event,)))
     verdict = undecided(

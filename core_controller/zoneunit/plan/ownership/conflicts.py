@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from core_controller.zoneunit.facts.placed_items import PlacedItem
-from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, outlives_namespace
+from core_controller.zoneunit.plan.acceptance.deletion_policy import Outcome, deletion_outcome, is_kept_by_policy
 from core_controller.zoneunit.plan.ownership.items import newest_places, subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
@@ -98,7 +98,7 @@ def name_owners(snapshot: UnitSnapshot, group: NameGroup, evicted: frozenset[Obj
 
 def _goes(snapshot: UnitSnapshot, facts: ClaimFacts) -> bool:
     """Return True if a deleted claim gives up its name: its record set is deleted, or it has none to retain."""
-    if not facts.claim.metadata.deleting or outlives_namespace(snapshot, facts):
+    if not facts.claim.metadata.deleting or is_kept_by_policy(snapshot, facts):
         return False
     outcome = deletion_outcome(snapshot, facts.claim)
     has_none = not any(place.may_have_record for place in facts.placed)

@@ -244,3 +244,18 @@ def test_a_kept_address_of_the_other_family_has_a_warning_whose_step_removes_it(
         s.time.wait(60)
         assert (s.answer("www"), s.answer("www", "AAAA")) == (ANSWERS["two"], [])
         assert "warnings" not in s.world.api.read(RECORD_SETS, key)["status"]
+
+
+@pytest.mark.parametrize("protected", [True, False])
+def test_a_record_stays_if_its_heir_goes_before_core_has_handed_it_over(protected: bool) -> None:
+    with SourcesSimulation("route53", pipeline="cluster", policy="upsert-only", protected=protected) as s:
+        s.pipeline.apply(namespaceHandover=True)
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.teams.apply(MOVED, balancer="two")
+        s.teams.delete(WEB)
+        s.time.wait(200)
+        s.machine.kill("core", down_for=300)
+        s.time.wait(150)
+        s.teams.delete_namespace("team-b")
+        assert after(s, 900) == (ANSWERS["one"], [])
