@@ -246,8 +246,7 @@ def test_a_kept_address_of_the_other_family_has_a_warning_whose_step_removes_it(
         assert "warnings" not in s.world.api.read(RECORD_SETS, key)["status"]
 
 
-@pytest.mark.parametrize("protected", [True, False])
-def test_a_record_stays_if_its_heir_goes_before_core_has_handed_it_over(protected: bool) -> None:
+def lose_the_heir_while_core_is_down(*, protected: bool) -> None:
     with SourcesSimulation("route53", pipeline="cluster", policy="upsert-only", protected=protected) as s:
         s.pipeline.apply(namespaceHandover=True)
         s.teams.apply(WEB)
@@ -259,3 +258,11 @@ def test_a_record_stays_if_its_heir_goes_before_core_has_handed_it_over(protecte
         s.time.wait(150)
         s.teams.delete_namespace("team-b")
         assert after(s, 900) == (ANSWERS["one"], [])
+
+
+def test_a_record_stays_if_its_heir_goes_before_core_has_handed_it_over() -> None:
+    lose_the_heir_while_core_is_down(protected=False)
+
+
+def test_a_protected_record_gets_no_deletion_delay_if_its_heir_goes() -> None:
+    lose_the_heir_while_core_is_down(protected=True)
