@@ -4,7 +4,18 @@ from collections.abc import Sequence
 
 from tests.simulation.actors import contents
 from tests.simulation.world.network import Accident, Request, Route
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, Routing, at, beside, remove, routing_of
+from tests.simulation.world.records import (
+    DOMAIN,
+    Key,
+    Record,
+    Records,
+    Routing,
+    alias_target,
+    at,
+    beside,
+    remove,
+    routing_of,
+)
 from tests.simulation.world.vpcs import VPCS
 from tests.simulation.world.world import World
 from tests.simulation.world.zone import THEIR_TAG, Write
@@ -123,7 +134,9 @@ class Stranger:
         is_new = all(record.value != value for record in there)
         if action in ("put", "delete"):
             remove(records, there)
-        if action == "put" or (action == "add" and is_new and not (there and key.type == "CNAME")):
+        # No provider lets a CNAME or an alias have a second value.
+        is_single = bool(there) and (key.type == "CNAME" or any(map(alias_target, (*there, new))))
+        if action == "put" or (action == "add" and is_new and not is_single):
             self._zone.add(records, key, new.ttl, [value], new.routing)
         elif action == "edit" and there and is_new:
             records[there[0].id] = there[0]._replace(value=value)
