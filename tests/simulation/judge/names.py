@@ -80,6 +80,9 @@ def _is_excused(part: KeyWrite, claim: Claim) -> bool:
     write, olds = part.write, [old for old in part.owners if old is not claim]
     is_half_done = any(key.name == claim.key.name and not at(write.after, key) for key in write.creates)
     has_rival = any(part.provider.excludes(key, claim.key) or key == claim.key != part.key for key in write.creates)
+    # An override gets the name first. A copy that the old record has kept out of the ledger follows after that.
+    is_overridden = any(old.yields_to and old.yields_to != claim.namespace for old in olds)
+    has_rival = has_rival or (is_overridden and claim.placed_at == inf)
     return (
         Excuse.CHANGE_IN_TWO_STEPS.covers(is_half_done and not part.provider.dialect.traits.atomic)
         or Excuse.ANOTHER_SUCCESSOR_WON.covers(has_rival or (olds and claim.key == part.key and part.added))

@@ -70,8 +70,20 @@ def _spares_replacements(part: KeyWrite) -> Iterator[Finding]:
     theirs = [each for each in part.removed if each.id not in ownership.ours and not content([each]) <= values]
     shown = ownership.shown_at(part.write.sent_at)
     is_unseen = guard is not Guard.CONTENT and part._was_just_read() and all(shown.get(x.id) != x for x in theirs)
-    if theirs and not Excuse.WRITTEN_AFTER_READ.covers(is_unseen):
+    if not theirs or Excuse.WRITTEN_AFTER_READ.covers(is_unseen):
+        return
+    if not Excuse.MIXED_VALUES.covers(_looks_unapplied(part)):
         yield "Strangers are safe", f"what had replaced a waiting record was changed or deleted: {theirs}"
+
+
+def _looks_unapplied(part: KeyWrite) -> bool:
+    """Return True if a stranger put a replaced value back within a second, before we could confirm our write."""
+    history = part.ownership.history[part.key]
+    if not part.provider.dialect.traits.best_effort or len(history) < 3:
+        return False
+    (_, replaced), (written_at, written), (touched_at, present) = history[-3:]
+    was_ours = written in part.ownership.own_contents[part.key] | part.ownership.unanswered[part.key]
+    return was_ours and present <= replaced and touched_at - written_at < 1
 
 
 def _has_only_old_content(claim: Claim, part: KeyWrite) -> bool:
