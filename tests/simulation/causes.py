@@ -72,6 +72,12 @@ GUARDED_COPIES = Cause(
     (r"cert_manager\.begin", r"wildcard\.edit"),
     "wildcard-copy.* remains",
 )
+STALLED_MOVE = Cause(
+    "A stranger edits a member that moves, while another member of its group is deleted",
+    "It ends",
+    (r"appthrust\.io/shared", r'stranger\.write_member\("edit"', r"tenants\.hand_over"),
+    "still says .*setIdentifier=.*(stays until RecordSet|moves traffic in its group)",
+)
 CAUSES = (
     LOST_DELEGATION,
     UNREADABLE_KEYS,
@@ -81,4 +87,5 @@ CAUSES = (
     EDIT_AFTER_RETAIN,
     UNSEEN_RECORD,
     GUARDED_COPIES,
+    STALLED_MOVE,
 )

@@ -10,6 +10,7 @@ from tests.simulation.causes import (
     LOST_DELEGATION,
     RELEASED_DELEGATION,
     REPEATED_MOVE,
+    STALLED_MOVE,
     UNREADABLE_KEYS,
     UNSEEN_RECORD,
     Cause,
@@ -136,6 +137,19 @@ STORIES = {
             step("wildcard.edit", 3),
             step("time.wait", 0.03),
             step("wildcard.edit", 2),
+        ],
+    ),
+    STALLED_MOVE: Story(
+        "route53",
+        {"clusters": 2},
+        [
+            step("owner.edit_class", tags={"appthrust.io/shared": "true"}),
+            step("tenants.join", "dns/www-cname-blue", ttl=300, weight=100),
+            step("tenants.join", "dns/www-cname-green", ttl=300, weight=0),
+            step("time.wait", 1),
+            step("tenants.delete", "dns/www-cname-blue"),
+            step("tenants.hand_over", "dns/www-cname-green", "team-a"),
+            step("stranger.write_member", "edit", "www", "CNAME", "green", series=9),
         ],
     ),
 }
