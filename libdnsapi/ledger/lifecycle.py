@@ -67,7 +67,7 @@ LIFE_CYCLE: Mapping[ItemState | None, StateRow] = {
         "The RecordSet is missing, and core saw no deletion. The record stays.", (*_CLAIMED, _S.DELETING)
     ),
     _S.KEPT: StateRow(
-        "The RecordSet of a pipeline that never deletes ended with its namespace. The record stays.",
+        "The RecordSet of a pipeline that never deletes ended with its namespace, or lost its heir. The record stays.",
         (*_CLAIMED, _S.ORPHANED, _S.DELETING),
     ),
     _S.RESERVED: StateRow(

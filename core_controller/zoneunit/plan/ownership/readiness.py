@@ -48,6 +48,13 @@ def is_entering(name: NameState, namespace: str, place: PlacedItem) -> bool:
     return False
 
 
+def awaits_key(name: NameState, new: ClaimFacts) -> bool:
+    """Return True if a successor enters the ledger as soon as the item of an earlier namesake has moved away."""
+    decision = name.entering.get(new.claim.key)
+    has_lost_name = decision is not None and decision.owner is not None
+    return _lacks_key(new) and not has_lost_name
+
+
 def may_be_missed(successors: Iterable[PlacedItem], place: PlacedItem) -> bool:
     """Return True if successors are in several other ledger objects, and the provider has not reported on all."""
     distant = [successor for successor in successors if successor.item is not None and successor.ref != place.ref]
@@ -113,9 +120,13 @@ def _is_on_its_way(name: NameState, decision: ClaimDecision, old: PlacedItem) ->
     if decision.place is not None and is_served(name.placement.planned(decision.place.ref, decision.facts.claim.key)):
         return True
 
-    lacks_key = bool(decision.facts.placed) and not decision.facts.own_places
     awaits_namesake = decision.verdict == AWAITS_PROVIDER  # the deletion of its own earlier record may be under way
-    return lacks_key or awaits_namesake or decision.awaits_finalizer
+    return _lacks_key(decision.facts) or awaits_namesake or decision.awaits_finalizer
+
+
+def _lacks_key(facts: ClaimFacts) -> bool:
+    """Return True if the item of an earlier namesake, which had another record set, still has a claim's key."""
+    return bool(facts.placed) and not facts.own_places
 
 
 def _is_recreated(facts: ClaimFacts) -> bool:

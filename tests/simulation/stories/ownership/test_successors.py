@@ -194,3 +194,51 @@ def test_no_deletion_waits_for_a_deleted_successor_that_may_not_be_retained() ->
         s.time.wait(40)
         s.owner.allow_retain(allowed=False)
         s.tenants.move("team-b/shop-cname", "dns")
+
+
+def test_a_record_stays_while_a_namesake_of_its_successor_has_the_key_in_the_ledger() -> None:
+    """After the lost answer, the earlier `app-0` cannot move to another key until the provider's reads catch up."""
+    with Simulation("route53", deletes_zones=True) as s:
+        s.provider.list_in_pages(1)
+        s.gitops.commit(
+            {
+                "team-a/app-0": ("any", "CNAME", 2),
+                "team-a/app-1": ("mail", "A", 2),
+                "team-a/app-2": ("apex", "A", 2),
+                "team-a/app-3": ("www", "TXT", 1),
+            }
+        )
+        s.owner.pause()
+        s.gitops.commit({"team-a/app-3": None, "team-a/app-2": None, "team-a/app-0": None})
+        s.gitops.commit({"team-a/app-1": None, "team-a/app-3": None})
+        s.gitops.commit({"team-a/app-3": ("apex", "CNAME", 3), "team-b/app-3": ("api", "CNAME", 1)})
+        s.gitops.sync(prunes_first=False, force=True, pause=0)
+        s.owner.resume()
+        s.gitops.commit(
+            {
+                "team-b/app-3": ("www", "AAAA", 1),
+                "team-a/app-2": ("mail", "CNAME", 3),
+                "team-a/app-0": ("mail", "AAAA", 2),
+            }
+        )
+        s.gitops.sync(prunes_first=True, force=False, pause=0.1)
+        s.gitops.commit({"team-b/app-1": ("any", "CNAME", 3), "team-a/app-0": ("mail", "TXT", 3)})
+        s.gitops.revert()
+        s.gitops.sync(prunes_first=False, force=True, pause=0)
+        s.provider.lag(200)
+        s.owner.pause()
+        s.gitops.commit({"team-a/app-0": None})
+        s.gitops.sync(prunes_first=True, pause=5)
+        s.provider.lose_answer()
+        s.owner.resume()
+        s.time.wait(60)
+        s.time.wait(60)
+        s.gitops.commit(
+            {"team-a/app-2": ("apex", "TXT", 3), "team-a/app-0": ("apex", "TXT", 3), "team-a/app-1": ("apex", "A", 3)}
+        )
+        s.gitops.sync(prunes_first=False, force=True, pause=0)
+        s.time.wait(40)
+        s.gitops.commit({"team-a/app-2": None, "team-b/app-1": ("apex", "TXT", 1)})
+        s.gitops.sync(prunes_first=False, force=False, pause=0)
+        s.time.wait(90)
+        s.owner.confirm()
