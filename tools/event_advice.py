@@ -55,10 +55,10 @@ WARNINGS: dict[str, Advice] = {
         "Wait. If the Zone holds its deletions, its owner must confirm them.",
     ),
     WarningReason.SAME_VALUES: Advice(
-        "Another RecordSet owns the name, and its live record has the same values. Or the Zone refuses a source "
-        "object's host, and a managed wildcard answers with them. In a private Zone and for a proxied record, only "
-        "RecordSets in the namespace of that RecordSet or of the Zone get this warning.",
-        "Nothing. If the Zone allows it the name, this RecordSet takes over when the other one is deleted.",
+        "Another record gives the same values: that of the name's owner, an unmanaged one, or a managed wildcard for "
+        "a host that the Zone refuses. In a private Zone and for a proxied record, only RecordSets in the namespace "
+        "of the other RecordSet or of the Zone get this warning.",
+        "Nothing. If the Zone allows it the name, this RecordSet takes over when the other record is deleted.",
     ),
     WarningReason.SAME_VALUES_PENDING: Advice(
         "Like `SameValues`, but the other RecordSet's record is still on its way.", "Wait."
@@ -160,6 +160,11 @@ WARNINGS: dict[str, Advice] = {
         "The load balancer has no address. The protected Zone keeps the last one, which may now be somebody else's.",
         "Repair the load balancer's controller. If the load balancer is gone, delete the RecordSet or its source "
         "object.",
+    ),
+    WarningReason.OUTDATED: Advice(
+        "The RecordSet gets no updates, and its source object asks for other targets. Its Zone is being deleted, no "
+        "pipeline takes the name any more, or the pipeline's policy keeps the record.",
+        "The Zone's owner lets a pipeline update the name again, or deletes the RecordSet.",
     ),
     WarningReason.NOT_COPIED: Advice(
         "A Zone that follows this RecordSet's Zone lacks the record, or still has its old content.",

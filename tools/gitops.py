@@ -4,20 +4,27 @@ Argo CD needs a check for each kind. Flux reads Zones and RecordSets with kstatu
 it waits for them before it applies their identities.
 
 An object is healthy when every condition of its kind is True at its generation, failed when one is False for a
-reason that waiting does not mend, and in progress otherwise.
+reason that waiting does not mend, and in progress otherwise. The reasons come from the library's table.
 """
 
 import sys
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 
 from libdnsapi.api.condition_types import ConditionType
 from libdnsapi.api.provider_table import BUILT_IN
-from libdnsapi.api.reasons import Reason
-from libdnsapi.api.status.states import CONDITIONS, WAITING_REASONS
+from libdnsapi.api.source_metadata.names import MARKER_QUERY_ANNOTATION
+from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole
+from libdnsapi.api.status.reason_table import REASONS, WARNINGS, Effect, Verdict
+from libdnsapi.api.status.states import CONDITIONS
 from tools.generated import ROOT, run
 
 FOLDER = ROOT / "examples" / "gitops"
+_MAY_PASS = sorted(reason for reason, row in REASONS.items() if row.may_pass)
+_NOT_NEEDED = sorted(reason for reason, row in REASONS.items() if row.verdict is Verdict.NOT_NEEDED)
+_SHARING = [reason for reason, row in WARNINGS.items() if row.effect is Effect.SHARES]
+_PASSING_WARNINGS = sorted(reason for reason, row in WARNINGS.items() if row.may_pass)
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,6 +53,7 @@ KINDS = tuple(Checked(group, kind, tuple(CONDITIONS[kind])) for kind, group in G
 
 LUA = """\
 local waiting = {{ {waiting} }}
+local not_needed = {{ {not_needed} }}
 local wanted = {{ {wanted} }}
 local health = {{ status = "Progressing", message = "Nobody has decided about it yet" }}
 if obj.metadata.deletionTimestamp ~= nil then
@@ -71,11 +79,11 @@ for _, name in ipairs(wanted) do
   end
   if condition.status ~= "True" then
     health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-    if condition.reason == "{passive}" then
+    if not_needed[condition.reason] then
       health.status = "Healthy"
     elseif condition.status == "False" and not waiting[condition.reason] then
       health.status = "Degraded"
-    end
+{kept_out}    end
     return health
   end
 end
@@ -88,15 +96,44 @@ if obj.status.warnings ~= nil then
 end
 return health
 """
+KEPT_OUT_LUA = """\
+      local passing = {{ {passing} }}
+      local sharing = {{ {sharing} }}
+      for _, warning in ipairs(obj.status.warnings or {{}}) do
+        if passing[warning.reason] and health.status == "Degraded" then
+          health.status = "Progressing"
+        elseif sharing[warning.reason] then
+          health.status = "Healthy"
+          health.message = warning.reason .. ": " .. warning.message
+        end
+      end
+      local annotations = obj.metadata.annotations or {{}}
+      if annotations["{role}"] == "{probe}" or annotations["{marker_query}"] ~= nil then
+        health.status = "Healthy"
+      end
+"""
+"""The part for a RecordSet that gets no record: another one may give its values, or it only looks at the provider."""
 
 
 def lua(checked: Checked) -> str:
     """Return the health check of a kind for Argo CD."""
+    kept_out = KEPT_OUT_LUA.format(
+        passing=_as_table(_PASSING_WARNINGS),
+        sharing=_as_table(_SHARING),
+        role=PRIVATE_NAME_ANNOTATION,
+        probe=PrivateNameRole.ADOPT_ONLY,
+        marker_query=MARKER_QUERY_ANNOTATION,
+    )
     return LUA.format(
-        passive=Reason.PASSIVE,
-        waiting=", ".join(f"{reason} = true" for reason in WAITING_REASONS),
+        waiting=_as_table(_MAY_PASS),
+        not_needed=_as_table(_NOT_NEEDED),
+        kept_out=kept_out if checked.kind == "RecordSet" else "",
         wanted=", ".join(f'"{name}"' for name in checked.conditions),
     )
+
+
+def _as_table(reasons: Iterable[str]) -> str:
+    return ", ".join(f"{reason} = true" for reason in reasons)
 
 
 def argocd() -> str:
@@ -117,9 +154,10 @@ def expressions(checked: Checked) -> dict[str, str]:
     present = "has(status.conditions)"
     healthy = "c.status == 'True'"
     if ConditionType.PROGRAMMED in checked.conditions:
-        healthy = f"({healthy} || c.reason == '{Reason.PASSIVE}')"
+        not_needed = ", ".join(f"'{reason}'" for reason in _NOT_NEEDED)
+        healthy = f"({healthy} || c.reason in [{not_needed}])"
     true = [_condition(name, healthy) for name in checked.conditions]
-    reasons = ", ".join(f"'{reason}'" for reason in WAITING_REASONS)
+    reasons = ", ".join(f"'{reason}'" for reason in sorted(_MAY_PASS + _NOT_NEEDED))
     types = ", ".join(f"'{name}'" for name in checked.conditions)
     failed = (
         f"{present} && status.conditions.exists(c, c.type in [{types}] && c.status == 'False'"

@@ -6,6 +6,9 @@ from pathlib import Path
 
 from libdnsapi.api.condition_types import ConditionStatus
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.source_metadata.names import MARKER_QUERY_ANNOTATION
+from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole
+from libdnsapi.api.status.reason_table import WARNINGS, Effect
 from libdnsapi.api.status.released_waits import _BEGINNINGS
 from libdnsapi.api.status.states import CONDITIONS, state_of_condition
 from libdnsapi.api.status.waits import WAITS
@@ -27,6 +30,9 @@ def files() -> dict[Path, str]:
     table = {
         "generatedBy": "python -m tools.headlamp_states",
         "conditions": [_condition(type_) for type_ in CONDITIONS["RecordSet"]],
+        "sharingWarnings": [reason for reason, row in WARNINGS.items() if row.effect is Effect.SHARES],
+        "probe": {"annotation": PRIVATE_NAME_ANNOTATION, "value": PrivateNameRole.ADOPT_ONLY},
+        "markerQuery": MARKER_QUERY_ANNOTATION,
         "releasedWaits": [
             {"reason": reason, "beginning": beginning, "cause": cause, "needsPerson": WAITS[cause].needs_person}
             for reason, causes in _BEGINNINGS.items()

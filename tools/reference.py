@@ -80,7 +80,8 @@ it is True. It repeats the reason and message of the first other condition that 
   a deleted RecordSet, or with one of the same namespace, also counts: tools create a renamed object before they delete
   the old one.
 - `Stalled`: any other refusal, conflict or failure.
-- Neither: the object is Programmed, is being deleted, or is a preview with a `Would…` reason.
+- Neither: the object is Programmed, is being deleted, has `SameValues`, or is [not needed](verdicts.md). A warning sets
+  neither condition, because the record that ends it may be applied only after this one is ready.
 
 A new object has `status.observedGeneration: 0`, so tools wait for its first status. For identities and pipelines,
 kstatus reads only `Ready`, once that exists. A ZoneClass never makes it wait for an identity, because Flux applies

@@ -164,7 +164,7 @@ _OF_RECORD_SETS = (
         _prefix(
             SOURCES,
             "generated owner-id first-owner-id pipeline hostname contributors entries settings follows-alias "
-            "marker-query needs-delegation differences refused-tags kept-without-address private-name",
+            "marker-query needs-delegation differences refused-tags kept-without-address outdated private-name",
         ),
         Writer.CONTROLLER,
         "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its checked "

@@ -10,7 +10,8 @@ metadata:
     app.kubernetes.io/part-of: argocd
 data:
   resource.customizations.health.dns.appthrust.io_Zone: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -36,7 +37,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -53,7 +54,8 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_RecordSet: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Programmed" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -79,10 +81,24 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
+          local passing = { AnswersDiffer = true, DanglingTarget = true, EndsWildcard = true, KeptWithoutAddress = true, NotDelegated = true, OnlyStandbys = true, SameValuesPending = true, TakeoverPending = true }
+          local sharing = { SameValues = true }
+          for _, warning in ipairs(obj.status.warnings or {}) do
+            if passing[warning.reason] and health.status == "Degraded" then
+              health.status = "Progressing"
+            elseif sharing[warning.reason] then
+              health.status = "Healthy"
+              health.message = warning.reason .. ": " .. warning.message
+            end
+          end
+          local annotations = obj.metadata.annotations or {}
+          if annotations["sources.dns.appthrust.io/private-name"] == "AdoptOnly" or annotations["sources.dns.appthrust.io/marker-query"] ~= nil then
+            health.status = "Healthy"
+          end
         end
         return health
       end
@@ -96,7 +112,8 @@ data:
     end
     return health
   resource.customizations.health.dns.appthrust.io_ZoneClass: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -122,7 +139,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -139,7 +156,8 @@ data:
     end
     return health
   resource.customizations.health.route53.dns.appthrust.io_Route53Identity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -165,7 +183,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -182,7 +200,8 @@ data:
     end
     return health
   resource.customizations.health.cloudflare.dns.appthrust.io_CloudflareIdentity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -208,7 +227,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -225,7 +244,8 @@ data:
     end
     return health
   resource.customizations.health.rfc2136.dns.appthrust.io_Rfc2136Identity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -251,7 +271,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -268,7 +288,8 @@ data:
     end
     return health
   resource.customizations.health.google.dns.appthrust.io_GoogleIdentity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -294,7 +315,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -311,7 +332,8 @@ data:
     end
     return health
   resource.customizations.health.azure.dns.appthrust.io_AzureIdentity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -337,7 +359,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -354,7 +376,8 @@ data:
     end
     return health
   resource.customizations.health.bridge.dns.appthrust.io_BridgeIdentity: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Accepted", "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -380,7 +403,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -397,7 +420,8 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_DNSProvider: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -423,7 +447,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"
@@ -440,7 +464,8 @@ data:
     end
     return health
   resource.customizations.health.externaldns.k8s.io_ClusterDNSProvider: |
-    local waiting = { Passive = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderIdentityNotReady = true, ProviderUnavailable = true, ReconcileError = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
+    local waiting = { IdentityNotResolved = true, OwnerStateNotResolved = true, ProviderChangeDeferred = true, ProviderChangePending = true, ProviderConversionUnavailable = true, ProviderIdentityNotReady = true, ProviderStorageVersionNotResolved = true, ProviderUnavailable = true, ReconcileError = true, Reconciling = true, ZoneClassNotResolved = true, ZoneNotResolved = true }
+    local not_needed = { Passive = true, WouldAdopt = true, WouldCorrect = true, WouldCreate = true, WouldOverwrite = true }
     local wanted = { "Ready" }
     local health = { status = "Progressing", message = "Nobody has decided about it yet" }
     if obj.metadata.deletionTimestamp ~= nil then
@@ -466,7 +491,7 @@ data:
       end
       if condition.status ~= "True" then
         health.message = pause .. condition.reason .. ": " .. (condition.message or "")
-        if condition.reason == "Passive" then
+        if not_needed[condition.reason] then
           health.status = "Healthy"
         elseif condition.status == "False" and not waiting[condition.reason] then
           health.status = "Degraded"

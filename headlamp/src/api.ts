@@ -19,7 +19,13 @@ export interface Condition {
 }
 
 export interface Resource {
-  metadata: { namespace: string; name: string; generation?: number; deletionTimestamp?: string };
+  metadata: {
+    namespace: string;
+    name: string;
+    generation?: number;
+    deletionTimestamp?: string;
+    annotations?: Record<string, string>;
+  };
 }
 
 /** A Zone or a RecordSet. */

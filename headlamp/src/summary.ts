@@ -14,6 +14,13 @@ export function summarise(claim: Claim): Summary {
   return claim.metadata.deletionTimestamp && summary.state !== "Held" ? { ...summary, state: "Leaving" } : summary;
 }
 
+/** True if a RecordSet needs no record: another one gives its values, or it only looks at the provider. */
+export function needsNoRecord({ metadata, status }: Claim): boolean {
+  const annotations = metadata.annotations ?? {};
+  const onlyLooks = annotations[table.probe.annotation] === table.probe.value || table.markerQuery in annotations;
+  return onlyLooks || (status?.warnings ?? []).some((one) => table.sharingWarnings.includes(one.reason));
+}
+
 /** The first condition that is not True decides. */
 function ofConditions({ metadata, status }: Claim): Summary {
   for (const row of table.conditions) {

@@ -4,7 +4,7 @@ import { SectionBox, SimpleTable, StatusLabel } from "@kinvolk/headlamp-plugin/l
 import { Alert, AlertTitle, Box } from "@mui/material";
 import type { ReactNode } from "react";
 import type { Claim } from "./api";
-import { summarise } from "./summary";
+import { needsNoRecord, summarise } from "./summary";
 import { printable } from "./text";
 
 const WRAP = { whiteSpace: "pre-wrap", overflowWrap: "anywhere" } as const;
@@ -38,7 +38,7 @@ export function notes(claim: Claim): { reason: string; message?: string }[] {
 
 function severity(claim: Claim): "success" | "warning" | "error" {
   const { state } = summarise(claim);
-  if (["Refused", "Conflict", "Failed"].includes(state)) return "error";
+  if (["Refused", "Conflict", "Failed"].includes(state) && !needsNoRecord(claim)) return "error";
   return state === "Live" && notes(claim).length === 0 ? "success" : "warning";
 }
 

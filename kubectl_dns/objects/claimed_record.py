@@ -6,7 +6,10 @@ from typing import Any
 
 from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import Summary
+from libdnsapi.api.status.verdicts import Judgement
 from libdnsapi.contract.content import Content, read_shown_content
 from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE
 
@@ -17,6 +20,7 @@ UNMANAGED = "unmanaged"
 """The value of `unclaimed` for a record that only the provider has."""
 NOT_UNDERSTOOD = "(unknown to this version of kubectl dns)"
 """Stands for the values of a record type from a later release."""
+_UNJUDGED = Judgement(Verdict.CANNOT_TELL)
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +40,8 @@ class ClaimedRecord:
     """The options with a member's policy and health check."""
     from_zone: ObjectKey | None = None
     """The child Zone whose name servers or DS it publishes."""
+    judgement: Judgement = _UNJUDGED
+    """From the RecordSet and the Zones alone. `record_verdicts.py` also looks at other records."""
     problem: str = ""
     """The reason why the RecordSet needs a person's attention, or ""."""
     deleted: bool = False
@@ -51,14 +57,30 @@ class ClaimedRecord:
     """The key of a copy's original. The record of a deleted copy has none."""
     is_published: bool = False
     """True if the provider has a record for it, maybe with earlier values."""
-    has_shared_answer: bool = False
-    """True if it has no record, and the owner of its name or a wildcard publishes its values."""
     is_flattened: bool = False
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
     is_unfit: bool = False
     """True if the RecordSet has a value that this release does not understand."""
     is_left_over: bool = False
     """True for an unmanaged record that the cluster published before its rebuild."""
+
+    @property
+    def verdict(self) -> Verdict:
+        """The verdict of `judgement`."""
+        return self.judgement.verdict
+
+    @property
+    def has_shared_answer(self) -> bool:
+        """True if it has no record, and another one gives its values."""
+        return self.judgement.is_shared
+
+    @property
+    def gives_answer(self) -> bool:
+        """True if its values are evidence for others. A wildcard that ends another one still answers for its hosts."""
+        if self.unclaimed:
+            return not self.deleted
+        is_harmless = self.verdict is Verdict.WORKS or self.problem == WarningReason.ENDS_WILDCARD
+        return is_harmless and not self.has_shared_answer
 
     @property
     def origin(self) -> str:

@@ -30,3 +30,10 @@ class ManagedFields(WireModel):
 def list_managed_fields(document: Document) -> list[ManagedFields]:
     """Return the entries of an object from the API server."""
     return [ManagedFields.model_validate(entry) for entry in document["metadata"].get("managedFields") or ()]
+
+
+def find_last_write(document: Document) -> datetime | None:
+    """Return when an object or its status was last written, as far as the API server has noted that."""
+    times = [write.time for write in list_managed_fields(document) if write.time is not None]
+    created = document["metadata"].get("creationTimestamp")
+    return max(times, default=datetime.fromisoformat(created) if created else None)

@@ -1,11 +1,10 @@
 """Tells whether the sources made a RecordSet."""
 
-import re
-
 from kubectl_dns.objects.models import RecordSet
 from libdnsapi.api.dns.fields.adoption import asks_for_marker
-from libdnsapi.api.source_metadata.generated import has_mark_of_sources, is_from_elsewhere
-from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION
+from libdnsapi.api.source_metadata.generated import has_generated_name, has_mark_of_sources, is_from_elsewhere
+from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION, POLICY_ANNOTATION
+from libdnsapi.api.status import verdicts
 
 
 def is_of_source(claim: RecordSet) -> bool:
@@ -14,11 +13,8 @@ def is_of_source(claim: RecordSet) -> bool:
 
 
 def is_named_by_a_source(claim: RecordSet) -> bool:
-    """Return True for an object name that ends as the sources' do. Without a history, nothing else tells the origin."""
-    from libdnsapi.api.externaldns.dnsprovider import HASH_LENGTH  # noqa: PLC0415 — slow imports for deleted records only
-
-    ending = rf"-{claim.spec.type.lower()}(-[a-z0-9]+)*-[0-9a-f]{{{HASH_LENGTH}}}$"
-    return re.search(ending, claim.metadata.name) is not None
+    """Return True for an object name that ends as the sources' do."""
+    return has_generated_name(claim.metadata.name, claim.spec.type)
 
 
 def pipeline(claim: RecordSet) -> str:
@@ -45,6 +41,17 @@ def is_marker_query(claim: RecordSet) -> bool:
     return asks_for_marker(claim.metadata.annotations, claim.spec.adoption)
 
 
+def only_looks(claim: RecordSet) -> bool:
+    """Return True if the sources wrote a RecordSet to look at the provider."""
+    return verdicts.only_looks(claim.document)
+
+
 def is_made_by_source(claim: RecordSet) -> bool:
     """Return True if a pipeline manages a RecordSet."""
     return is_generated(claim) and ORPHANED_LABEL not in claim.metadata.labels and not is_stray_copy(claim)
+
+
+def is_kept(claim: RecordSet) -> bool:
+    """Return True if no pipeline will delete a RecordSet when its objects are gone."""
+    has_policy = POLICY_ANNOTATION in claim.metadata.annotations
+    return not claim.metadata.deleting and (has_policy or not is_made_by_source(claim))

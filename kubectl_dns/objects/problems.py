@@ -1,4 +1,4 @@
-"""Finds RecordSets that need attention. The state is not enough: a misspelt `zoneRef` stays Pending forever."""
+"""Adds the faults that only the plugin can see to the library's verdict on a RecordSet."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -6,29 +6,29 @@ from dataclasses import replace
 from kubectl_dns.objects import origins, zone_facts
 from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
-from libdnsapi.api.advice import problem_warnings
 from libdnsapi.api.advice.leaving_out import is_unmanaged_conflict
-from libdnsapi.api.advice.reasons import ACTORS, NOBODY
 from libdnsapi.api.condition_types import ConditionType
-from libdnsapi.api.conditions import find_condition
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
-from libdnsapi.api.source_metadata.private_names import is_adopt_only
+from libdnsapi.api.status.reason_table import WARNINGS, Verdict, hides_record, needs_somebody
 from libdnsapi.api.status.states import State, Summary, summarise
+from libdnsapi.api.status.verdicts import Judgement, judge_record_set
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.mail.mail_texts import read_version
 from libdnsapi.dns.mail.policy_texts import SINGLE, has_repeated_policy
 
-MISLEADING = problem_warnings.MISLEADING
 LEFT_TO_CHILD = {WarningReason.HIDDEN_BY_DELEGATION, WarningReason.BELONGS_TO_OTHER_ZONE}
 """The problems that are none if a Zone further down has the same record."""
 STRAY_COPY = "CopiedFromOtherNamespace"
 """The problem of a generated RecordSet that follows no object. Only the plugin reports it."""
 UNANSWERED = "ControllerSilent"
 """The problem of a change that no controller has answered for minutes. Only the plugin reports it."""
-PRIVATE_NAME = "the name belongs to a private Zone, so this Zone gets no new record for it"
-_MARKER_QUERY = "it only looks for a marker of ExternalDNS, and needs no record"
+OVERDUE = "ChangeOverdue"
+"""The problem of any other change that has been on its way for minutes. Only the plugin reports it."""
+UNASKED = "RecordSetNotDeleted"
+"""The problem of a RecordSet that no object asks for any more. Only the plugin reports it."""
+OF_THE_PLUGIN = frozenset({STRAY_COPY, UNANSWERED, OVERDUE, UNASKED})
 NO_ACCESS = {Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED}
 """Reasons that mean broken credentials or missing rights at the provider."""
 NOT_AT_PROVIDER = {
@@ -43,12 +43,6 @@ QUOTA_REMEDY = (
     "The team can delete RecordSets, or the Zone's owner can raise the quota. "
     "A held deletion makes no room until the owner confirms it."
 )
-_NEED_SOMEBODY = {reason for reason, actor in ACTORS.items() if actor != NOBODY} - {Reason.PASSIVE}
-
-
-def needs_somebody(reason: str) -> bool:
-    """Return True if the advice for a reason names somebody who can act."""
-    return reason in _NEED_SOMEBODY
 
 
 def is_queued(summary: Summary) -> bool:
@@ -71,15 +65,8 @@ def read_wait_for_other_names(claim: RecordSet) -> str:
 
 
 def has_shared_answer(claim: RecordSet) -> bool:
-    """Return True if core reports that the owner of a RecordSet's name, or a wildcard, publishes its values."""
-    return _has_current_warning(claim, WarningReason.SAME_VALUES)
-
-
-def _has_current_warning(claim: RecordSet, reason: WarningReason) -> bool:
-    if reason not in zone_facts.warnings(claim) or claim.metadata.deleting:
-        return False
-    accepted = find_condition(claim.status.conditions, ConditionType.ACCEPTED)
-    return accepted is not None and (accepted.observed_generation or 0) >= claim.metadata.generation
+    """Return True if a controller reports that another record gives a RecordSet's values."""
+    return bool(claim.status.warnings) and judge_record_set(claim.document).is_shared
 
 
 def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
@@ -88,48 +75,29 @@ def meets_unmanaged_record(claim: RecordSet, summary: Summary) -> bool:
     return is_generated and is_unmanaged_conflict(summary.reason, summary.waits_for, claim.spec.set_identifier)
 
 
-def explain_needless(claim: RecordSet, summary: Summary) -> str:
-    """Return why a RecordSet needs no record, or "". The sources write such RecordSets to look at the provider."""
-    if origins.is_marker_query(claim):
-        return _MARKER_QUERY
-    has_found_nothing = summary.state is not State.LIVE and _is_stuck(summary)
-    return PRIVATE_NAME if is_adopt_only(claim.metadata.annotations) and has_found_nothing else ""
-
-
 def hides(reason: str, zone: Zone | None) -> bool:
     """Return True if a warning means that resolvers do not see a record set."""
-    return problem_warnings.hides_record(reason, in_private_zone=zone_facts.is_private(zone))
+    return hides_record(reason, in_private_zone=zone_facts.is_private(zone))
 
 
-def find_problem(claim: RecordSet, summary: Summary, zone: Zone | None = None, zones: Iterable[Zone] = ()) -> str:
-    """Return the reason why a RecordSet needs a person, or ""."""
+def judge(claim: RecordSet, summary: Summary, zone: Zone | None = None, zones: Iterable[Zone] = ()) -> Judgement:
+    """Return the verdict on a RecordSet, from itself and the Zones."""
     if claim.unclaimed == ORPHANED:
-        return WarningReason.RECORD_SETS_MISSING.value
+        return Judgement(Verdict.NEEDS_SOMEBODY, WarningReason.RECORD_SETS_MISSING.value)
     # Whether it is live or waits for the name, it will publish the values of the day on which it was copied.
     if origins.is_stray_copy(claim) and not claim.metadata.deleting:
-        return STRAY_COPY
-    if explain_needless(claim, summary):
-        return ""
-    if _has_current_warning(claim, WarningReason.SAME_VALUES_PENDING):
-        return ""
-
-    is_answered = summary.state is State.LIVE or has_shared_answer(claim)
-    if not is_answered and _is_stuck(summary):
-        if summary.state is State.PASSIVE:
-            return ""
-        return summary.reason or summary.state.value
+        return Judgement(Verdict.NEEDS_SOMEBODY, STRAY_COPY)
+    judgement = judge_record_set(claim.document, summary, in_private_zone=zone_facts.is_private(zone))
 
     # A record that the provider has is of no use while resolvers do not reach its zone.
-    if is_answered and zone is not None:
-        if reason := _find_zone_problem(zone, zones):
-            return reason
-    return _find_misleading_warning(claim, zone)
-
-
-def _is_stuck(summary: Summary) -> bool:
-    if not summary.state.passes:
-        return True
-    return needs_somebody(summary.reason) and not is_queued(summary)
+    is_answered = summary.state is State.LIVE or judgement.is_shared
+    reason = _find_zone_problem(zone, zones) if is_answered and zone is not None else ""
+    if not reason and judgement.verdict in {Verdict.WORKS, Verdict.ON_ITS_WAY} and _has_ignored_policy(claim):
+        reason = WarningReason.LIKELY_MISTAKE.value
+    if not reason:
+        return judgement
+    may_pass = reason in WARNINGS and WARNINGS[reason].may_pass
+    return Judgement(Verdict.NEEDS_SOMEBODY, reason, may_pass, judgement.is_shared)
 
 
 def _find_zone_problem(zone: Zone, zones: Iterable[Zone]) -> str:
@@ -142,15 +110,11 @@ def _find_zone_problem(zone: Zone, zones: Iterable[Zone]) -> str:
     return ""
 
 
-def _find_misleading_warning(claim: RecordSet, zone: Zone | None) -> str:
-    for warning in claim.status.warnings or ():
-        if problem_warnings.is_problem(warning.reason, in_private_zone=zone_facts.is_private(zone)):
-            return warning.reason
+def _has_ignored_policy(claim: RecordSet) -> bool:
     if claim.spec.txt is None:
-        return ""
+        return False
     texts = claim.spec.txt.values
-    is_ignored = has_repeated_policy(texts) or any(map(_is_quoted_policy, texts))
-    return WarningReason.LIKELY_MISTAKE.value if is_ignored else ""
+    return has_repeated_policy(texts) or any(map(_is_quoted_policy, texts))
 
 
 def _is_quoted_policy(text: str) -> bool:
@@ -166,7 +130,7 @@ def summary_of(claim: RecordSet, zone: Zone | None) -> Summary:
     if summary.state is not State.LEAVING:
         return summary
     programmed = summarise(claim.document, [ConditionType.PROGRAMMED])
-    if needs_somebody(summary.reason) and not is_queued(summary):
+    if needs_somebody(summary.reason):
         return replace(summary, waits_for=programmed.waits_for)
     if programmed.state is State.HELD:
         return programmed

@@ -3,17 +3,18 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi.api.advice import problem_warnings
 from libdnsapi.api.advice.leaving_out import advise_leaving_out
 from libdnsapi.api.advice.reasons import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns.fields.adoption import needs_permission
 from libdnsapi.api.dns.recordset import RecordSet
-from libdnsapi.api.reasons import COMPARED_REASONS, PREVIEW_REASONS, Reason, WarningReason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
+from libdnsapi.api.status import reason_table
+from libdnsapi.api.status.reason_table import is_under_way, needs_somebody
+from libdnsapi.api.status.verdicts import judge_model
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import LIVE
-from libdnsapi.sources.pipelines.status import PASSING
 from libdnsapi.sources.records.probes import is_empty_probe
 from libdnsapi.sources.records.published import is_passive, set_key
 from libdnsapi.sources.records.tls_wildcards import is_marker_query
@@ -34,7 +35,7 @@ IsProblem = Callable[[RecordSet, str], bool]
 
 
 def _is_problem_anywhere(_: RecordSet, reason: str) -> bool:
-    return problem_warnings.is_problem(reason, in_private_zone=False)
+    return reason_table.is_problem(reason)
 
 
 def outcome_findings(
@@ -62,8 +63,7 @@ def _report_changes(old: RecordSet, new: RecordSet, *, hands_over: bool, is_prob
         return findings
 
     # A warning can begin or end while the conditions stay the same.
-    is_shared = WarningReason.SAME_VALUES in _read_warnings(new)
-    if is_settled(new) or is_shared:
+    if is_settled(new) or _is_shared(new):
         finding = live_finding(new, is_problem)
         if finding != live_finding(old, is_problem):
             return [finding]
@@ -94,9 +94,9 @@ def _find_obstacle(record_set: RecordSet) -> Condition | None:
         return None
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(record_set.status.conditions, type_)
-        if condition is None or condition.is_true or condition.reason in COMPARED_REASONS:
+        if condition is None or condition.is_true:
             continue
-        if condition.reason not in PASSING or _waits_for_person(record_set):
+        if needs_somebody(condition.reason) or (is_under_way(condition.reason) and _waits_for_person(record_set)):
             return condition
     return None
 
@@ -115,8 +115,8 @@ def _find_news(old: RecordSet, new: RecordSet) -> list[Condition]:
         now = find_condition(new.status.conditions, type_)
         if now is None:
             continue
-        # The conflict was not reported while the other RecordSet had the same values.
-        stops_sharing = type_ is ConditionType.ACCEPTED and shares_record(old)
+        # The conflict was not reported while the other record had the same values.
+        stops_sharing = shares_record(old) and now.is_false
         if stops_sharing or _is_news(find_condition(old.status.conditions, type_), now):
             news.append(now)
     return news
@@ -136,7 +136,7 @@ def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: 
     return SourceFinding(
         condition.reason,
         note,
-        warning=condition.reason not in PASSING | COMPARED_REASONS,
+        warning=needs_somebody(condition.reason),
         report_after_delay=is_conflict,  # a change of type causes a conflict for a moment
         subject=_name_subject(record_set),
     )
@@ -145,7 +145,7 @@ def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: 
 def _choose_step(record_set: RecordSet, reason: str) -> str:
     """Return what the author of a source object does about a condition's reason, or ""."""
     zone_owner = f"owner of Zone {record_set.zone_key}"
-    if reason in PASSING:
+    if is_under_way(reason):
         return f"If this lasts, ask the {zone_owner}." if _waits_for_person(record_set) else ""
     if reason == Reason.RECORD_SET_CONFLICT and WarningReason.TAKEOVER_PENDING in _read_warnings(record_set):
         return ""  # the name is given up already, and the message says when it is free
@@ -155,7 +155,7 @@ def _choose_step(record_set: RecordSet, reason: str) -> str:
         return f"Use another host, or ask the {zone_owner} to add a rule for it to spec.allowedRecordSets."
 
     actor = _ACTORS.get(reason, NOBODY)
-    if actor == NOBODY or reason in COMPARED_REASONS:
+    if actor == NOBODY or not needs_somebody(reason):
         return ""
     if actor == AUTHOR and reason != Reason.ZONE_NOT_RESOLVED:  # the pipeline has chosen the Zone
         return ADVICE[Reason(reason)].action
@@ -189,14 +189,18 @@ def _report_warnings(record_set: RecordSet, is_problem: IsProblem) -> list[Sourc
         note = f"{_shown(record_set)}: {message}"
         if reason == WarningReason.ANSWERS_DIFFER:
             note = f"{_shown(record_set)} is published only at the leader. {message}"
-        findings.append(SourceFinding(reason, note, subject=_name_subject(record_set)))
+        may_come = reason == WarningReason.DANGLING_TARGET  # with the same apply
+        findings.append(SourceFinding(reason, note, subject=_name_subject(record_set), report_after_delay=may_come))
     return findings
 
 
 def shares_record(record_set: RecordSet) -> bool:
-    """Return True if a RecordSet has lost its name to another one with the same values. Nobody needs to act then."""
-    warnings = _read_warnings(record_set)
-    return WarningReason.SAME_VALUES in warnings or WarningReason.SAME_VALUES_PENDING in warnings
+    """Return True if a RecordSet has lost its name to a record with the same values. Nobody needs to act then."""
+    return _is_shared(record_set) or WarningReason.SAME_VALUES_PENDING in _read_warnings(record_set)
+
+
+def _is_shared(record_set: RecordSet) -> bool:
+    return bool(record_set.status.warnings) and judge_model(record_set).is_shared
 
 
 def _read_warnings(record_set: RecordSet) -> dict[str, str]:
@@ -223,11 +227,13 @@ def is_refused(record_set: RecordSet) -> bool:
     if is_empty_probe(record_set) or is_marker_query(record_set):
         return False
     reasons = {condition.reason for condition in record_set.status.conditions if not condition.is_true}
-    return bool(reasons - PASSING - COMPARED_REASONS) and not record_set.metadata.deleting
+    return any(map(needs_somebody, reasons)) and not record_set.metadata.deleting
 
 
 def still_stands(finding: SourceFinding, now: RecordSet | None) -> bool:
     """Return True if a finding still applies. A change of type causes a conflict only for a moment."""
+    if now is not None and finding.reason in _read_warnings(now):
+        return True
     if now is None or shares_record(now):
         return False
     return any(condition.is_false and condition.reason == finding.reason for condition in now.status.conditions)
@@ -238,4 +244,4 @@ def _is_news(before: Condition | None, now: Condition) -> bool:
     if before is None or changed(before, now):
         return True
     edited = before.observed_generation != now.observed_generation
-    return edited and now.type == ConditionType.PROGRAMMED and now.reason not in PASSING
+    return edited and now.type == ConditionType.PROGRAMMED and not is_under_way(now.reason)

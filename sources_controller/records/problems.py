@@ -3,11 +3,11 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from libdnsapi.api.advice.problem_warnings import is_problem
 from libdnsapi.api.dns.fields.notices import Delegation
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.reason_table import is_problem
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.rules.zones.other_zones import ZoneVisibility, visibility_of
 from libdnsapi.runtime.store import Store

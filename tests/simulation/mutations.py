@@ -40,6 +40,7 @@ PACKAGES = {
     "sources": "sources_controller",
     "source_rules": "libdnsapi.sources",
     "bridge": "bridge_controller",
+    "plugin": "kubectl_dns",
 }
 
 

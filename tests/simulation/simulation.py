@@ -1,6 +1,7 @@
 """The world with its actors: what a story is written with."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 from itertools import permutations
 from typing import Self
 
@@ -76,13 +77,13 @@ class Simulation(Cluster):
         protected: bool = False,
         most_deletions: int = MOST_DELETIONS,
         bulks: bool = False,
+        grants: bool = False,
     ) -> None:
         stage = Stage(PROVIDERS[provider], most_deletions, bulks=bulks)
         deletion = {"zoneDeletionPolicy": "Delete" if deletes_zones else "Retain"}
         private = {"zoneType": "Private", "vpcs": listed(*vpcs)} if vpcs else {}
-        super().__init__(
-            stage, {"zoneCreationPolicy": "Create", **deletion, **private} | ({"tags": tags} if tags else {})
-        )
+        parameters = {"zoneCreationPolicy": "Create", **deletion, **private} | ({"tags": tags} if tags else {})
+        super().__init__(stage, parameters, partial(World, grants=grants))
         self.clusters: list[Cluster] = [self]
         if clusters > 1:
             own_tags = {"tags": {"cluster": "green"}} if provider == "route53" else {}

@@ -19,6 +19,7 @@ from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.dnssec.simulation import DnssecSimulation
 from tests.simulation.followers.simulation import PairSimulation
 from tests.simulation.judge.judge import BrokenPromiseError
+from tests.simulation.reports.simulation import HeardSimulation, HeardSourcesSimulation
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
 
@@ -108,6 +109,8 @@ class Story:
             return RebuildSimulation
         if "teams" in self.options:
             return ChallengeSimulation
+        if "reports" in self.options:
+            return HeardSourcesSimulation if "pipeline" in self.options else HeardSimulation
         return SourcesSimulation if "pipeline" in self.options else Simulation
 
     def begin(self) -> Simulation:

@@ -8,10 +8,10 @@ from itertools import pairwise
 
 import pytest
 
-from libdnsapi.api.advice.problem_warnings import MISLEADING
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
+from libdnsapi.api.status.reason_table import WARNINGS, is_problem
 from libdnsapi.runtime.errors import UnavailableError
 from libdnsapi.runtime.events import EVENTS
 from libdnsapi.runtime.manager import Manager
@@ -142,11 +142,12 @@ def test_new_sources_warn_of_a_record_set_that_was_refused_before(published: Clu
     assert [event["reason"] for event in published.list_warnings(timedelta(seconds=21))] == [reason]
 
 
-@pytest.mark.parametrize("reason", sorted({*MISLEADING, "HiddenByDelegation"} - {"KeptWithoutAddress"}))
+@pytest.mark.parametrize("reason", sorted(set(filter(is_problem, WARNINGS)) - {"KeptWithoutAddress"}))
 def test_a_warning_that_is_a_problem_replaces_the_event_that_the_record_is_live(
     published: Cluster, reason: str
 ) -> None:
     published.report(LIVE, reason)
+    published.wait(seconds=10 if reason == "DanglingTarget" else 0)  # the target may come with the same apply
     assert "is live" not in published.notes()
     assert {reason for reason, _ in published.describe()} == {reason}
 

@@ -81,6 +81,25 @@ def test_argocd_sees_the_health_of_a_zone(conditions: Conditions, generation: in
     assert by_argocd(ZONE, subject(conditions, generation)) == health
 
 
+@pytest.mark.parametrize(
+    ("warning", "annotations", "health"),
+    [
+        ("LikelyMistake", {}, "Degraded"),
+        ("SameValues", {}, "Healthy"),
+        ("SameValuesPending", {}, "Progressing"),
+        ("TakeoverPending", {}, "Progressing"),
+        ("LikelyMistake", {"sources.dns.appthrust.io/private-name": "AdoptOnly"}, "Healthy"),
+    ],
+)
+def test_argocd_sees_that_a_record_set_in_conflict_may_need_nobody(
+    warning: str, annotations: dict[str, str], health: str
+) -> None:
+    found = subject({"Accepted": ACCEPTED, "Programmed": ("False", "ProviderConflict")}, 1)
+    found["metadata"]["annotations"] = annotations
+    found["status"]["warnings"] = [{"reason": warning, "message": "Why."}]
+    assert by_argocd(next(kind for kind in KINDS if kind.kind == "RecordSet"), found) == health
+
+
 def test_argocd_shows_what_is_paused_and_what_goes() -> None:
     paused, leaving = subject({}, 1), subject({}, 1)
     paused["status"] = {"paused": {"since": "2026-01-01T00:00:00Z"}}

@@ -14,18 +14,11 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.reason_table import find_reason, is_under_way
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.dns.names import is_subdomain
 from libdnsapi.dns.targets import normalized
 
-_IN_PROGRESS = frozenset(
-    {
-        Reason.RECONCILING,
-        Reason.OWNER_STATE_NOT_RESOLVED,
-        Reason.PROVIDER_CHANGE_PENDING,
-        Reason.PROVIDER_CHANGE_DEFERRED,
-    }
-)
 _ZONE_OWNER = "the Zone's owner"
 _WHO = {CLASS_OWNER: "the owner of the Zone's class", OPERATOR: "dnsapi's operator"}
 _PUBLIC_RESOLVERS = (
@@ -134,7 +127,7 @@ def _explain_condition(
 ) -> Underway | Unsolvable:
     """Return what a condition that is not True means for the Challenge. The message begins with `not_live`."""
     quoted = f"RecordSet {found.key} says {condition.reason}: {condition.message}"
-    if condition.reason in _IN_PROGRESS:
+    if is_under_way(condition.reason):
         wait = found.status.waits_for
         if wait is not None and wait.cause == WaitCause.WILDCARD:
             return Unsolvable(f"{not_live} {quoted}")
@@ -142,7 +135,10 @@ def _explain_condition(
     if condition.reason == Reason.RECORD_SET_CONFLICT and rivals:
         return Unsolvable(f"{not_live} {condition.reason}: {_rival_advice(rivals[0])}")
     who = next((_WHO.get(actor) for reason, actor in ACTORS.items() if reason == condition.reason), None)
-    return Unsolvable(f"{not_live} If this lasts, show it to {who or _ZONE_OWNER}. {quoted}")
+    message = f"{not_live} If this lasts, show it to {who or _ZONE_OWNER}. {quoted}"
+    # A call occupies one of cert-manager's workers, so it does not outwait an outage.
+    is_undecided = not condition.is_false and find_reason(condition.reason).may_pass
+    return Underway(message) if is_undecided else Unsolvable(message)
 
 
 def _rival_advice(rival: Rival) -> str:

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from core_controller.zoneunit.facts.quota_room import Request
 from libdnsapi.api.conditions import Condition
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.dns.recordset import RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.dns.zoneunit import ZoneUnitSpec
@@ -22,8 +23,8 @@ class EmitEvent:
     reason: str
     message: str
     related: ObjectReference | None = None
-    waits_for: Condition | None = None
-    """If set, the Event is delayed by some seconds and emitted only if this condition is still the same."""
+    waits_for: Condition | StatusWarning | None = None
+    """If set, the Event is delayed by some seconds and emitted only if the status still has this."""
 
 
 @dataclass(frozen=True, slots=True)

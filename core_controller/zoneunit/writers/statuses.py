@@ -25,6 +25,7 @@ from core_controller.zoneunit.pacing.bulks import Bulks
 from core_controller.zoneunit.pacing.limits import BULK_END, IN_PROGRESS_DELAY, UNTOLD
 from core_controller.zoneunit.plan.actions import EmitEvent, WriteRecordSetStatus
 from libdnsapi.api.conditions import Condition, stands
+from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.meta import JsonObject, ObjectKey, ObjectReference
@@ -280,6 +281,12 @@ def emit[C: (Zone, RecordSet)](recorder: EventRecorder, events: Sequence[EmitEve
             recorder.emit_if_it_stays(written, partial(_still_has, claims, event.regarding, event.waits_for))
 
 
-def _still_has[C: (Zone, RecordSet)](claims: Store[C], regarding: ObjectReference, condition: Condition) -> bool:
+def _still_has[C: (Zone, RecordSet)](
+    claims: Store[C], regarding: ObjectReference, cause: Condition | StatusWarning
+) -> bool:
     claim = claims.fitting(ObjectKey(regarding.namespace, regarding.name))
-    return claim is not None and claim.metadata.uid == regarding.uid and stands(claim.status.conditions, condition)
+    if claim is None or claim.metadata.uid != regarding.uid:
+        return False
+    if isinstance(cause, StatusWarning):
+        return cause in (claim.status.warnings or ())
+    return stands(claim.status.conditions, cause)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from kubectl_dns.commands.explain.sources import served
 from kubectl_dns.commands.explain.subjects import Subject
-from kubectl_dns.objects import grants, problems, zone_facts
+from kubectl_dns.objects import grants, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.source_kinds import Request
@@ -16,19 +16,21 @@ from kubectl_dns.shared.diagnosis.groups import Group
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_steps
 from kubectl_dns.shared.diagnosis.record_verdicts import RecordVerdict, judge_record
-from kubectl_dns.shared.diagnosis.results import Result
-from kubectl_dns.shared.diagnosis.sources import excuses
+from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
+from kubectl_dns.shared.diagnosis.sources.unasked import find_unasked
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.advice.leaving_out import advise_leaving_out
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import State
+from libdnsapi.api.status.verdicts import choose_worst
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer
-    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+    from kubectl_dns.shared.diagnosis.sources.verdicts import RequestVerdict
 
-VerdictsByName = Mapping[str, Sequence["Verdict"]]
+VerdictsByName = Mapping[str, Sequence["RequestVerdict"]]
 
 
 class Explained(NamedTuple):
@@ -43,17 +45,21 @@ def explain_group(
 ) -> list[Explained]:
     """Explain the RecordSets of one name and type. One that is not live may need nobody."""
     own = [_explain_owner(pair, group, view, subject, verdicts) for pair in group.owners.values()]
-    first = next(iter(group.owners.values()))
-    judged = [judge_record(pair, view, servers) for pair in group.owners.values()]
+    judged = [_judge(pair, subject, view, servers) for pair in group.owners.values()]
+    for index, pair in enumerate(group.owners.values()):
+        of_requests = [found.verdict for found in verdicts.get(pair.record.name, ()) if _is_about(found, pair)]
+        # A record without a RecordSet is no success for those that wait for its name.
+        of_others = [other.verdict for other in own[index].others if pair.record.unclaimed]
+        own[index] = replace(own[index], verdict=choose_worst(judged[index].verdict, *of_requests, *of_others))
     excuse = judged[0].excuse
     if excuse is not None and (subject.is_object or not excuse.is_about_object):
         own = [_with_excuse(explanation, excuse) for explanation in own]
         if not excuse.is_given_here:
             return [Explained(explanation) for explanation in own]
-    elif excuses.may_be_answered(first, view, servers):
+    elif judged[0].problem and judged[0].doubt:
         # The conflict keeps its step and its advice, since the record would follow no edit.
-        doubt = Step("answer", ExplanationResult.UNKNOWN, "the unmanaged record in its way may give the same answer")
-        return [Explained(replace(_add_steps(explanation, doubt), excuse=Result.UNKNOWN)) for explanation in own]
+        doubt = Step("answer", ExplanationResult.UNKNOWN, judged[0].doubt)
+        return [Explained(replace(_add_steps(explanation, doubt), excuse=Verdict.CANNOT_TELL)) for explanation in own]
 
     from_dns, heard = _ask_dns(group, own, view, servers)
     covering = list(relations.covering(group.first, view.zones, view.index))
@@ -63,12 +69,25 @@ def explain_group(
     return [Explained(_with_verdict(*both), heard) for both in zip(own, judged, strict=True)]
 
 
+def _judge(pair: Pair, subject: Subject, view: View, servers: Sequence[str] | None) -> RecordVerdict:
+    """Return the verdict on a RecordSet. Only the subject of a name has all requests, and sees that nobody asks."""
+    found = judge_record(pair, view, servers)
+    if found.verdict is not Verdict.WORKS or subject.is_object:
+        return found
+    return found.unless(find_unasked(pair, subject.find_requests(pair.record.name), view))
+
+
+def _is_about(found: RequestVerdict, pair: Pair) -> bool:
+    """Return True if a RecordSet was made for a request, and shows another version of its object."""
+    return not found.own and served.serves(pair.record, found.request) and marks.is_made_for(pair.claim, found.request)
+
+
 def _with_verdict(explanation: Explanation, verdict: RecordVerdict) -> Explanation:
     """Add the problem that no status reports. If DNS has shown it already, it needs no second step."""
     if verdict.step is None:
         return explanation
     explanation = replace(explanation, record=replace(explanation.record, problem=verdict.problem))
-    is_shown = explanation.stopped is not None and verdict.problem != problems.UNANSWERED
+    is_shown = explanation.stopped is not None and verdict.step.id == "target"
     return explanation if is_shown else _add_steps(explanation, verdict.step)
 
 
@@ -82,14 +101,14 @@ def _with_excuse(explanation: Explanation, excuse: Excuse) -> Explanation:
     for step in explanation.steps:
         if step.id not in {"policy", "provider", "grant", "hidden"}:
             kept.append(step)
-        elif step.stops and excuse.result is Result.OTHER_RECORD:
+        elif step.stops and excuse.verdict is Verdict.WORKS:
             kept.append(replace(step, result=ExplanationResult.INFO))
-    result = ExplanationResult.UNKNOWN if excuse.result is Result.UNKNOWN else ExplanationResult.OK
+    result = ExplanationResult.UNKNOWN if excuse.verdict is Verdict.CANNOT_TELL else ExplanationResult.OK
     return replace(
         explanation,
         record=replace(explanation.record, problem=""),
         steps=[*kept, Step("answer", result, excuse.message)],
-        excuse=excuse.result,
+        excuse=excuse.verdict,
     )
 
 

@@ -9,13 +9,21 @@ from kubectl_dns.commands.explain.sources.unserved import Unserved
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.shared.diagnosis.explanation import Explanation, ExplanationResult
 from kubectl_dns.shared.diagnosis.record_index import known_part
-from kubectl_dns.shared.diagnosis.results import HEADLINES, Result
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import State
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.dns_queries import DnsAnswer
 
 SIGNS = {"ok": "ok", "wait": "wait", "fail": "FAIL", "warn": "warn", "info": "info", "unknown": "?"}
+HEADLINES = {
+    Verdict.WORKS: "answers from another record",
+    Verdict.ON_ITS_WAY: "does not follow this object yet",
+    Verdict.NOT_NEEDED: "needs no record",
+    Verdict.CANNOT_TELL: "may answer for another object",
+    Verdict.NEEDS_SOMEBODY: "answers for another object",
+}
+"""What is said of a name if the object's own RecordSet does not decide."""
 
 
 def as_json(explanation: Explanation, heard: Sequence[DnsAnswer]) -> Document:
@@ -25,7 +33,7 @@ def as_json(explanation: Explanation, heard: Sequence[DnsAnswer]) -> Document:
         **_record(explanation.record),
         "sources": [asdict(source) for source in explanation.sources],
         "visibility": explanation.visibility or None,
-        "live": not explanation.has_fault and explanation.excuse in (None, Result.OTHER_RECORD),
+        "live": explanation.is_live,
         "blocked": explanation.blocked,
         "stoppedAt": stopped and stopped.id,
         "steps": [asdict(step) for step in explanation.steps],
@@ -102,4 +110,6 @@ def _describe_state(explanation: Explanation) -> str:
         return "is not live" if record.summary.state is State.LIVE else f"is not live ({record.summary.state})"
     if record.problem or explanation.source_actions:
         return "is published, but needs attention"
+    if not explanation.is_live:
+        return "is published, but may not work"
     return "needs no record now" if record.has_no_ds else "is live"

@@ -13,7 +13,7 @@ from kubectl_dns.objects.problems import QUOTA_REMEDY
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.causes import Case, fold_causes, strip_name
 from kubectl_dns.terminal.commands import spell_dns
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
 from libdnsapi.api.status.states import State
 
 if TYPE_CHECKING:
@@ -246,7 +246,7 @@ def _make_row(record: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
         _describe_owner(record),
         str(record.zone),
         output.Sign(record.summary.state.value),
-        record.problem,
+        record.problem or (record.summary.reason if record.summary.reason in PREVIEW_REASONS else ""),
     )
 
 

@@ -7,10 +7,11 @@ from kubectl_dns.commands.undo import selection, times, unwritten
 from kubectl_dns.commands.undo.manifests import looks_like
 from kubectl_dns.commands.undo.notes import Note, Remark, Step
 from kubectl_dns.commands.undo.records import Record, Reversal
-from kubectl_dns.objects import problems, waiting
+from kubectl_dns.objects import claims, waiting
 from kubectl_dns.objects.contents import content_of
 from kubectl_dns.shared.history.writes import Subject, shown_time
 from kubectl_dns.terminal import output
+from libdnsapi.api.status.reason_table import misleads
 from libdnsapi.api.status.states import State, summarise
 
 _UNITS = (("day", 86400), ("hour", 3600), ("minute", 60))
@@ -85,8 +86,8 @@ def list_doubts(act: Sequence[Reversal]) -> Iterator[Note]:
         holder = reversal.record.holder
         if holder is None or not reversal.undone:
             continue
-        problem = problems.find_problem(holder, summarise(holder.document))
-        if problem and problem not in problems.MISLEADING:
+        problem = claims.describe_record(holder, {}).problem
+        if problem and not misleads(problem):
             yield Note(Remark.NOT_LIVE, f"{reversal.record.key}: {holder.key}, {problem}")
 
     # A group returns only as a whole.

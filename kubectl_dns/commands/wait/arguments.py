@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects import claims, grants, reading
 from kubectl_dns.objects.models import Namespace, RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, DNS_ENDPOINT, GATEWAY, KINDS, Kind, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
@@ -38,6 +38,8 @@ class Awaited:
     record_sets: list[ObjectKey] = field(default_factory=list)
     selector: str = ""
     objects: dict[SourceName, Need] = field(default_factory=dict)
+    hosts: dict[SourceName, set[str]] = field(default_factory=dict)
+    """The names that the manifests of these objects ask for, if there are files."""
 
     @property
     def is_small(self) -> bool:
@@ -101,5 +103,8 @@ def _may_exist(cluster: Cluster, namespace: str) -> bool:
     except RequestError as error:
         if error.status not in {FORBIDDEN, NOT_FOUND}:
             raise
-        return error.status == FORBIDDEN
+        if error.status == NOT_FOUND:
+            return False
+        # Whoever reads RecordSets everywhere could otherwise never wait for an Ingress that is gone.
+        return bool(grants.read_grants(cluster, namespace) or reading.list_readable(cluster, RecordSet, [namespace]))
     return True

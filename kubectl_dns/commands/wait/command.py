@@ -34,11 +34,14 @@ from kubectl_dns.terminal.errors import CommandError, ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.status.states import State
 
+TIMEOUT_SECONDS = 300.0
 PAUSE_SECONDS = 1.0
 PAUSE_PER_POLL = 2
 """After a slow poll, the pause is this many times as long as the poll, so that large waits spare the API server."""
 SETTLE_SECONDS = 10.0
 """For how long no row must change before we believe that the controllers have nothing more to write."""
+GRANT_SECONDS = 2.0
+"""The same for a deletion. Only a ZoneGrant can be behind, and core collects changes for it for 0.2 s."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +74,10 @@ class _Ending:
     show_default=True,
     help="What to wait for.",
 )
-@click.option("--timeout", default="5m", show_default=True, help="How long to wait, such as 90s or 3m.")
+@click.option(
+    "--timeout",
+    help="How long to wait, such as 90s or 3m. The default is 5m, counted from the end of a deletion delay.",
+)
 @click.option(
     "--name-server",
     "servers",
@@ -89,7 +95,7 @@ def command(  # noqa: PLR0913 — one argument an option
     selector: str,
     files: tuple[str, ...],
     goal: str,
-    timeout: str,
+    timeout: str | None,
     servers: tuple[str, ...],
     shape: str,
 ) -> int:
@@ -101,15 +107,15 @@ def command(  # noqa: PLR0913 — one argument an option
 
     `programmed`: the DNS provider has the records, and `records --problems` lists none of them. `resolvable`: the
     Zone's name servers return them too, and a CNAME leads to an address. For a routing group, the answer of any member
-    is enough. For a private Zone, only --name-server is queried. `gone`: the objects and their RecordSets no longer
-    exist.
+    is enough. For a private Zone, only --name-server is queried. `gone`: the objects, their RecordSets and their
+    records no longer exist. Records that stay on purpose are named, and not awaited.
 
-    Exit status: 0 done; 1 waiting does not help, as after a refusal, below a delegation or in a passive cluster; 2 an
-    error, or you may not read enough to tell; 4 timed out, for example because a target is still missing.
+    Exit status: 0 done; 1 waiting does not help, as after a refusal, for a held deletion, or if no name is ours to
+    publish; 2 an error, or you may not read enough to tell; 4 timed out, for example because a target is still missing.
     """
     if [bool(names), bool(selector), bool(files)].count(True) != 1:
         raise CommandError("name the RecordSets, or give either --selector or --filename")
-    patience = seconds("--timeout", timeout)
+    patience = TIMEOUT_SECONDS if timeout is None else seconds("--timeout", timeout)
     namespace = namespace_of(connection)
     begun = time.monotonic()
     until = begun + patience
@@ -121,7 +127,7 @@ def command(  # noqa: PLR0913 — one argument an option
         else:
             awaited = cluster.repeat(lambda: read_names(cluster, names, namespace))
         awaited.selector = selector
-        ending = _wait(cluster, awaited, namespace, Goal(goal), servers, until)
+        ending = _wait(cluster, awaited, namespace, Goal(goal), servers, awaits_delays=timeout is None)
         rows = ending.rows
         for note in ending.notes:
             output.say(note)
@@ -141,9 +147,15 @@ def _read_files(cluster: PatientCluster, files: Sequence[str], namespace: str) -
 
 
 def _wait(
-    cluster: PatientCluster, awaited: Awaited, namespace: str, goal: Goal, servers: Sequence[str], until: float
+    cluster: PatientCluster,
+    awaited: Awaited,
+    namespace: str,
+    goal: Goal,
+    servers: Sequence[str],
+    *,
+    awaits_delays: bool,
 ) -> _Ending:
-    """Poll until the result is known, or the monotonic clock has reached `until`."""
+    """Poll until the result is known, or the time is up. With `awaits_delays`, a deletion delay extends that."""
     survey = Survey(awaited, namespace)
     progress = report.Progress(goal)
     zones: set[ObjectKey] = set()
@@ -160,7 +172,7 @@ def _wait(
     while True:
         outages = cluster.repetitions
         started = time.monotonic()
-        is_settled = started >= changed_at + SETTLE_SECONDS
+        is_settled = started >= changed_at + (GRANT_SECONDS if goal is Goal.GONE else SETTLE_SECONDS)
         # A RecordSet on its way may be what answers for another object's name.
         is_writing = any(map(_is_being_written, rows))
         before = _list_progress(rows)
@@ -180,6 +192,9 @@ def _wait(
                 continue
 
         now = time.monotonic()
+        if awaits_delays and (due_at := max((row.due_at for row in rows if row.due_at), default=None)):
+            cluster.until = max(cluster.until, now + (due_at - reader.now()).total_seconds() + TIMEOUT_SECONDS)
+        until = cluster.until
         code = decide(rows, goal, is_settled=is_settled, is_late=now >= until)
         # A kind that failed in this poll may tell in the next.
         may_learn_more = code is ExitCode.UNKNOWN and bool(reader.failed) and now < until

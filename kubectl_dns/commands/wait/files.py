@@ -13,7 +13,7 @@ from kubectl_dns.shared.sources.forecasts import Forecaster, index_generated
 from kubectl_dns.shared.sources.reading import SourceReader
 from kubectl_dns.terminal.errors import CommandError
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.sources.forecast.outcomes import RequestOutcome
+from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
 from libdnsapi.sources.objects.endpoints import SourceKey
 
 
@@ -28,11 +28,15 @@ def read_files(cluster: PatientCluster, paths: Sequence[str], namespace: str) ->
     for key in found.endpoints:
         awaited.objects[SourceName(*key)] = Need.NAMED
 
-    keys = [SourceKey(*key) for key in manifests.source_keys(found) if key.kind != DNS_ENDPOINT.name]
-    asking = cluster.repeat(lambda: _find_asking(cluster, found, keys)) if keys else set()
+    keys = [SourceKey(*key) for key in manifests.source_keys(found)]
+    outcomes = cluster.repeat(lambda: _predict(cluster, found, keys)) if keys else []
+    for outcome in outcomes:
+        source = outcome.source
+        awaited.hosts.setdefault(SourceName(source.kind, source.namespace, source.name), set()).add(outcome.name)
+    asking = {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}
     for source in keys:
         need = Need.IN_FILE if source in asking else Need.NONE
-        awaited.objects[SourceName(source.kind, source.namespace, source.name)] = need
+        awaited.objects.setdefault(SourceName(source.kind, source.namespace, source.name), need)
     return awaited
 
 
@@ -51,10 +55,9 @@ def _list_record_sets(found: Manifests) -> list[ObjectKey]:
     return [ObjectKey(key.namespace, key.name) for key in found.objects if key.kind == "RecordSet"]
 
 
-def _find_asking(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> set[SourceKey]:
-    """Return the objects whose manifests ask for a name of ours."""
+def _predict(cluster: Cluster, found: Manifests, keys: Sequence[SourceKey]) -> list[Outcome]:
+    """Return what the manifests of these objects ask for."""
     edits = {(resource.group, resource.plural): documents for resource, documents in found.inputs.items()}
     reader = SourceReader(cluster, skips_failed_kinds=True)
     forecaster = Forecaster(reader, index_generated([]), availability.PlaceReader(cluster).read, edits)
-    outcomes = forecaster.predict(keys).outcomes
-    return {outcome.source for outcome in outcomes if outcome.fate is not RequestOutcome.NOT_OURS}
+    return forecaster.predict(keys).outcomes

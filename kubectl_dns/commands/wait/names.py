@@ -9,10 +9,10 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Goal, Row
 from kubectl_dns.inputs import typed_names
-from kubectl_dns.objects import claims, reading
+from kubectl_dns.objects import claims, origins, reading
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, CERTIFICATE, KINDS, Request
+from kubectl_dns.objects.source_kinds import ADDRESS_TYPES, BY_NAME, CERTIFICATE, KINDS, Request
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.terminal import output
 from libdnsapi.api.meta import ObjectKey
@@ -59,7 +59,7 @@ class NameJudge:
         if not fitting:
             key, fitting = typed_names.record_sets(poll.cluster, text, self._namespace, poll.finder)
         if poll.goal is Goal.GONE and key.name == typed_names.dns_name(key.name):
-            fitting = _keep_leaving(text, fitting)
+            fitting = _keep_leaving(poll, text, fitting)
         keys = [record.owner for record in fitting]
         note = f"{text} is the DNS name of {', '.join(map(str, keys))}."
 
@@ -152,11 +152,23 @@ def _has_address_by_hand(rows: Sequence[Row]) -> bool:
     return is_by_hand and has_address
 
 
-def _keep_leaving(text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
+def _keep_leaving(poll: Poll, text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
     """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
-    if staying := [str(record.owner) for record in fitting if not record.deleted]:
+    leaving = [record for record in fitting if record.deleted or _has_lost_objects(poll, record)]
+    if staying := [str(record.owner) for record in fitting if record not in leaving]:
         output.say(
             f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {text}. with "
             "a dot."
         )
-    return [record for record in fitting if record.deleted]
+    return leaving
+
+
+def _has_lost_objects(poll: Poll, record: ClaimedRecord) -> bool:
+    """Return True if the sources are about to delete a RecordSet, because all its objects are gone."""
+    claim = poll.find_record_sets([record.owner])[record.owner]
+    if claim is None or origins.is_kept(claim):
+        return False
+    authors = [key for key in marks.contributors(claim) if key.kind in BY_NAME]
+    for key in authors:
+        poll.reader.sources(BY_NAME[key.kind], key.namespace)
+    return bool(authors) and all(map(poll.reader.is_gone, authors))

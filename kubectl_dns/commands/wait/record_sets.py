@@ -1,24 +1,19 @@
 """The row of one RecordSet."""
 
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
 from kubectl_dns.objects import claims, problems, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.diagnosis.outlooks import judge_published
-from kubectl_dns.shared.diagnosis.record_index import Pair
-from kubectl_dns.shared.diagnosis.results import Result
+from kubectl_dns.shared.diagnosis.outlooks import describe_outlook, judge_with_surroundings
 from kubectl_dns.shared.diagnosis.sources import marks
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import State
 from libdnsapi.api.status.waits import IS_PASSIVE, WaitCause
-
-if TYPE_CHECKING:
-    from kubectl_dns.shared.diagnosis.view import View
 
 
 class RecordSetJudge:
@@ -32,34 +27,35 @@ class RecordSetJudge:
         """Return the row of a RecordSet, which is None if it does not exist."""
         if claim is None:
             return Row(key, str(key), None, ABSENT)
-        record = claims.describe_record(claim, {})
-        row = _read_status(claim, record)
         if poll.goal is Goal.GONE:
+            return _read_status(claim, claims.describe_record(claim, {}))
+        record, found = judge_with_surroundings(claim, poll, poll.dns)
+        row = _read_status(claim, record)
+        is_answered = row.state is State.LIVE or record.has_shared_answer
+        if found is not None and found.verdict is Verdict.NOT_NEEDED and row.state is not State.PASSIVE:
+            return replace(row, message=found.excuse.message if found.excuse else row.message, is_needed=False)
+        if found is not None and found.verdict is Verdict.CANNOT_TELL and found.step is None:
+            message = f"{found.doubt}. {row.message}" if found.problem else found.doubt
+            return replace(row, state=State.FAILED if is_answered else row.state, message=message, is_unknown=True)
+        if found is not None and not is_answered and found.verdict is not Verdict.WORKS:
+            return _await_remedy(poll, row, claim, record)
+        if found is None and not is_answered:
             return row
-        if needless := problems.explain_needless(claim, record.summary):
-            return replace(row, state=State.LIVE, message=needless, reason="")
-        if row.state is State.CONFLICT or problems.has_shared_answer(claim) or _is_refused_host(row, claim):
-            row, record = _judge_conflict(poll, row, claim, record)
-        if record.summary.state is State.LIVE or problems.has_shared_answer(claim):
-            return self._judge_published(poll, row, claim, record)
-        return self._ask_dns(poll, row, claim, record)
 
-    def _judge_published(self, poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
-        """Return the row of a record that the provider has."""
-        outlook = judge_published(claim, poll, poll.dns)
-        if outlook.is_in_child:  # the name servers of its own Zone do not answer for it
-            return replace(row, state=State.LIVE, message=outlook.message, reason="", is_provisional=False)
-
+        outlook = describe_outlook(claim, record, found, poll)
+        if found is not None and found.excuse is not None:
+            row = replace(row, state=outlook.state, message=outlook.message, reason="", is_provisional=False)
+            # The name servers of its own Zone do not answer for a record that a child has.
+            return row if record.summary.state is State.LIVE else self._ask_dns(poll, row, claim, record)
         # The name servers know of a target that somebody has added by hand before the controller does.
         follows_target = poll.goal is Goal.RESOLVABLE and row.state is State.LIVE and record.type == "CNAME"
-        if follows_target and outlook.problem in {"", WarningReason.DANGLING_TARGET}:
+        if outlook.state is State.LIVE or (follows_target and outlook.problem == WarningReason.DANGLING_TARGET):
             return self._ask_dns(poll, row, claim, record)
-
-        if outlook.state is not State.LIVE:
-            problem = outlook.problem
-            return replace(row, state=outlook.state, message=outlook.message, reason=problem, problem=problem)
-        row = replace(row, is_provisional=row.is_provisional or outlook.is_unchecked)
-        return self._ask_dns(poll, row, claim, record)
+        row = replace(
+            row, state=outlook.state, message=outlook.message, reason=outlook.problem, problem=outlook.problem
+        )
+        # The sources take this warning back within seconds if the remedy came with the same apply.
+        return replace(row, is_provisional=row.is_provisional or outlook.problem == WarningReason.OUTDATED)
 
     def _ask_dns(self, poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
         """Return the row with what the name servers say, if the goal asks for them and all else is well."""
@@ -97,36 +93,16 @@ def _read_status(claim: RecordSet, record: ClaimedRecord) -> Row:
     return replace(row, is_provisional=is_group_edited or may_change_type)
 
 
-def _is_refused_host(row: Row, claim: RecordSet) -> bool:
-    return row.reason == Reason.NOT_ALLOWED_BY_ZONE and bool(marks.contributors(claim))
-
-
-def _describe_fully(claim: RecordSet, view: View) -> ClaimedRecord:
-    domains = {place.zone: place.domain for place in view.known}
-    return marks.with_full_name(claim, claims.describe_record(claim, domains, view.zones))
-
-
-def _judge_conflict(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> tuple[Row, ClaimedRecord]:
-    """Ask the list of problems whether DNS gives the values anyway. Also return the record with its full name."""
-    from kubectl_dns.shared.diagnosis.sources import excuses  # noqa: PLC0415 — slow imports for conflicts only
-
-    view = poll.view(record.owner.namespace)
-    record = _describe_fully(claim, view)
-    excuse = excuses.find_excuse(Pair(claim, record), view, poll.dns)
-    if excuse is not None and excuse.result is Result.OTHER_RECORD:
-        return replace(row, state=State.LIVE, message=excuse.message, reason="", is_provisional=False), record
-    if excuse is not None and excuse.result is Result.UNKNOWN:
-        return replace(row, message=excuse.message, is_unknown=True), record
-    if excuses.may_be_answered(Pair(claim, record), view, poll.dns):
-        message = f"an unmanaged record is in its way, and may give the same answer. {row.message}"
-        return replace(row, message=message, is_unknown=True), record
-    if _is_refused_host(row, claim):
-        return replace(row, is_provisional=True), record  # its wildcard may have come with the same apply
-
-    beside = view.at_name(record.zone, record.name)
+def _await_remedy(poll: Poll, row: Row, claim: RecordSet, record: ClaimedRecord) -> Row:
+    """Return the row of a RecordSet that has no record. The sources may be about to end its refusal."""
+    if not marks.contributors(claim):
+        return row
+    if row.reason == Reason.NOT_ALLOWED_BY_ZONE:
+        return replace(row, is_provisional=True)  # its wildcard may have come with the same apply
+    if row.state is not State.CONFLICT:
+        return row
+    beside = poll.view(record.owner.namespace).at_name(record.zone, record.name)
     deleted = [other for _, other in beside if other.deleted and other.owner.namespace == record.owner.namespace]
     # A record that waits for this RecordSet is not what keeps it out.
     is_old_type_leaving = any(other.summary.waits_for != WaitCause.SUCCESSOR for other in deleted)
-    if is_old_type_leaving and marks.contributors(claim):
-        return replace(row, state=State.PENDING), record
-    return row, record
+    return replace(row, state=State.PENDING) if is_old_type_leaving else row

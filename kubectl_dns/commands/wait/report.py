@@ -118,6 +118,10 @@ def _advise(unmet: Sequence[Row], goal: Goal, code: ExitCode) -> str:
     first = next((row for row in unmet if row.state is not None), None)
     if first is None:
         return "Timed out; it may still succeed."
+    if goal is Goal.GONE and code is ExitCode.UNKNOWN:
+        return f"Cannot tell whether the records are gone. {first.next_step}"
+    if goal is Goal.GONE and code is ExitCode.NO:
+        return f"Waiting does not help. {next(row.next_step for row in unmet if row.is_lasting)}"
     if code is ExitCode.UNKNOWN:
         next_step = _choose_step(first, f"To ask DNS: {_spell_explain(first)}")
         return f"Cannot tell whether DNS gives what is asked for. {next_step}"

@@ -5,28 +5,26 @@ The list of problems says whether DNS gives a name. This adds only whether to go
 
 from dataclasses import replace
 
-from kubectl_dns.commands.wait import versions
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.rows import Row
+from kubectl_dns.objects.managed_fields import find_last_write
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
-from kubectl_dns.shared.diagnosis.record_index import Pair
-from kubectl_dns.shared.diagnosis.results import Result
-from kubectl_dns.shared.diagnosis.sources.findings import NOT_WRITTEN
-from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, Verdict
+from kubectl_dns.shared.diagnosis.sources.findings import AS_LAST_SEEN, NOT_WRITTEN
+from kubectl_dns.shared.diagnosis.sources.verdicts import SOURCES_NEED, RequestCheck, RequestVerdict
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import State
-from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
+from libdnsapi.sources.forecast.outcomes import Outcome
 from libdnsapi.sources.objects.endpoints import INVALID_HOSTNAME, NOT_SELECTED
 from libdnsapi.sources.objects.targets import INVALID_TARGET
 from libdnsapi.sources.pipelines.routing import UNROUTED
 from libdnsapi.sources.pipelines.spelling import DomainSpeller
 
 _NOT_YET = "the sources have not written its RecordSet yet"
-_NOT_FOLLOWED = "its RecordSet does not show this version of the object yet"
 _PASSING = frozenset({"WaitsForHeldObject", "AliasZoneUnknown", "ZoneVisibilityUnknown", "RouteStatusOutdated"})
 """More causes that end without help."""
 
@@ -46,21 +44,21 @@ class RequestJudge:
         outcome = request.outcome
         if outcome is None:
             return []
-        verdict = self._check.judge(request)
+        found = self._check.judge(request)
         row = _begin_row(request, outcome)
-        match verdict.result:
-            case Result.NOT_WANTED:
+        if found.own:
+            return self._judge_own(found, outcome, row)
+        match found.verdict:
+            case Verdict.NOT_NEEDED:
                 return []
-            case Result.OWN_RECORD:
-                return self._judge_own(request, outcome, row)
-            case Result.OTHER_RECORD:
-                return [_judge_other(outcome, row)]
-            case Result.ON_ITS_WAY:
-                return [row]
-            case Result.UNKNOWN if outcome.is_stale and self._is_explained_by_settings(request, outcome):
-                return self._judge_own(request, outcome, row)
+            case Verdict.WORKS:
+                message = "another record answers for this name"
+                # It may still get a record of its own.
+                return [replace(row, state=State.LIVE, message=message, is_provisional=not outcome.asks_only_for_name)]
+            case Verdict.ON_ITS_WAY:
+                return [replace(row, message=found.message or _NOT_YET, reason=found.reason)]
             case _:
-                return [self._judge_cause(verdict, outcome, row)]
+                return [self._judge_cause(found, outcome, row)]
 
     def judge_made_for(self, source: SourceName) -> list[Row]:
         """Return the rows of an object's RecordSets, for one whose names we cannot work out."""
@@ -73,51 +71,34 @@ class RequestJudge:
             rows.append(replace(self._judge_record_set(row, record.owner, claim), is_provisional=True))
         return rows
 
-    def _judge_own(self, request: Request, outcome: Outcome, row: Row) -> list[Row]:
-        """Return a row for each RecordSet of a request, unless they show an earlier version of the object."""
-        pairs = self._find_stored(outcome)
-        if outcome.is_tls_wildcard and any(map(self._check.excuse, pairs)):
-            return []
-        is_assumed = self._view.context.forecaster.is_assumed
-        is_followed = versions.is_followed(request.source, outcome, is_assumed=is_assumed)
-        if not is_followed and not self._is_explained_by_settings(request, outcome):
-            is_unknown = is_assumed and not outcome.entries
-            doubt = "; or its pipeline, which you may not read, changes the values" if is_unknown else ""
-            return [replace(row, message=_NOT_FOLLOWED + doubt, is_unknown=is_unknown)]
+    def _judge_own(self, found: RequestVerdict, outcome: Outcome, row: Row) -> list[Row]:
+        """Return a row for each RecordSet of a request. A wildcard that only names a certificate may need none."""
+        if outcome.is_tls_wildcard and not any(record.is_published for _, record in found.own):
+            if found.verdict in {Verdict.WORKS, Verdict.NOT_NEEDED}:
+                return []
+        # The user cannot see whether the sources have followed an edit, for example of a route's parents.
+        changed = find_last_write(found.request.source.document) if found.is_as_last_seen else None
+        is_fresh = changed is not None and self._view.context.reader.now() - changed < SOURCES_NEED
 
         rows = []
-        is_provisional = not is_followed or self._may_change_unseen(request, outcome)
-        for claim, record in pairs:
+        for claim, record in found.own:
             named = row if outcome.entries else replace(row, label=f"{row.label} {record.title}")
             own = self._judge_record_set(named, record.owner, claim)
-            rows.append(replace(own, is_provisional=own.is_provisional or is_provisional))
+            if found.is_as_last_seen and own.state is State.LIVE and not own.message:
+                own = replace(own, message=AS_LAST_SEEN)
+            rows.append(replace(own, is_provisional=own.is_provisional or is_fresh))
         return rows
-
-    def _find_stored(self, outcome: Outcome) -> list[Pair]:
-        return [self._view.index.find_fetched(stored.key) for stored in outcome.stored]
 
     def _judge_record_set(self, row: Row, key: ObjectKey, claim: RecordSet) -> Row:
         own = self._record_sets.judge(self._poll, key, claim)
         return replace(own, owner=row.owner, label=row.label, kind=row.kind, more=row.more)
 
-    def _is_explained_by_settings(self, request: Request, outcome: Outcome) -> bool:
-        """Return True if the RecordSets differ from our forecast, although the sources have seen this version."""
-        record_sets = [pair.claim for pair in self._find_stored(outcome)]
-        return not outcome.entries and versions.is_written_after(record_sets, request.source)
-
-    def _may_change_unseen(self, request: Request, outcome: Outcome) -> bool:
-        """Return True for a fresh edit of an object whose address the user may not read, such as a route's Gateway."""
-        if outcome.wanted or self._is_explained_by_settings(request, outcome):
-            return False
-        changed = versions.find_last_change(request.source)
-        return changed is not None and self._view.context.reader.now() - changed < SOURCES_NEED
-
-    def _judge_cause(self, verdict: Verdict, outcome: Outcome, row: Row) -> Row:
+    def _judge_cause(self, verdict: RequestVerdict, outcome: Outcome, row: Row) -> Row:
         """Return the row of a name that DNS does not give, or may not."""
         action = verdict.finding.action if verdict.finding else None
         next_step = f"Who can act: {action.who}. {action.text}" if action else ""
         row = replace(row, message=verdict.message, reason=verdict.reason, next_step=next_step)
-        if verdict.result is Result.UNKNOWN:
+        if verdict.verdict is Verdict.CANNOT_TELL:
             is_lasting = verdict.reason in {UNROUTED, NOT_SELECTED}
             # Somebody who can read the pipelines knows that the RecordSet is due, whatever else answers meanwhile.
             is_due = verdict.reason == NOT_WRITTEN and not self._view.context.forecaster.is_assumed
@@ -142,7 +123,7 @@ class RequestJudge:
         return is_own_text and cause == outcome.fault and not cause.lacks_targets
 
 
-def _may_pass(verdict: Verdict) -> bool:
+def _may_pass(verdict: RequestVerdict) -> bool:
     awaits_gateway = verdict.finding is not None and verdict.finding.step.result is ExplanationResult.WAIT
     return verdict.passes or awaits_gateway or verdict.reason in _PASSING
 
@@ -157,15 +138,3 @@ def _begin_row(request: Request, outcome: Outcome) -> Row:
     more = {"kind": key.kind, "entry": outcome.path or None, "name": outcome.name or None}
     label = " ".join(filter(None, words))
     return Row(ObjectKey(key.namespace, key.name), label, State.PENDING, _NOT_YET, kind=key.kind, more=more)
-
-
-def _judge_other(outcome: Outcome, row: Row) -> Row:
-    """Return the row of a name that another record answers."""
-    if outcome.fate is RequestOutcome.NO_ADDRESS and outcome.cause is not None:
-        # That answer is not known to lead to this object.
-        message = f"{outcome.cause.note}; until then, another record answers"
-        return replace(row, message=message, reason=outcome.cause.reason)
-    is_ours = outcome.fate is not RequestOutcome.NOT_OURS and not outcome.lacks_pipeline
-    may_get_own_record = is_ours and not outcome.asks_only_for_name
-    message = "another record answers for this name"
-    return replace(row, state=State.LIVE, message=message, reason="", is_provisional=may_get_own_record)

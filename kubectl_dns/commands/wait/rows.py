@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from datetime import datetime
 from enum import StrEnum
 
 from kubectl_dns.client.cluster import Document
@@ -39,6 +40,10 @@ class Row:
     """True if the user may not read what would tell. The state then says only whether waiting can help."""
     is_lasting: bool = False
     """True if its cause does not pass by itself. It is Pending only because a remedy may be on its way."""
+    is_needed: bool = True
+    """False if the wait skips it."""
+    due_at: datetime | None = None
+    """When the deletion delay of its record ends."""
     next_step: str = ""
     more: Document = field(default_factory=dict)
     """More fields for scripts."""
@@ -51,6 +56,8 @@ class Row:
         """The state as people and scripts get it."""
         if self.is_unknown:
             return "Unknown"
+        if not self.is_needed:
+            return "NotNeeded"
         return self.state.value if self.state else None
 
 
@@ -60,6 +67,11 @@ def decide(rows: Sequence[Row], goal: Goal, *, is_settled: bool, is_late: bool) 
         states = [row.state for row in rows]
     else:
         states = [State.PENDING if row.is_provisional else row.state for row in rows]
+    if goal is Goal.GONE and any(row.is_lasting for row in rows):
+        return ExitCode.NO
+    left = [row for row in rows if row.state is not None]
+    if goal is Goal.GONE and left and all(row.is_unknown for row in left):
+        return ExitCode.UNKNOWN
     code = verdict(states, goal)
     if code is ExitCode.NO:
         is_certain = any(row.state in FINAL and not row.is_unknown for row in rows)

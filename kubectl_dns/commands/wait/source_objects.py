@@ -8,6 +8,7 @@ from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
 from kubectl_dns.commands.wait.requests import RequestJudge
 from kubectl_dns.commands.wait.rows import ABSENT, Goal, Row
+from kubectl_dns.objects import origins
 from kubectl_dns.objects.source_kinds import BY_NAME, DNS_ENDPOINT, Request, Source, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.diagnosis.view import View
@@ -75,9 +76,10 @@ def _judge_object(
         rows = judge.judge_made_for(source.key)
 
     may_lack_rows = need is Need.NONE or (need is Need.IN_FILE and bool(requests))
-    if rows or may_lack_rows:
+    if rows or (may_lack_rows and not skipped):
         return rows
-    return [_explain_lack_of_rows(poll, view, source, has_requests=bool(requests))]
+    lack = _explain_lack_of_rows(poll, view, source, has_requests=bool(requests))
+    return [replace(lack, is_needed=not may_lack_rows)]
 
 
 def _judge_request(poll: Poll, judge: RequestJudge, request: Request, skipped: dict[str, str]) -> list[Row]:
@@ -122,7 +124,7 @@ def _judge_leaving(poll: Poll, namespace: str, needs: Needs) -> Iterator[Row]:
     found, _ = _read_objects(poll, needs)
     left: dict[SourceName, list[str]] = {}
     for claim in poll.record_sets.list_namespace(namespace):
-        if stored.contributors(claim):  # no pipeline would ever delete the others
+        if not origins.is_kept(claim):
             for source in marks.contributors(claim):
                 left.setdefault(source, []).append(claim.metadata.name)
 

@@ -2,16 +2,21 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from kubectl_dns.commands.wait.arguments import Awaited
 from kubectl_dns.commands.wait.names import NameJudge
 from kubectl_dns.commands.wait.poll import Poll
 from kubectl_dns.commands.wait.record_sets import RecordSetJudge
-from kubectl_dns.commands.wait.rows import Row
+from kubectl_dns.commands.wait.rows import Goal, Row
 from kubectl_dns.objects import active_passive, reading
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.reasons import PREVIEW_REASONS
 from libdnsapi.api.status.states import State
+
+if TYPE_CHECKING:
+    from kubectl_dns.commands.wait.departures import Departures
 
 
 class Survey:
@@ -23,6 +28,7 @@ class Survey:
         self._namespace = namespace
         self._record_sets = RecordSetJudge()
         self._names = NameJudge(awaited.names, namespace, self._record_sets)
+        self._departures: Departures | None = None
 
     def list_rows(self, poll: Poll) -> list[Row]:
         """Return the rows as they are now: first the RecordSets, then the source objects."""
@@ -38,7 +44,30 @@ class Survey:
             from kubectl_dns.commands.wait.source_objects import judge_objects  # noqa: PLC0415 — slow imports for these only
 
             rows += judge_objects(poll, awaited.objects, self._record_sets)
-        return _await_activation(poll, rows)
+        if poll.goal is Goal.GONE:
+            return self._add_records(poll, rows)
+        return _await_activation(poll, _skip_needless(poll, rows))
+
+    def _add_records(self, poll: Poll, rows: Sequence[Row]) -> list[Row]:
+        from kubectl_dns.commands.wait.departures import Departures  # noqa: PLC0415 — slow imports for this goal only
+
+        if self._departures is None:
+            self._departures = Departures(self._awaited, self._namespace)
+        return self._departures.add_records(poll, rows)
+
+
+def _skip_needless(poll: Poll, rows: Sequence[Row]) -> list[Row]:
+    """Leave out the RecordSets that only look at the provider, and say so. They alone are no success."""
+    needed = [row for row in rows if row.is_needed]
+    skipped = [row for row in rows if not row.is_needed]
+    # The end of a preview may have come with the same apply.
+    may_change = any(row.reason in PREVIEW_REASONS for row in skipped)
+    if skipped and not needed:
+        return [replace(row, state=State.REFUSED, is_provisional=may_change) for row in skipped]
+    for row in skipped:
+        if row.record_set is not None:
+            poll.notes.append(f"Not waiting for {row.label}: {row.message.removesuffix('.')}.")
+    return [replace(row, is_provisional=row.is_provisional or may_change) for row in needed]
 
 
 def _await_activation(poll: Poll, rows: Sequence[Row]) -> list[Row]:

@@ -11,7 +11,7 @@ from kubectl_dns.commands.zones import listing
 from kubectl_dns.commands.zones.listing import Grant, ListedZone, Rule
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import active_passive, grants, problems
+from kubectl_dns.objects import active_passive, grants
 from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.objects.zone_rules import describe_names
 from kubectl_dns.shared.diagnosis.view import list_view_paths, read_view
@@ -23,6 +23,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.reason_table import needs_somebody
 from libdnsapi.api.status.states import State
 
 HEAD = ("DOMAIN", "ZONE", "VISIBILITY", "STATE", "RECORDS", "LIVE", "OTHER", "PROTECTION", "NOTICE")
@@ -98,7 +99,8 @@ def _read_problems(
     found = find_problems(view, "" if view.whole and own else namespace, () if ask else None)
     items = [item for item in found.items if namespace in ("", item.subject.namespace) or item.zone in own]
     doubts = [doubt for doubt in found.doubts if namespace in ("", doubt.subject.namespace) or doubt.zone in own]
-    return replace(found, items=items, doubts=doubts)
+    unowned = [record for record in found.unowned if namespace in ("", record.owner.namespace) or record.zone in own]
+    return replace(found, items=items, doubts=doubts, unowned=unowned)
 
 
 def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: str) -> None:
@@ -107,6 +109,8 @@ def _say_problems(found: ProblemList, listed: Sequence[ListedZone], namespace: s
             number = output.count(zone.unmanaged, "unmanaged record set")
             key = str(zone.key)
             output.say(f"{key} has {number}: {spell_dns('records', unmanaged=True, zone=key)}")
+    if unowned := found.describe_unowned():
+        output.say(unowned)
     if found.items:
         is_own = namespace and all(problem.subject.namespace == namespace for problem in found.items)
         command = spell_dns("records", problems=True, namespace=namespace if is_own else "", all_namespaces=not is_own)
@@ -165,9 +169,11 @@ def _grant_row(grant: Grant, rule: Rule) -> tuple[str, ...]:
 
 def _row(zone: ListedZone) -> tuple[str, ...]:
     notices = list(zone.notices)
-    is_stuck = zone.summary.state is State.LEAVING and problems.needs_somebody(zone.summary.reason)
+    is_stuck = zone.summary.state is State.LEAVING and needs_somebody(zone.summary.reason)
     if is_stuck:
         notices.insert(0, zone.summary.reason)
+    if zone.unread and zone.summary.state is State.LIVE:
+        notices.insert(0, "the provider cannot be read")
     if zone.problems:
         notices.append(output.count(zone.problems, "problem"))
     return (

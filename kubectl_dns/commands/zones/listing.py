@@ -10,6 +10,7 @@ from kubectl_dns.objects import (
     followers,
     grants,
     ledgers,
+    origins,
     problems,
     quotas,
     reading,
@@ -145,11 +146,19 @@ def read_zones(cluster: Cluster, namespace: str, *, ask: bool = False) -> list[L
     counts = {key: Counter[State]() for key in by_key}
     record_sets, _ = reading.list_all_or_own_namespace(cluster, RecordSet, namespace)
     for claim in record_sets:
-        if zone := by_key.get(claim.zone_key):
-            counts[zone.key][problems.summary_of(claim, zone).state] += 1
+        if (zone := by_key.get(claim.zone_key)) and (state := _choose_counted_state(claim, zone)):
+            counts[zone.key][state] += 1
     delegated = _ask_for_delegations([zone for zone in zones if not zone_facts.is_private(zone)]) if ask else {}
     ledger_reader = ledgers.LedgerReader(cluster)
     return [_describe_zone(ledger_reader, zone, counts[key], delegated.get(key)) for key, zone in by_key.items()]
+
+
+def _choose_counted_state(claim: RecordSet, zone: Zone) -> State | None:
+    """Return Live also if another record gives a RecordSet's values, and None for a probe that has no record."""
+    state = problems.summary_of(claim, zone).state
+    if state is State.LIVE or problems.has_shared_answer(claim):
+        return State.LIVE
+    return None if origins.only_looks(claim) else state
 
 
 def with_problems(zones: Sequence[ListedZone], found: ProblemList) -> list[ListedZone]:

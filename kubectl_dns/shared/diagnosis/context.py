@@ -9,7 +9,7 @@ from kubectl_dns.client.gaps import GapCause
 from kubectl_dns.objects import availability
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.models import RecordSet, Zone
-from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, token_requests
+from kubectl_dns.objects.source_kinds import CERTIFICATE, KINDS, Request, Source, SourceName, token_requests
 from kubectl_dns.shared.diagnosis.record_index import RecordIndex
 from kubectl_dns.shared.sources.reading import SourceReader
 
@@ -71,6 +71,10 @@ class ExplainContext:
             for kind in KINDS:
                 sources += self.reader.sources(kind, namespace, everywhere=everywhere)
         return sources
+
+    def has_dropped(self, key: SourceName, name: str) -> bool:
+        """Return True if an object was read and understood, and has other names than this one."""
+        return self.reader.has_seen(key) and self.forecaster.has_dropped(key, name)
 
     def requests(self, sources: Sequence[Source], name: str = "") -> list[Request]:
         """Return what these objects ask for. With `name`, the objects that do not ask for it are not planned."""

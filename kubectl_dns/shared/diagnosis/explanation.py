@@ -7,13 +7,13 @@ from enum import StrEnum
 from kubectl_dns.objects import problems, unclaimed
 from kubectl_dns.objects.claimed_record import KEPT, ORPHANED, ClaimedRecord
 from kubectl_dns.objects.source_kinds import SourceName
-from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.waits import CONFIRM_PART, DISPLACED_ADVICE, QUEUE_ADVICE, WAIT_ADVICE, fill_advice
 from kubectl_dns.terminal import manual
 from kubectl_dns.terminal.commands import complete_advice, omit_identity, spell_dns, spell_kubectl
 from libdnsapi.api.advice.reasons import ACTORS, ADVICE, AUTHOR, NOBODY, OPERATOR, ZONE_OWNER
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.source_metadata.names import MANAGED_BY_LABEL
+from libdnsapi.api.status.reason_table import Verdict, needs_somebody
 from libdnsapi.api.status.states import State
 from libdnsapi.api.status.waits import WaitCause
 
@@ -81,8 +81,10 @@ class Explanation:
     """How the author can do without the record. It comes before the Zone's owner replaces somebody else's."""
     handover: Action | None = None
     """The advice for giving the name of this record set to a team that waits for it."""
-    excuse: Result | None = None
-    """Why the RecordSet needs nobody although it is not live, or UNKNOWN."""
+    excuse: Verdict | None = None
+    """Why the RecordSet needs nobody although it is not live, or CANNOT_TELL."""
+    verdict: Verdict = Verdict.CANNOT_TELL
+    """The verdict on the RecordSet, and on the requests that it was made for."""
     is_asked_for: bool = False
     """True if a source object of its namespace asks for its name."""
     zone_unread: bool = False
@@ -108,9 +110,14 @@ class Explanation:
         return self.stopped is not None or bool(self.record.problem)
 
     @property
+    def is_live(self) -> bool:
+        """True if it works, and DNS has shown nothing else."""
+        return self.verdict is Verdict.WORKS and not self.has_fault
+
+    @property
     def is_known_to_fail(self) -> bool:
         """True if it has a fault, and no record that the user cannot see may give its values."""
-        return self.has_fault and self.excuse is not Result.UNKNOWN
+        return self.has_fault and self.excuse is not Verdict.CANNOT_TELL
 
     @property
     def blocked(self) -> bool:
@@ -124,7 +131,7 @@ class Explanation:
         if self._is_queued(first):
             return False
         if self.answered:
-            return problems.needs_somebody(first.reason)
+            return self.record.verdict is Verdict.NEEDS_SOMEBODY or needs_somebody(first.reason)
         return first.reason in problems.NO_ACCESS
 
     @property
@@ -144,9 +151,9 @@ class Explanation:
     def _list_own_actions(self) -> list[Action]:
         if self.record.problem == problems.STRAY_COPY:
             return [self._remove_copy()]
-        if self.record.problem == problems.UNANSWERED:
+        if template := _OPERATORS_ADVICE.get(self.record.problem):
             with omit_identity(when=self.zone_unread):
-                return [Action(OPERATOR, f"Find out whether the controllers run: {spell_dns('check')}")]
+                return [Action(OPERATOR, template.format(check=spell_dns("check")))]
         with omit_identity(when=self.zone_unread):
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record
@@ -283,6 +290,11 @@ class Explanation:
 
 
 _REASONS = frozenset(Reason)
+_OPERATORS_ADVICE = {
+    problems.UNANSWERED: "Find out whether the controllers run: {check}",
+    problems.OVERDUE: "Find out whether the provider can be read and written: {check}",
+    problems.UNASKED: "If no pipeline takes its Zone, delete the RecordSet. Otherwise check the sources: {check}",
+}
 _REPAIR_WEBHOOK = (
     "The API server cannot call the webhook, so no manifest can be applied, and the record stays meanwhile. "
     f"Repair that first: see {manual.page(manual.WEBHOOK_UNREACHABLE)}."

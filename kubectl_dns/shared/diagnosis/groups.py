@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from kubectl_dns.objects import claims, problems
+from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.diagnosis.record_index import Pair
@@ -73,6 +73,6 @@ def groups(found: Sequence[Pair], named: ObjectKey | None = None) -> list[Group]
 def _rank(pair: Pair) -> tuple[bool, bool, bool, int, str]:
     claim, record = pair
     # A RecordSet that shares the answer of a deleted owner takes its record over, so that deletion is no loss.
-    is_answered = record.summary.state is State.LIVE or problems.has_shared_answer(claim)
+    is_answered = record.summary.state is State.LIVE or record.has_shared_answer
     closeness = list(State).index(record.summary.state)
     return not record.has_full_name, not is_answered, not claims.is_accepted(claim), closeness, record.title

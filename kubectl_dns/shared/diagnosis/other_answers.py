@@ -31,6 +31,11 @@ class OtherAnswer:
         return self.heard.is_referral if self.heard else self.predicted.origin is Origin.DELEGATION
 
     @property
+    def is_from_wildcard(self) -> bool:
+        """True if a known wildcard answers."""
+        return self.predicted.origin is Origin.WILDCARD
+
+    @property
     def values(self) -> Sequence[str]:
         """The values of the answer, as far as they are known."""
         if self.is_delegated:

@@ -2,38 +2,24 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from typing import TYPE_CHECKING
 
 from kubectl_dns.objects import availability, claims, problems, reading, zone_facts
 from kubectl_dns.objects.availability import KnownPlaces
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.managed_fields import list_managed_fields
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.sources import marks
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import CONDITIONS, State, summarise
-from libdnsapi.dns.targets import Target
 
 if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.record_verdicts import RecordVerdict
     from kubectl_dns.shared.diagnosis.view import View
 
-MAY_PASS = frozenset(
-    {
-        WarningReason.ANSWERS_DIFFER,
-        WarningReason.DANGLING_TARGET,
-        WarningReason.ENDS_WILDCARD,
-        WarningReason.KEPT_WITHOUT_ADDRESS,
-        WarningReason.NOT_DELEGATED,
-        WarningReason.ONLY_STANDBYS,
-    }
-)
-"""The problems that end when something missing arrives: a copy, a target, an address, a delegation or a member."""
-TARGET_CHECK_NEEDS = timedelta(seconds=10)
-"""How long after a write the provider's controller may still report a target as missing."""
 _FOUND_HERE: dict[str, str] = {
     problems.STRAY_COPY: "it was copied or restored from another namespace, and follows no object",
     WarningReason.LIKELY_MISTAKE: "receivers ignore a mail policy that is repeated or in quotes",
@@ -44,14 +30,10 @@ _FOUND_HERE: dict[str, str] = {
 class Outlook:
     """What to expect of a published record."""
 
-    state: State = State.LIVE
+    state: State
     """Live if it works, Pending if it may work later, and Failed if that needs a person."""
     problem: str = ""
     message: str = ""
-    is_in_child: bool = False
-    """True if a Zone further down gives its answer."""
-    is_unchecked: bool = False
-    """True if it is so new that a warning about its target may still come."""
 
 
 class Surroundings:
@@ -95,33 +77,50 @@ class Surroundings:
         return self._places.read(namespace)
 
 
-def judge_published(claim: RecordSet, around: Surroundings, servers: Sequence[str] | None = None) -> Outlook:
-    """Return the outlook of a RecordSet that is Live, or that shares the record of another one."""
+def judge_with_surroundings(
+    claim: RecordSet, around: Surroundings, servers: Sequence[str] | None = None
+) -> tuple[ClaimedRecord, RecordVerdict | None]:
+    """Return a RecordSet's record, and its verdict if other records can change the record's own."""
     namespace = claim.key.namespace
-    zone = around.zone(claim.zone_key)
-    own_zone = {zone.key: zone} if zone else {}
-    all_targets = claims.list_targets(claim, claims.list_values(claim))
-    targets = [target for target in all_targets if around.places(namespace).find_closest(target.name)]
-    # Other objects can excuse a problem, but they cause one only through a target. So most records need no view.
-    if not targets and not claims.describe_record(claim, {}, own_zone).problem:
-        return Outlook()
+    record = claims.describe_record(claim, {})
+    own_zone = {}
+    if record.summary.state is State.LIVE or record.has_shared_answer:
+        if zone := around.zone(claim.zone_key):
+            own_zone[zone.key] = zone
+            record = claims.describe_record(claim, {}, own_zone)
+    # Other objects can excuse a problem, but they cause one only through a target.
+    has_target = record.summary.state is State.LIVE and bool(record.target)
+    is_plain = not record.has_shared_answer and record.verdict in {Verdict.WORKS, Verdict.ON_ITS_WAY}
+    if is_plain and not (has_target and around.places(namespace).find_closest(record.target)):
+        return record, None
 
     from kubectl_dns.shared.diagnosis.record_verdicts import judge_record  # noqa: PLC0415 — slow imports that most records do not need
-    from kubectl_dns.shared.diagnosis.sources.excuses import IN_CHILD  # noqa: PLC0415 — the same
 
     view = around.view(namespace)
     domains = {place.zone: place.domain for place in view.known}
-    zones = own_zone | dict(view.zones)
-    record = marks.with_full_name(claim, claims.describe_record(claim, domains, zones))
-    verdict = judge_record(Pair(claim, record), view, servers)
-    if verdict.excuse == IN_CHILD:
-        return Outlook(message=IN_CHILD.message, is_in_child=True)
-    if not verdict.problem:
-        return _await_targets(claim, targets, view)
+    record = marks.with_full_name(claim, claims.describe_record(claim, domains, own_zone | dict(view.zones)))
+    return record, judge_record(Pair(claim, record), view, servers)
 
-    cause = verdict.step.message if verdict.step else _find_cause(verdict.problem, claim, zones.get(claim.zone_key))
-    may_pass = verdict.problem in MAY_PASS or _is_name_changing(record, view)
-    return Outlook(State.PENDING if may_pass else State.FAILED, verdict.problem, f"{verdict.problem}: {cause}")
+
+def judge_published(claim: RecordSet, around: Surroundings) -> Outlook:
+    """Return the outlook of a RecordSet that is Live."""
+    return describe_outlook(claim, *judge_with_surroundings(claim, around), around)
+
+
+def describe_outlook(
+    claim: RecordSet, record: ClaimedRecord, found: RecordVerdict | None, around: Surroundings
+) -> Outlook:
+    """Return the outlook of a RecordSet whose values the provider has."""
+    if found is None:
+        return Outlook(State.LIVE if record.verdict is Verdict.WORKS else State.PENDING)
+    if found.verdict is Verdict.WORKS:
+        return Outlook(State.LIVE, message=found.excuse.message if found.excuse else "")
+    if not found.problem:
+        message = found.step.message if found.step else found.doubt
+        return Outlook(State.PENDING if found.may_pass else State.FAILED, message=message)
+    cause = found.step.message if found.step else _find_cause(found.problem, claim, around.zone(claim.zone_key))
+    may_pass = found.may_pass or _is_name_changing(record, around.view(claim.key.namespace))
+    return Outlook(State.PENDING if may_pass else State.FAILED, found.problem, f"{found.problem}: {cause}")
 
 
 def _find_cause(problem: str, claim: RecordSet, zone: Zone | None) -> str:
@@ -144,22 +143,4 @@ def _is_name_changing(record: ClaimedRecord, view: View) -> bool:
 
 def _is_being_written(record: ClaimedRecord) -> bool:
     is_delayed = bool(record.due_at)
-    return record.summary.state in {State.PENDING, State.LEAVING} and not record.problem and not is_delayed
-
-
-def _await_targets(claim: RecordSet, targets: Sequence[Target], view: View) -> Outlook:
-    """Return the outlook of a record without a problem. The controller is slow to call a target missing."""
-    is_unchecked = False
-    for target in targets:
-        answers = [other for _, other in view.index.find_at(target.name) if other.type in target.types]
-        if any(answer.is_published for answer in answers):
-            continue
-        if any(map(_is_being_written, answers)):
-            return Outlook(State.PENDING, message=f"its target {target.name} is not published yet")
-        is_unchecked = _is_just_written(claim, view)
-    return Outlook(is_unchecked=is_unchecked)
-
-
-def _is_just_written(claim: RecordSet, view: View) -> bool:
-    times = [write.time for write in list_managed_fields(claim.document) if write.time is not None]
-    return bool(times) and view.context.reader.now() - max(times) < TARGET_CHECK_NEEDS
+    return record.verdict is Verdict.ON_ITS_WAY and not is_delayed

@@ -12,6 +12,7 @@ from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.reason_table import misleads
 from libdnsapi.api.status.states import CONDITIONS, State, state_of_condition, summarise
 from libdnsapi.rules.ownership.adoption import must_find_record
 
@@ -75,7 +76,7 @@ def list_steps(
     if claim.metadata.deleting:
         yield _explain_deletion(record, zone)
     # For a shared answer, only the warnings tell whether resolvers get it.
-    if not problems.has_shared_answer(claim):
+    if not record.has_shared_answer:
         yield from _explain_conditions(claim, record)
     for warning in claim.status.warnings or ():
         yield _explain_warning(warning.reason, warning.message, zone, record)
@@ -149,7 +150,7 @@ def _explain_warning(reason: str, message: str, zone: Zone | None, record: Claim
         return Step("hidden", ExplanationResult.FAIL, message)
     if reason == WarningReason.DANGLING_TARGET and record.target:  # the name itself then has no address
         return Step("target", ExplanationResult.FAIL, message, reason)
-    if reason in problems.MISLEADING or reason == record.problem:
+    if misleads(reason) or reason == record.problem:
         return Step("warning", ExplanationResult.WARN, message, reason)
     return Step("warning", ExplanationResult.INFO, message)
 

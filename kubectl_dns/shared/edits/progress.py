@@ -73,8 +73,7 @@ def _find_outlook(cluster: PatientCluster, stored: RecordSet) -> Outlook | None:
 
 def _is_done(cluster: Cluster, stored: RecordSet, outlook: Outlook | None, *, wait: bool) -> bool:
     if outlook is not None:
-        may_change = outlook.state is State.PENDING or outlook.is_unchecked
-        return not (wait and may_change)
+        return not (wait and outlook.state is State.PENDING)
     if summarise(stored.document).state is State.PASSIVE:
         return True
     if wait or not _is_accepted(stored):

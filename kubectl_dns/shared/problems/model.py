@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import active_passive
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
-from kubectl_dns.objects.problems import STRAY_COPY, UNANSWERED
+from kubectl_dns.objects.problems import OF_THE_PLUGIN
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.objects.zone_facts import find_only_namespace
 from kubectl_dns.terminal import output
@@ -16,7 +16,7 @@ from libdnsapi.api.meta import ObjectKey
 
 if TYPE_CHECKING:
     from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
-    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+    from kubectl_dns.shared.diagnosis.sources.verdicts import RequestVerdict
 
 SHOWN = 3
 
@@ -44,7 +44,7 @@ class Problem:
     @property
     def is_about_sources(self) -> bool:
         """True if no RecordSet's status has the next step, so that lists show it."""
-        return bool(self.sources) or self.record is None or self.reason in {STRAY_COPY, UNANSWERED}
+        return bool(self.sources) or self.record is None or self.reason in OF_THE_PLUGIN
 
     def as_json(self) -> Document:
         """Return the fields that scripts read."""
@@ -97,7 +97,7 @@ class ProblemList:
     """The sentences about kinds that the API server did not list. With one, the list is no answer."""
     limits: Sequence[str] = ()
     """The sentences about what only a Zone's owner can check. A team cannot act on them, so only scripts get them."""
-    verdicts: Sequence[Verdict] = ()
+    verdicts: Sequence[RequestVerdict] = ()
     """What becomes of each request of a source object."""
     excuses: Mapping[ObjectKey, Excuse] = field(default_factory=dict)
     """The RecordSets that are not live, and not among the problems."""

@@ -6,7 +6,7 @@ from functools import cache, cached_property
 
 from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.objects.source_kinds import Request, Source
+from kubectl_dns.objects.source_kinds import Request, Source, SourceName
 from libdnsapi.api.dns import recordset
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.sources.forecast.hosts import Forecast, forecast
@@ -102,6 +102,14 @@ class Forecaster:
         for outcome in predicted.outcomes:
             remarks = predicted.remarks.get(outcome.source, ())
             yield Request(by_key[outcome.source], outcome.name, outcome.type, outcome, names[outcome.source], remarks)
+
+    def has_dropped(self, key: SourceName, name: str) -> bool:
+        """Return True if an evaluated object has other names than this one, and nothing keeps its records."""
+        source = SourceKey(key.kind, key.namespace, key.name)
+        evaluation = self.objects.evaluations.get(source)
+        if evaluation is None or evaluation.hold is not None or source in self.objects.unread_inputs:
+            return False
+        return bool(evaluation.names) and name not in self._find_names(source)
 
     def _find_names(self, source: SourceKey) -> frozenset[str]:
         evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)

@@ -140,6 +140,10 @@ class SourceReader:
                 paths += [f"/apis/{version}" for version in groups[group]]
         return [path for path in paths if path not in self._answers]
 
+    def has_seen(self, key: SourceName) -> bool:
+        """Return True if a list has had an object."""
+        return key in self._seen
+
     def is_gone(self, key: SourceName) -> bool:
         """Return True if an object was missing when its kind was listed."""
         was_listed = (key.kind, key.namespace) in self._searched or (key.kind, "") in self._searched

@@ -1,5 +1,6 @@
 """Recognises the RecordSets of the sources."""
 
+import re
 from collections.abc import Mapping
 
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
@@ -13,6 +14,13 @@ def has_mark_of_sources(name: str, labels: Mapping[str, str], annotations: Mappi
     manager = labels.get(MANAGED_BY_LABEL)
     is_taken_over = manager is None or "meta.helm.sh/release-name" in annotations
     return manager == MANAGED_BY or (not is_taken_over and annotations.get(GENERATED_ANNOTATION) == name)
+
+
+def has_generated_name(name: str, type_: str) -> bool:
+    """Return True for an object name that ends as the sources' do. In a ledger, nothing else tells the origin."""
+    from libdnsapi.api.externaldns.dnsprovider import HASH_LENGTH  # noqa: PLC0415 — slow imports that the plugin seldom needs
+
+    return re.search(rf"-{type_.lower()}(-[a-z0-9]+)*-[0-9a-f]{{{HASH_LENGTH}}}$", name) is not None
 
 
 def is_object_of(contributor: str, namespace: str) -> bool:

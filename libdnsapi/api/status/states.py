@@ -1,7 +1,7 @@
 """Reduces the conditions of an object to one state for people and tools.
 
-`kubectl dns` prints it, and the health checks for Argo CD and Flux are generated from the same table. This module reads
-plain JSON, so it serves every kind, also the identities of other projects.
+`kubectl dns` prints it. This module reads plain JSON, so it serves every kind, also the identities of other projects.
+Whether a RecordSet works is decided in `verdicts.py`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -11,7 +11,8 @@ from typing import Any
 
 from libdnsapi.api.condition_types import ConditionStatus, ConditionType
 from libdnsapi.api.provider_table import BUILT_IN
-from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.reason_table import REASONS, Verdict
 from libdnsapi.api.status.released_waits import released_cause
 from libdnsapi.api.status.waits import WAITS
 
@@ -42,27 +43,6 @@ class State(StrEnum):
         return self in {State.PENDING, State.LEAVING}
 
 
-_FALSE_REASONS: Mapping[str, State] = {
-    Reason.PROVIDER_CHANGE_PENDING: State.PENDING,
-    Reason.PROVIDER_IDENTITY_NOT_READY: State.PENDING,
-    Reason.PROVIDER_UNAVAILABLE: State.PENDING,
-    Reason.RECONCILE_ERROR: State.PENDING,
-    Reason.PROVIDER_CHANGE_DEFERRED: State.HELD,
-    Reason.PASSIVE: State.PASSIVE,
-    **dict.fromkeys(sorted(PREVIEW_REASONS), State.HELD),
-    Reason.EXTERNAL_RESOURCE_NOT_MARKED: State.CONFLICT,
-    Reason.RECORD_SET_CONFLICT: State.CONFLICT,
-    Reason.PROVIDER_CONFLICT: State.CONFLICT,
-    Reason.EXTERNAL_RESOURCE_MISMATCH: State.CONFLICT,
-}
-"""The state for the reasons of a False condition.
-
-For other reasons, it is Refused for Accepted and Failed otherwise.
-"""
-
-WAITING_REASONS = tuple(sorted(str(reason) for reason, state in _FALSE_REASONS.items() if state is not State.CONFLICT))
-"""Reasons of a False condition that is not a failure. It becomes True without help, or when a person allows it."""
-
 CONDITIONS: Mapping[str, Sequence[str]] = {
     "Zone": (ConditionType.ACCEPTED, ConditionType.PROGRAMMED),
     "RecordSet": (ConditionType.ACCEPTED, ConditionType.PROGRAMMED),
@@ -91,7 +71,16 @@ def state_of_condition(type_: str, status: str, reason: str) -> State:
         return State.LIVE
     if status != ConditionStatus.FALSE:
         return State.PENDING
-    return _FALSE_REASONS.get(reason, State.REFUSED if type_ == ConditionType.ACCEPTED else State.FAILED)
+    if reason == Reason.PASSIVE:
+        return State.PASSIVE
+    usual = State.REFUSED if type_ == ConditionType.ACCEPTED else State.FAILED
+    if (row := REASONS.get(reason)) is None:
+        return usual
+    if row.verdict is Verdict.NOT_NEEDED or reason == Reason.PROVIDER_CHANGE_DEFERRED:
+        return State.HELD
+    if row.may_pass:
+        return State.PENDING
+    return State.CONFLICT if row.is_conflict else usual
 
 
 def summarise(obj: Mapping[str, Any], wanted: Sequence[str] = CONDITIONS["RecordSet"]) -> Summary:

@@ -8,9 +8,11 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
 from libdnsapi.api.conditions import ConditionStatus
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.source_metadata.generated import has_generated_name
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.api.status.dnssec import SigningState
+from libdnsapi.api.status.reason_table import is_under_way
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zone.model.actions import Plan, SubmitChanges
 from libdnsapi.engine.zone.model.failing_calls import find_failures
@@ -25,8 +27,7 @@ from libdnsapi.rules.zones.children import has_wrong_ds, with_vanity_servers
 
 ELEMENTS = (1, 3, 10, 30, 100, 300, 1000)
 _UNSERVED = ("leaving", "waiting", "withheld", "preview", "passive")
-STATES = ("programmed", "pending", "deferred", "failed", "unknown", *_UNSERVED)
-_WAITING = {Reason.PROVIDER_CHANGE_PENDING.value: "pending", Reason.PROVIDER_CHANGE_DEFERRED.value: "deferred"}
+STATES = ("programmed", "pending", "deferred", "failed", "shared", "unknown", *_UNSERVED)
 
 
 class ZoneMetrics:
@@ -213,7 +214,18 @@ def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
         return "unknown"
     if fact.status == ConditionStatus.TRUE:
         return "programmed"
-    return _WAITING.get(fact.reason, "failed")
+    if is_under_way(fact.reason):
+        return "deferred" if fact.reason == Reason.PROVIDER_CHANGE_DEFERRED else "pending"
+    if _is_probe(item):
+        return "preview"
+    warnings = result.warnings if result is not None and result.warnings is not None else item.facts.warnings
+    is_shared = any(warning.reason == WarningReason.SAME_VALUES for warning in warnings)
+    return "shared" if is_shared else "failed"
+
+
+def _is_probe(item: Item) -> bool:
+    """Return True for a RecordSet of the sources that must find its record. The ledger has no other sign."""
+    return item.adopts and not item.creates_missing and has_generated_name(item.key.name, item.type)
 
 
 def _elements(dialect: Dialect, record_sets: tuple[RecordSet, ...]) -> int:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
-from itertools import chain, product
+from itertools import chain
 from typing import NamedTuple
 
 from libdnsapi.api.dns.recordset import RecordSet
@@ -125,23 +125,6 @@ class Outcome:
         entries = self.entries if finding.entry is None else (finding.entry,)
         paths = ", ".join(entry_path(index) + suffix for index in entries)
         return f"{paths}: {finding.note}" if paths else finding.note
-
-    @property
-    def is_stale(self) -> bool:
-        """True if its RecordSets still show an earlier version of the object, which may have had another type."""
-        # A create-only pipeline never updates a RecordSet, so nobody may wait for that.
-        wanted = [new for new in self.wanted if new.pipeline.policy != "create-only"]
-        pairs = [(old, new) for old, new in product(self.stored, wanted) if old.key == new.key]
-        if not pairs:
-            pairs = [(old, new) for old, new in product(self.stored, wanted) if old.spec.type is not new.type]
-        return any(self._is_earlier_version(old, new) for old, new in pairs)
-
-    def _is_earlier_version(self, old: RecordSet, new: DesiredRecordSet) -> bool:
-        if old.spec.to_json() == new.spec:
-            return False
-        if self.entries:
-            return not self.is_followed_by(old)
-        return targets_of(old).isdisjoint(targets_of(RecordSet.model_validate(new.body())))
 
     def is_followed_by(self, record_set: RecordSet) -> bool:
         """Return True if a RecordSet was made from the present entries. Other kinds leave no such mark."""

@@ -13,6 +13,7 @@ from libdnsapi.api.externaldns.compatibility import OmittedName
 from libdnsapi.api.externaldns.dnsprovider import DNSProvider, PipelineStatus, PipelineZone
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.reason_table import is_under_way
 from libdnsapi.sources.pipelines.accounts.account import FoundZone
 from libdnsapi.sources.pipelines.accounts.table import ACCOUNT_TYPES
 from libdnsapi.sources.pipelines.chosen_zones import PipelineObject
@@ -28,8 +29,6 @@ AUTH_FAILED = "AuthFailed"
 INVALID_SPEC = "InvalidSpec"
 WEBHOOK_UNREACHABLE = WarningReason.WEBHOOK_UNREACHABLE.value
 MAX_ZONES = 500
-PASSING = frozenset({Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.RECONCILING})
-"""Reasons of Programmed=False that need nobody's help."""
 _AUTHENTICATION = frozenset({Reason.PROVIDER_IDENTITY_NOT_READY, Reason.PROVIDER_ACCESS_DENIED})
 
 
@@ -228,7 +227,7 @@ def _zone_problem(zone: Zone, source: PipelineObject) -> Verdict | None:
     """Return the problem that a Zone causes for its pipelines: it is not accepted, or could not be created."""
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(zone.status.conditions, type_)
-        if condition is not None and condition.is_false and condition.reason not in PASSING:
+        if condition is not None and condition.is_false and not is_under_way(condition.reason):
             reason = AUTH_FAILED if condition.reason in _AUTHENTICATION else ZONE_NOT_FOUND
             message = f"Zone {zone.key}: {condition.reason}: {condition.message}"
             if source.spec.is_managed and condition.reason == Reason.PROVIDER_CONFLICT and has_conflict(zone):

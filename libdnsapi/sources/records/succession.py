@@ -18,11 +18,11 @@ from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.reason_table import is_under_way
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import SourceKey
 from libdnsapi.sources.pipelines.delegation import delegates, is_above
 from libdnsapi.sources.pipelines.model import Pipeline
-from libdnsapi.sources.pipelines.status import PASSING
 from libdnsapi.sources.records.published import (
     has_record,
     is_live,
@@ -280,9 +280,10 @@ def _obstacle(record_set: RecordSet | None) -> Condition | None:
     """Return the condition that says why a RecordSet is not published, unless the cause is temporary."""
     if record_set is None:
         return None
-    harmless = PASSING | {Reason.PASSIVE}
     for type_ in (ConditionType.ACCEPTED, ConditionType.PROGRAMMED):
         condition = find_condition(record_set.status.conditions, type_)
-        if condition is not None and not condition.is_true and condition.reason not in harmless:
+        if condition is None or condition.is_true:
+            continue
+        if not is_under_way(condition.reason) and condition.reason != Reason.PASSIVE:
             return condition
     return None

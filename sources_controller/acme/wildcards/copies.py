@@ -11,6 +11,7 @@ from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.externaldns.dnsprovider import short_hash
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.reason_table import find_reason
 from libdnsapi.rules.access.policy import zone_refusal
 
 CHALLENGES_ANNOTATION = f"{SOLVER.group}/challenges"
@@ -20,15 +21,6 @@ A token is created only after this write, and a deletion names the version that 
 for one Challenge while the next one begins.
 """
 _READABLE_LENGTH = 40
-_IN_PROGRESS = frozenset(
-    {
-        Reason.RECONCILING,
-        Reason.OWNER_STATE_NOT_RESOLVED,
-        Reason.PROVIDER_CHANGE_PENDING,
-        Reason.PROVIDER_CHANGE_DEFERRED,
-        Reason.PROVIDER_UNAVAILABLE,
-    }
-)
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,7 +106,7 @@ def refusal_of(found: RecordSet) -> Condition | None:
     for condition in found.status.conditions:
         if not is_current(condition, found.metadata.generation):
             continue
-        if not condition.is_true and condition.reason not in _IN_PROGRESS:
+        if not condition.is_true and not find_reason(condition.reason).may_pass:
             return condition
     return None
 

@@ -33,6 +33,7 @@ from tests.simulation.authors.zone_namespace import ZoneNamespaceAuthor
 from tests.simulation.dnssec.author import DnssecAuthor
 from tests.simulation.dnssec.provider import SIGNERS
 from tests.simulation.followers.authors import PAIR_AUTHORS
+from tests.simulation.reports.authors import with_reports, with_troubles
 from tests.simulation.sources.authors import (
     ChildAuthor,
     FloodAuthor,
@@ -62,6 +63,15 @@ SHORT = {
     }.items()
 }
 """The search leaves these out. Their fixed seeds notice some safety rules."""
+HEARD = {
+    "groups": RoutingAuthor,
+    "child": ChildAuthor,
+    "private": PrivateAuthor,
+    "strangers": UnmanagedSourcesAuthor,
+    "other-names": OtherNamesSourcesAuthor,
+}
+TROUBLED = {"sources": SourcesAuthor, "protected": ProtectedSourcesAuthor, "pipelines": ProtectedPipelinesAuthor}
+"""The judge of reports listens to these stories about the sources. The troubled ones also have lasting troubles."""
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
     "azure": ("azure", AzureAuthor),
@@ -147,5 +157,10 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "dates-dnssec": (tuple(SIGNERS), with_dates(DnssecAuthor)),
     "dates-followers": (PAIR_AUTHORS["followers"].LEADERS, with_dates(PAIR_AUTHORS["followers"])),
     "dates-switches": (SwitchesAuthor.PROVIDERS, with_dates(SwitchesAuthor)),
+    "reports": (("route53", "cloudflare", "rfc2136", "google"), with_reports(Author)),
+    "reports-protected": (("route53", "rfc2136", "cloudflare"), with_reports(protection.ProtectionAuthor)),
+    "reports-unmanaged": (("route53", "rfc2136", "google"), with_reports(unmanaged.UnmanagedAuthor)),
+    **{f"reports-{kind}": ("route53", with_reports(author)) for kind, author in HEARD.items()},
+    **{f"troubles-{kind}": ("route53", with_reports(with_troubles(author))) for kind, author in TROUBLED.items()},
     **SHORT,
 }

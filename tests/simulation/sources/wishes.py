@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from tests.simulation.judge.objects import Document
 from tests.simulation.judge.resolver import EVERYWHERE, FAMILIES, is_within
-from tests.simulation.sources.manifests import MISTYPED, PRYING, RESOURCES, type_of
+from tests.simulation.sources.manifests import MISTYPED, NOWHERE, PRYING, RESOURCES, type_of
 from tests.simulation.world.records import Routing
 
 GRACE = 300
@@ -50,7 +50,7 @@ class Wish(NamedTuple):
         return bool(self.targets) and dict(self.routing).get("geolocation", EVERYWHERE) == EVERYWHERE
 
     def has(self, family: str) -> bool:
-        return any(type_ in {family, "CNAME"} for type_, _ in self.records)
+        return any(type_ in {family, "CNAME"} and target != NOWHERE for type_, target in self.records)
 
 
 class Moment(NamedTuple):
@@ -62,6 +62,15 @@ class Moment(NamedTuple):
     pipelines: list[Document]
     is_protected: bool = False
     removed_kinds: frozenset[str] = frozenset()
+    cut_off: frozenset[str] = frozenset()
+    """The domains whose Zones are deleted, or have left the pipeline."""
+    domains: frozenset[str] = frozenset()
+    """Those of all Zones that there were."""
+
+    def is_cut_off(self, host: str) -> bool:
+        """Whether no pipeline has a Zone for a name, although there was one."""
+        above = {domain for domain in self.domains if is_within(host, domain)}
+        return bool(above) and above <= self.cut_off
 
     def keeps(self, source: str, namespace: str, host: str) -> bool:
         """Whether an object's record stays without an end: it lacks only its address, and no other object has one."""
@@ -80,6 +89,8 @@ class Moment(NamedTuple):
 
     def policies(self, namespace: str, host: str) -> list[str]:
         """Return the policy of each pipeline that covers a name."""
+        if self.is_cut_off(host):
+            return []
         specs = (each["spec"] for each in self.pipelines if each["metadata"].get("namespace", namespace) == namespace)
         return [one["policy"] for one in specs if not any(is_within(host, x) for x in one["domainFilter"]["exclude"])]
 
@@ -93,6 +104,16 @@ class Wishes:
         self._objects: dict[str, dict[tuple[str, str], Document]] = defaultdict(dict)
         self._is_published = is_published
         self._is_protected = False
+        self._is_selected: dict[str, bool] = {}
+        """By domain: whether a pipeline that selects Zones can use its Zone."""
+
+    def find(self, kind: str, namespace: str, name: str) -> Document:
+        return self._objects[kind][namespace, name]
+
+    def list_unfiltered(self) -> list[Wish]:
+        """Return the wishes as if there were no pipeline."""
+        documents = (document for kind in RESOURCES for document in self._objects[kind].values())
+        return [wish for document in documents for wish in self._read(document, [])]
 
     def since(self, time: float) -> list[Moment]:
         return self.moments[sum(each.since <= time for each in self.moments) - 1 :]
@@ -101,6 +122,7 @@ class Wishes:
         metadata = document["metadata"]
         if kind == "Zone":
             self._is_protected = "protection" in document["spec"]
+            self._note_zone(document, now)
             return
         if kind == "Namespace" and "deletionTimestamp" in metadata:  # the objects of a removed kind cannot come back
             last = self.moments[-1]
@@ -108,7 +130,7 @@ class Wishes:
                 wish for wish in last.kept if wish.namespace == metadata["name"] and wish.kind in self.removed_kinds
             }
             kept = {wish: until for wish, until in last.kept.items() if wish not in ended}
-            self.moments.append(Moment(now, last.wishes, kept, last.pipelines, self._is_protected))
+            self._add(Moment(now, last.wishes, kept, last.pipelines, self._is_protected))
         if kind == "CustomResourceDefinition":
             note = self.removed_kinds.add if "deletionTimestamp" in metadata else self.removed_kinds.discard
             note(document["spec"]["names"]["kind"])
@@ -122,7 +144,22 @@ class Wishes:
         pipelines = [*self._objects["DNSProvider"].values(), *self._objects["ClusterDNSProvider"].values()]
         wishes = [one for of in RESOURCES for each in self._objects[of].values() for one in self._read(each, pipelines)]
         kept = dict(self._kept(wishes, now))
-        self.moments.append(Moment(now, wishes, kept, pipelines, self._is_protected, frozenset(self.removed_kinds)))
+        self._add(Moment(now, wishes, kept, pipelines, self._is_protected, frozenset(self.removed_kinds)))
+
+    def _note_zone(self, zone: Document, now: float) -> None:
+        """A managed pipeline's own Zones have no such label."""
+        metadata = zone["metadata"]
+        if "dns" not in metadata.get("labels", {}):
+            return
+        domain = zone["spec"]["domainName"]
+        was_selected = self._is_selected.get(domain)
+        self._is_selected[domain] = metadata["labels"]["dns"] == "yes" and "deletionTimestamp" not in metadata
+        if was_selected != self._is_selected[domain]:
+            self._add(self.moments[-1]._replace(since=now))
+
+    def _add(self, moment: Moment) -> None:
+        cut_off = frozenset(domain for domain, is_selected in self._is_selected.items() if not is_selected)
+        self.moments.append(moment._replace(cut_off=cut_off, domains=frozenset(self._is_selected)))
 
     def _kept(self, wishes: list[Wish], now: float) -> Iterator[tuple[Wish, float]]:
         last = self.moments[-1]

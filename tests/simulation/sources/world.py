@@ -4,7 +4,6 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import cache, partial
 
-from core_controller.grants.reconciler import CLUSTER_ROLES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.api.providers.route53.identity import Route53Identity
@@ -22,11 +21,10 @@ from tests.simulation.sources.manifests import ACCOUNT, HOME
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
-from tests.simulation.world.process import Events, Process, assemble_core
+from tests.simulation.world.process import Events, Process
 from tests.simulation.world.route53 import SimulatedRoute53, WatchedService
 from tests.simulation.world.world import Stage, World
 
-GRANTS_OWNER = "dnsapi-core"
 SETTINGS = SourcesSettings(source=("ingress", "gateway-httproute", "service", "crd"), pipeline_namespace=HOME)
 
 
@@ -62,10 +60,7 @@ class SourcesWorld(World):
         self.zone.create()
         self.api.seed(PROVIDERS, self.provider.document)
         engine = partial(_assemble_engine, Account(*(Calls(zone, self.network) for zone in zones)))
-        core = assemble_core
-        if grants:
-            self.api.seed(CLUSTER_ROLES, {"metadata": {"name": GRANTS_OWNER}})
-            core = partial(assemble_core, grants_owner=GRANTS_OWNER)
+        core = self._prepare_core(grants=grants)
         programs = {"core": core, "engine": engine, "sources": partial(add_sources, settings=SETTINGS)}
         self.processes = {
             route: Process(route, self.api, self.network, self.events, each) for route, each in programs.items()

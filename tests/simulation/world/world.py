@@ -3,17 +3,19 @@
 import asyncio
 import random
 from collections import Counter
-from collections.abc import Awaitable
+from collections.abc import Awaitable, Callable
 from contextlib import AbstractContextManager, ExitStack
 from datetime import timedelta
 from functools import partial
 
 from structlog.testing import capture_logs
 
+from core_controller.grants.reconciler import CLUSTER_ROLES
 from libdnsapi.api.dns.provider import PROVIDERS
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
 from libdnsapi.engine.adapter import Service
+from libdnsapi.runtime.manager import Manager
 from libdnsapi.testing.world import ACCOUNTS
 from tests.core_controller.zoneunit.objects import condition, namespace
 from tests.simulation.judge.azure import AzureJudge
@@ -42,6 +44,7 @@ from tests.simulation.world.zone import Zone
 ZONE = ObjectKey("dns", "example-com")
 CLASS = ObjectKey("dns", "public")
 LONGEST_RUN = 200
+GRANTS_OWNER = "dnsapi-core"
 
 
 class Stage:
@@ -106,7 +109,7 @@ class World:
     key, class_key, domain, controller_name = ZONE, CLASS, DOMAIN, CONTROLLER_NAME
     account = ACCOUNT
 
-    def __init__(self, stage: Stage, parameters: JsonObject) -> None:
+    def __init__(self, stage: Stage, parameters: JsonObject, *, grants: bool = False) -> None:
         self.provider = provider = stage.provider
         self.clock, self.run, self.wait = stage.clock, stage.run, stage.wait
         self.zone, self.child = stage.zone, stage.child
@@ -128,8 +131,15 @@ class World:
         engine = partial(assemble_engine, self.reference["name"], provider.dialect, self.service, most_deletions=limit)
         self.processes = {
             route: Process(route, self.api, self.network, self.events, assemble)
-            for route, assemble in (("core", assemble_core), ("engine", engine))
+            for route, assemble in (("core", self._prepare_core(grants=grants)), ("engine", engine))
         }
+
+    def _prepare_core(self, *, grants: bool) -> Callable[[Manager], None]:
+        """With `grants`, core also writes the ZoneGrants that a team's commands read."""
+        if not grants:
+            return assemble_core
+        self.api.seed(CLUSTER_ROLES, {"metadata": {"name": GRANTS_OWNER}})
+        return partial(assemble_core, grants_owner=GRANTS_OWNER)
 
     def service(self) -> Service:
         """Return the service of a new process."""

@@ -1,10 +1,13 @@
 """Adds Reconciling or Stalled to the statuses that a plan writes anyway, so they cause no write and no Event.
 
-Each repeats the first of Accepted and Programmed that is not True.
+Each repeats the first of Accepted and Programmed that is not True. Flux gives up on Stalled, so only a cause that
+cannot pass sets it. A warning sets neither: the record that ends it may be applied only after this one is ready.
 """
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import datetime
+from functools import partial
 
 from core_controller.zoneunit.plan.actions import Action, UnitPlan, WriteRecordSetStatus, WriteZoneStatus
 from core_controller.zoneunit.plan.ownership.conflicts import name_conflict, name_owners
@@ -14,8 +17,9 @@ from libdnsapi.api.condition_types import KSTATUS_TYPES, RECONCILING, STALLED
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, changed_conditions, find_condition
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
-from libdnsapi.api.reasons import COMPARED_REASONS, Reason
-from libdnsapi.api.status.states import WAITING_REASONS
+from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.reason_table import Verdict, find_reason
+from libdnsapi.api.status.verdicts import judge_model
 
 
 def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
@@ -24,28 +28,43 @@ def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:
 
     def completed(action: Action) -> Action:
         if isinstance(action, WriteZoneStatus) and snapshot.zone is not None:
-            return replace(action, status=_status(snapshot.zone, action.status, snapshot.now, may_pass=False))
+            return replace(action, status=_status(snapshot.zone, action.status, snapshot.now, _choose_for_zone))
         if isinstance(action, WriteRecordSetStatus):
             group, facts = claims[action.key]
-            may_pass = _is_in_conflict(action.status) and _may_be_successor(snapshot, group, facts)
-            return replace(action, status=_status(facts.claim, action.status, snapshot.now, may_pass=may_pass))
+            choose = partial(_choose_for_record_set, snapshot, group, facts, action.status)
+            return replace(action, status=_status(facts.claim, action.status, snapshot.now, choose))
         return action
 
     return replace(plan, actions=tuple(map(completed, plan.actions)))
 
 
 def _status[S: (ZoneStatus, RecordSetStatus)](
-    claim: Zone | RecordSet, status: S, now: datetime, *, may_pass: bool
+    claim: Zone | RecordSet, status: S, now: datetime, choose_type: Callable[[Condition], str | None]
 ) -> S:
     if _is_only_reworded(claim.status, status):
         return status
     conditions = tuple(condition for condition in status.conditions if condition.type not in KSTATUS_TYPES)
     cause = _first_untrue(status)
-    # kstatus sees a deletion by itself, and a preview or a passive RecordSet has done its work.
-    if cause is not None and not claim.metadata.deleting and cause.reason not in COMPARED_REASONS:
-        has_failed = cause.is_false and cause.reason not in WAITING_REASONS and not may_pass
-        conditions += (_repeated(claim, cause, STALLED if has_failed else RECONCILING, now),)
+    # kstatus sees a deletion by itself.
+    if cause is not None and not claim.metadata.deleting and (type_ := choose_type(cause)):
+        conditions += (_repeated(claim, cause, type_, now),)
     return status.model_copy(update={"conditions": conditions})
+
+
+def _choose_for_zone(cause: Condition) -> str:
+    return STALLED if cause.is_false and not find_reason(cause.reason).may_pass else RECONCILING
+
+
+def _choose_for_record_set(
+    snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts, status: RecordSetStatus, cause: Condition
+) -> str | None:
+    """Return None if nobody has to wait: another record gives the values, or the RecordSet only compares."""
+    judgement = judge_model(facts.claim, status)
+    if judgement.is_shared or judgement.verdict is Verdict.NOT_NEEDED:
+        return None
+    is_in_conflict = cause.reason == Reason.RECORD_SET_CONFLICT
+    may_pass = judgement.may_pass or (is_in_conflict and _may_be_successor(snapshot, group, facts))
+    return RECONCILING if may_pass else STALLED
 
 
 def _is_only_reworded(old: ZoneStatus | RecordSetStatus, new: ZoneStatus | RecordSetStatus) -> bool:
@@ -69,11 +88,6 @@ def _repeated(claim: Zone | RecordSet, cause: Condition, type_: str, now: dateti
     before = find_condition(claim.status.conditions, type_)
     since = now.replace(microsecond=0) if before is None else before.last_transition_time
     return cause.model_copy(update={"type": type_, "status": ConditionStatus.TRUE.value, "last_transition_time": since})
-
-
-def _is_in_conflict(status: RecordSetStatus) -> bool:
-    cause = _first_untrue(status)
-    return cause is not None and cause.reason == Reason.RECORD_SET_CONFLICT
 
 
 def _may_be_successor(snapshot: UnitSnapshot, group: NameGroup, facts: ClaimFacts) -> bool:

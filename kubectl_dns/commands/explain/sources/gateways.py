@@ -5,11 +5,11 @@ from collections.abc import Collection, Iterator
 from kubectl_dns.commands.explain.sources.unserved import Unserved
 from kubectl_dns.objects.source_kinds import Source
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources.findings import Finding
 from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.advice.reasons import AUTHOR
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
+from libdnsapi.api.status.reason_table import Verdict
 
 _OWN = ("metadata", "annotations")
 _OF_ITS_SERVICE = ("spec", "infrastructure", "annotations")
@@ -34,7 +34,7 @@ def explain_names(gateway: Source, published: Collection[str]) -> Iterator[Unser
         message = "the annotation hostname has no effect on a Gateway"
         if name in published:
             step = Step("source", ExplanationResult.INFO, f"{message}; another object publishes the name", _REASON)
-            yield Unserved(name, "", gateway.key, [Finding(step)], idle=True, result=Result.OTHER_RECORD)
+            yield Unserved(name, "", gateway.key, [Finding(step)], idle=True, result=Verdict.NOT_NEEDED)
             continue
         step = Step("source", ExplanationResult.FAIL, message, _REASON)
         action = Action(AUTHOR, f"Add {name} to spec.hostnames of a route of this Gateway.")

@@ -9,16 +9,16 @@ from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import CERTIFICATE, Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
-from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import events, marks, statuses
-from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fine
+from kubectl_dns.shared.diagnosis.sources.findings import AS_LAST_SEEN, Finding, advice, fine
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.advice.reasons import OPERATOR
 from libdnsapi.api.advice.sources import describe_unlisted_kinds
 from libdnsapi.api.source_metadata.names import EXTERNALDNS_GROUP, PIPELINE_ANNOTATION
+from libdnsapi.api.status.reason_table import Verdict
 
 if TYPE_CHECKING:
-    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+    from kubectl_dns.shared.diagnosis.sources.verdicts import RequestVerdict
 
 SHOWN = 5
 """The maximum number of objects in the steps of one RecordSet."""
@@ -42,7 +42,7 @@ def list_authors(claim: RecordSet, requests: Sequence[Request], reader: SourceRe
 
 
 def list_findings(
-    claim: RecordSet, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]
+    claim: RecordSet, requests: Sequence[Request], reader: SourceReader, verdicts: Sequence[RequestVerdict]
 ) -> Iterator[Finding]:
     """Yield the steps before a RecordSet. `verdicts` are those of the requests.
 
@@ -68,7 +68,7 @@ def list_findings(
 
 
 def _explain_author(
-    key: SourceName, own: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]
+    key: SourceName, own: Sequence[Request], reader: SourceReader, verdicts: Sequence[RequestVerdict]
 ) -> Finding:
     """Return the step for an object that a RecordSet was made for. Its first fault counts."""
     diagnoses = [statuses.diagnose_object(request, reader) for request in own if request.source.key == key]
@@ -78,25 +78,30 @@ def _explain_author(
     if worst.step.result is ExplanationResult.FAIL and _is_refused(key, own, verdicts):
         message = f"{worst.step.message}. DNS keeps the earlier values"
         return Finding(replace(worst.step, message=message), worst.action)
-    return _beside_a_record(key, worst)
+    is_unread = any(found.request.source.key == key and found.is_as_last_seen for found in verdicts)
+    return fine(f"{key} asks for it, {AS_LAST_SEEN}") if is_unread else _beside_a_record(key, worst)
 
 
-def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence[Verdict]) -> bool:
+def _is_refused(key: SourceName, own: Sequence[Request], verdicts: Sequence[RequestVerdict]) -> bool:
     """Return True if the sources refuse what an object asks for now."""
-    missing = [verdict.request for verdict in verdicts if verdict.result is Result.MISSING and not verdict.passes]
+    missing = [verdict.request for verdict in verdicts if verdict.is_problem and not verdict.passes]
     return any(request.source.key == key and request in own for request in missing)
 
 
-def _explain_other_object(key: SourceName, verdicts: Sequence[Verdict]) -> Finding:
+def _explain_other_object(key: SourceName, verdicts: Sequence[RequestVerdict]) -> Finding:
     """Return the step for an object that asks for the name of a RecordSet which was made without it."""
     for verdict in verdicts:
-        if verdict.request.source.key == key and verdict.result is Result.MISSING and verdict.finding:
+        if verdict.request.source.key == key and verdict.verdict is Verdict.NEEDS_SOMEBODY and verdict.finding:
             step = Step("source", ExplanationResult.WARN, f"{key} does not get it: {verdict.message}", verdict.reason)
             return Finding(step, verdict.finding.action)
+        if verdict.request.source.key == key and verdict.verdict is Verdict.ON_ITS_WAY and verdict.finding:
+            return fine(f"{key} asks for this name too: {verdict.message}", ExplanationResult.INFO)
     return fine(f"{key} asks for this name too, but this RecordSet was not made for it", ExplanationResult.INFO)
 
 
-def _explain_updates(sound: Sequence[Request], reader: SourceReader, verdicts: Sequence[Verdict]) -> Iterator[Finding]:
+def _explain_updates(
+    sound: Sequence[Request], reader: SourceReader, verdicts: Sequence[RequestVerdict]
+) -> Iterator[Finding]:
     """Yield at most one step that says whether the pipeline follows objects which have no fault of their own."""
     for verdict in verdicts:
         if verdict.request in sound and verdict.finding is not None:

@@ -12,7 +12,6 @@ from kubectl_dns.shared.diagnosis import refusals
 from kubectl_dns.shared.diagnosis.context import ExplainContext
 from kubectl_dns.shared.diagnosis.explanation import Action, ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.record_index import Pair
-from kubectl_dns.shared.diagnosis.results import Result
 from kubectl_dns.shared.diagnosis.sources import acme, events, setup, statuses
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice, fails, fine
 from kubectl_dns.shared.sources.reading import SourceReader
@@ -20,10 +19,11 @@ from libdnsapi.api.advice.reasons import AUTHOR, NOBODY
 from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
+from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.dns import rdata
 
 if TYPE_CHECKING:
-    from kubectl_dns.shared.diagnosis.sources.verdicts import Verdict
+    from kubectl_dns.shared.diagnosis.sources.verdicts import RequestVerdict
     from libdnsapi.sources.objects.annotations import SourceFinding
 
 _INFO = ExplanationResult.INFO
@@ -41,7 +41,7 @@ class Unserved:
     findings: Sequence[Finding]
     idle: bool = False
     """True if the object needs no record now."""
-    result: Result | None = None
+    result: Verdict | None = None
     """What becomes of the name, if the missing RecordSet does not decide that."""
 
     @property
@@ -60,7 +60,7 @@ class Unserved:
         return next((step for step in self.steps if step.stops), None)
 
 
-def explain_request(request: Request, context: ExplainContext, verdict: Verdict | None = None) -> Unserved:
+def explain_request(request: Request, context: ExplainContext, verdict: RequestVerdict | None = None) -> Unserved:
     """Return the steps from an object to the first thing that it lacks."""
     source = request.source
     own = statuses.diagnose_object(request, context.reader)
@@ -85,15 +85,15 @@ def explain_request(request: Request, context: ExplainContext, verdict: Verdict 
     return Unserved(request.name, request.type, source.key, found)
 
 
-def explain_loss(verdict: Verdict) -> Unserved:
+def explain_loss(verdict: RequestVerdict) -> Unserved:
     """Return the steps for a request whose name is published, but not for its object."""
     request = verdict.request
     is_new = Step("pipeline", ExplanationResult.WAIT, "the sources have not added this new object to the RecordSet yet")
     cause = verdict.finding or Finding(is_new, Action(NOBODY, "Wait some seconds."))
-    return Unserved(request.name, request.type, request.source.key, [cause], result=verdict.result)
+    return Unserved(request.name, request.type, request.source.key, [cause], result=verdict.verdict)
 
 
-def as_harmless(request: Unserved, result: Result) -> Unserved:
+def as_harmless(request: Unserved, result: Verdict) -> Unserved:
     """Return the steps of a request that needs no record of its own. They stop nothing, and ask for no action."""
     steps = [replace(step, result=_INFO) if step.stops else step for step in request.steps]
     return replace(request, findings=[*map(Finding, steps)], idle=True, result=result)
@@ -162,7 +162,7 @@ def _if_ours(finding: Finding, *, is_issued: bool) -> Finding:
 
 
 def _explain_pipeline(
-    request: Request, context: ExplainContext, verdict: Verdict | None, *, has_fault: bool, is_outside: bool
+    request: Request, context: ExplainContext, verdict: RequestVerdict | None, *, has_fault: bool, is_outside: bool
 ) -> Finding:
     """Return what is known of the pipelines. A fault of the object, or a name outside all Zones, is cause enough."""
     if not context.may_list:
@@ -184,7 +184,7 @@ def _explain_pipeline(
     return _explain_unwritten(request, context, verdict)
 
 
-def _explain_unwritten(request: Request, context: ExplainContext, verdict: Verdict | None) -> Finding:
+def _explain_unwritten(request: Request, context: ExplainContext, verdict: RequestVerdict | None) -> Finding:
     """Return the step for a request against which nothing is known for certain."""
     forecaster = context.forecaster
     message = "no pipeline has made a RecordSet for it"
@@ -194,7 +194,7 @@ def _explain_unwritten(request: Request, context: ExplainContext, verdict: Verdi
         message += f", and {cause.note}"
     step = Step("pipeline", ExplanationResult.WAIT, message)
 
-    if verdict is not None and verdict.result is Result.ON_ITS_WAY:
+    if verdict is not None and verdict.verdict is Verdict.ON_ITS_WAY:
         return Finding(step, Action(NOBODY, "Wait some seconds: the object is new."))
     return Finding(step, setup.advise_unwritten(request.source.kind, _find_place(request, context), forecaster))
 

@@ -8,6 +8,7 @@ from libdnsapi.api.advice.sources import find_step
 
 GATEWAY_OWNER = "owner of the Gateway"
 NOT_WRITTEN = "RecordSetNotWritten"
+AS_LAST_SEEN = "with the address that the sources last saw, because you may not read where that comes from"
 _FOR_THE_OPERATOR = {
     "AddressesNotRead",
     "AmbiguousZone",

@@ -13,12 +13,7 @@ from kubectl_dns.shared.diagnosis.lookup import Origin
 from kubectl_dns.shared.diagnosis.other_answers import find_answer
 from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.view import View
-from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.status.states import State
 from libdnsapi.contract.content import find_wildcard_answer, hides_values
-
-_HARMLESS = ("", WarningReason.ENDS_WILDCARD)
-"""The problems of a wildcard that do not concern the hosts that it reaches."""
 
 
 def is_answered_by_wildcard(pair: Pair, view: View, servers: Sequence[str] | None) -> bool:
@@ -57,7 +52,7 @@ def _list_working_records(view: View, place: Place, wildcard: str) -> list[Docum
     for claim, record in view.at_name(place.zone, wildcard):
         if record.type not in ADDRESS_TYPES or not record.is_published:
             continue
-        if record.summary.state is not State.LIVE or record.problem not in _HARMLESS:
+        if not record.gives_answer:
             return []
         specs.append(claims.spec_document(claim))
     return specs

@@ -2,8 +2,8 @@
 
 The engine does this and not core, because only the engine sees the records of strangers.
 
-A target that was seen to go dangles at once. Any other may come with the same apply, or a stranger may have created it
-since the last comparison. So it gets some time, and is then read once more.
+A missing target dangles at once, so that the warning comes with `Programmed`. But a stranger may have created it since
+the last comparison. So one that was never seen is read once more, unless it appears in a ledger first.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -20,7 +20,7 @@ from libdnsapi.engine.zone.model.ledger import at_names
 from libdnsapi.engine.zone.model.observation import DeletedTargets, Observation
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.observe.referrers import Referrers
-from libdnsapi.engine.zone.observe.target_zones import KnownZone, TargetZones, is_on_its_way
+from libdnsapi.engine.zone.observe.target_zones import KnownZone, TargetZones, is_wanted
 from libdnsapi.engine.zone.plan.warnings.targets import (
     Lookup,
     TargetState,
@@ -30,23 +30,18 @@ from libdnsapi.engine.zone.plan.warnings.targets import (
     stored_warnings,
 )
 
-GRACE = timedelta(seconds=5)
-"""How long a missing target gets to appear in a ledger."""
+GRACE = timedelta(seconds=2)
+"""How long a missing target gets to appear in a ledger. The read after it should end before the warning's Event."""
 LONGEST_GRACE = timedelta(minutes=1)
 """How long it gets while its zone keeps changing, as during a large apply."""
-READ_TIME = timedelta(seconds=1)
-"""How soon the result of a new read is expected."""
 
 
 @dataclass(slots=True)
 class _Suspicion:
-    """The missing targets of one owner name, before they get a warning."""
+    """The missing targets of one owner name, until they are read again."""
 
-    missing: frozenset[str]
     since: datetime
     due_at: datetime
-    asked_at: datetime | None = None
-    """When the new read was requested."""
 
 
 @dataclass(slots=True)
@@ -59,7 +54,7 @@ class _Unit:
 
 
 class _Pointer(NamedTuple):
-    """An item whose record is published or on its way, and points to other names."""
+    """An item that has a record or asks for one, and points to other names."""
 
     item: Item
     trails: dict[str, Trail]
@@ -82,7 +77,6 @@ class DanglingRecords:
         """Let a zone's next observation read the missing targets that lie in it."""
         if (known := self._zones.known.get(key)) is not None:
             memory.content.names_in_doubt(known.to_read)
-            known.reading |= known.to_read
             known.to_read.clear()
 
     def observe(self, snapshot: ZoneSnapshot, observation: Observation, memory: ZoneMemory) -> Observation:
@@ -138,7 +132,6 @@ class DanglingRecords:
         )
         known = self._note(zone)
         known.snapshot = snapshot
-        known.reading &= memory.content.stale_names
         if changed := losses.take_changed():
             known.changed_at = snapshot.now
             self._mark(zone.key, changed)
@@ -169,65 +162,46 @@ class DanglingRecords:
         old = unit.dangling.pop(name, {})
         pointers = []
         for item in items:
-            if item.targets and (item.facts.mark or is_on_its_way(item)):
+            if item.targets and (item.facts.mark or is_wanted(item)):
                 dangled = old.get(item.key, None if stored_warnings(item) else ())
                 pointers.append(_Pointer(item, self._follow_targets(item, zone), dangled))
         self._referrers.put(zone.key, name, _collect_passed_names(pointers))
 
-        suspects = self._find_suspects(pointers)
-        unproven = () if self._is_proven(unit, name, suspects, now) else suspects
+        self._read_again_when_due(unit, name, pointers, now)
         new = {}
         for item, trails, dangled in pointers:
-            found = _list_dangling(trails, dangled, unproven)
+            found = _list_dangling(trails, dangled)
             if found or stored_warnings(item):  # an empty result ends a stored warning
                 new[item.key] = found
         if new:
             unit.dangling[name] = new
         return old != new
 
-    def _find_suspects(self, pointers: Iterable[_Pointer]) -> list[Trail]:
-        """Return the trails to missing targets that get a warning only after some time and another read."""
-        suspects = []
-        for item, trails, dangled in pointers:
-            for target, trail in trails.items():
-                if not _was_dangling(target, dangled) and self._needs_proof(item, trail):
-                    suspects.append(trail)
-        return suspects
-
     def _follow_targets(self, item: Item, own: TargetZone) -> dict[str, Trail]:
         namespace = item.key.namespace
         return {target.name: follow_target(target, namespace, own, self._zones.list_above) for target in item.targets}
 
-    def _needs_proof(self, item: Item, trail: Trail) -> bool:
-        """Return True for a missing target, unless it was seen to go from under a published record."""
-        if trail.state is TargetState.DELETED:
-            return is_on_its_way(item) or any(map(self._zones.is_coming, trail.dead_ends))
-        return trail.state is TargetState.ABSENT
-
-    def _is_proven(self, unit: _Unit, name: str, suspects: Sequence[Trail], now: datetime) -> bool:
-        """Go on with the suspicion about an owner name. Return True once its targets were read after their time."""
+    def _read_again_when_due(self, unit: _Unit, name: str, pointers: Iterable[_Pointer], now: datetime) -> None:
+        """Have the targets of an owner name that were never seen read once, after their time."""
         suspicion = unit.suspicions.pop(name, None)
-        if not suspects:
-            return False
-        missing = frozenset[str]().union(*(trail.names for trail in suspects))
-        if suspicion is None or suspicion.missing != missing:
-            suspicion = _Suspicion(missing, since=now, due_at=now + GRACE)
-        dead_ends = [dead_end for trail in suspects for dead_end in trail.dead_ends]
+        dead_ends: list[Lookup] = []
+        for pointer in pointers:
+            for target, trail in pointer.trails.items():
+                if trail.state is not TargetState.ABSENT:
+                    continue
+                dead_ends += trail.dead_ends
+                if not _was_dangling(target, pointer.dangled):
+                    suspicion = _Suspicion(since=now, due_at=now + GRACE)
+        if suspicion is None or not dead_ends:
+            return
 
-        if now >= suspicion.due_at:
-            if self._may_still_come(suspicion, dead_ends, now):
-                suspicion.due_at = now + GRACE
-            elif suspicion.asked_at is None:
-                for dead_end in dead_ends:
-                    self._zones.read_again(dead_end)
-                suspicion.asked_at = now
-                suspicion.due_at = now + READ_TIME
-            elif any(map(self._zones.is_being_read, dead_ends)):
-                suspicion.due_at = now + min(now - suspicion.asked_at, LONGEST_GRACE)  # reads may fail for hours
-            else:
-                return True
-        unit.suspicions[name] = suspicion
-        return False
+        if now < suspicion.due_at:
+            unit.suspicions[name] = suspicion
+        elif self._may_still_come(suspicion, dead_ends, now):
+            unit.suspicions[name] = replace(suspicion, due_at=now + GRACE)
+        else:
+            for dead_end in dead_ends:
+                self._zones.read_again(dead_end)
 
     def _may_still_come(self, suspicion: _Suspicion, dead_ends: Sequence[Lookup], now: datetime) -> bool:
         is_busy = any(self._zones.has_changed_since(dead_end, now - GRACE) for dead_end in dead_ends)
@@ -249,9 +223,7 @@ def _was_dangling(target: str, before: tuple[str, ...] | None) -> bool:
     return before is None or target in before
 
 
-def _list_dangling(
-    trails: dict[str, Trail], before: tuple[str, ...] | None, unproven: Sequence[Trail]
-) -> tuple[str, ...] | None:
+def _list_dangling(trails: dict[str, Trail], before: tuple[str, ...] | None) -> tuple[str, ...] | None:
     """Return the targets of an item that give no answer.
 
     Return None if an earlier process has warned about them, and a target's zone is not read yet.
@@ -262,8 +234,7 @@ def _list_dangling(
             return None
         stays = _was_dangling(target, before) and trail.state is not TargetState.FINE
         is_missing = trail.state in (TargetState.DELETED, TargetState.ABSENT)
-        is_unproven = any(trail is suspect for suspect in unproven)
-        if stays or (is_missing and not is_unproven):
+        if stays or is_missing:
             found.append(target)
     return tuple(found)
 

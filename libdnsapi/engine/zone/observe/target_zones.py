@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.reason_table import find_reason
 from libdnsapi.dns.targets import CUTS
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.engine.zone.gather.stores import BY_DOMAIN, Stores
@@ -14,10 +14,6 @@ from libdnsapi.engine.zone.model.ledger import at_names
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.work import paused
 from libdnsapi.engine.zone.plan.warnings.targets import Lookup, TargetZone
-
-_UNDER_WAY = frozenset(
-    {Reason.RECONCILING, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.PROVIDER_UNAVAILABLE}
-)
 
 
 @dataclass(slots=True)
@@ -30,8 +26,6 @@ class KnownZone:
     """When its records were last seen to change."""
     to_read: set[str] = field(default_factory=set)
     """The names that its next round must read again."""
-    reading: set[str] = field(default_factory=set)
-    """The names that a round has taken from `to_read`, and has not read yet."""
 
 
 class TargetZones:
@@ -60,7 +54,7 @@ class TargetZones:
             above = {target.name, *ancestors(target.name)}
             sources = set(target.sources())
             for name, items in at_names(above | sources, known.snapshot.objects, known.snapshot.items).items():
-                types = {item.type for item in items if is_on_its_way(item)}
+                types = {item.type for item in items if _is_on_its_way(item)}
                 has_answer = name in sources and not types.isdisjoint(target.types)
                 if has_answer or (name in above and not types.isdisjoint(CUTS)):
                     return True
@@ -76,24 +70,21 @@ class TargetZones:
             known.to_read |= _list_deciding_names(dead_end, known.zone)
             self._enqueue(known.zone.key)
 
-    def is_being_read(self, dead_end: Lookup) -> bool:
-        """Return True until the names of `read_again` are read."""
-        for known in self._list_read(dead_end):
-            names = _list_deciding_names(dead_end, known.zone)
-            if not (names.isdisjoint(known.to_read) and names.isdisjoint(known.reading)):
-                return True
-        return False
-
     def _list_read(self, dead_end: Lookup) -> Sequence[KnownZone]:
         return [self.known[zone.key] for zone in dead_end.zones if zone.records is not None]
 
 
-def is_on_its_way(item: Item) -> bool:
+def is_wanted(item: Item) -> bool:
+    """Return True if an item asks for its record."""
+    return item.allowed and not item.leaving and not item.preview
+
+
+def _is_on_its_way(item: Item) -> bool:
     """Return True if an item's present content is about to be published, and nothing has refused it."""
-    if item.leaving or item.preview or not item.allowed:
+    if not is_wanted(item):
         return False
     programmed = item.facts.programmed
-    return programmed is None or programmed.generation < item.generation or programmed.reason in _UNDER_WAY
+    return programmed is None or programmed.generation < item.generation or find_reason(programmed.reason).may_pass
 
 
 def _list_deciding_names(dead_end: Lookup, zone: TargetZone) -> set[str]:

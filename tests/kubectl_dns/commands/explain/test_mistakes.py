@@ -128,8 +128,7 @@ def test_the_cause_and_the_next_step_are_named(
     done = explain(typed)
     steps, _, advice = done.out.partition("Who can act: ")
 
-    # Without DNS, a team cannot see whether a stranger's record has the address of its Ingress.
-    assert done.status == (2 if typed == "legacy.web.shop.test" else 1)
+    assert done.status == 1
     assert [one for one in causes if one not in steps] == []
     assert next_step in advice
     assert [one for one in NOT_OF_THIS_CASE if one in done.out + done.err] == []

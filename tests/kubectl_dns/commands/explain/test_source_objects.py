@@ -205,15 +205,16 @@ def test_an_administrator_finds_an_object_of_any_namespace_and_sees_that_there_i
     assert "no pipeline covers this name" in explain("try.labs.test --namespace=default").out
 
 
-def test_a_published_record_is_a_problem_while_its_object_has_a_fault_but_not_when_that_is_gone(team: Team) -> None:
+def test_a_published_record_is_a_problem_while_its_object_has_a_fault_and_when_it_outlasts_that(team: Team) -> None:
     team.objects["ingresses", "web", "shop"]["status"] = {}
     faulty = explain("www.web.shop.test")
     team.drop("ingresses")
     gone = explain("www.web.shop.test")
 
-    assert (faulty.status, gone.status) == (1, 0)
+    assert (faulty.status, gone.status) == (1, 1)
     assert "warn  source    IngressWithoutAddress" in faulty.out
     assert "Ingress web/shop, which no longer exists" in gone.out
+    assert "RecordSetNotDeleted: Ingress web/shop no longer asks for it" in gone.out
     assert "Ingress web/shop asks" not in gone.out
 
 

@@ -17,7 +17,7 @@ NOTE = "deletions wait because the sources cannot list HTTPRoute.gateway.network
 
 def read_output(cluster: Installation) -> tuple[str, str]:
     checked = " ".join(finding.message for finding in pipelines.findings(cluster))
-    return " ".join(explain(HOST).expect(0).out.split()), checked
+    return " ".join(explain(HOST).out.split()), checked
 
 
 @pytest.fixture
@@ -42,3 +42,4 @@ def test_both_commands_name_the_kind_for_which_a_record_stays(cluster: Installat
     explained, checked = read_output(cluster)
     assert NOTE in explained
     assert NOTE in checked
+    assert explain(HOST).status == 1

@@ -113,18 +113,6 @@ def test_a_cname_is_waited_for_while_its_target_is_on_its_way(
     assert (called("wait", "www", "--namespace=team-a").status, clock.seconds) == (0, 40)
 
 
-@VIEWERS
-@pytest.mark.parametrize(("target", "status", "seconds"), [(EDGE, 4, 30), (FAR, 0, 0)])
-def test_a_new_cname_is_not_live_before_its_target_can_have_been_checked(
-    viewer: type[MemoryCluster], target: str, status: int, seconds: int, monkeypatch: pytest.MonkeyPatch, clock: Clock
-) -> None:
-    cluster = viewer(monkeypatch, PUBLIC, grant())
-    cluster.add(cname(target, metadata__managedFields=[{"manager": "core", "time": cluster.now().isoformat()}]))
-    clock.meanwhile = lambda: clock.seconds >= 6 and cluster.add(cname(target, status__warnings=DANGLING))
-
-    assert (called("wait", "www", "--namespace=team-a", "--timeout=30s").status, clock.seconds) == (status, seconds)
-
-
 def test_a_missing_target_does_not_hold_up_the_end_for_a_hidden_name(
     monkeypatch: pytest.MonkeyPatch, clock: Clock
 ) -> None:

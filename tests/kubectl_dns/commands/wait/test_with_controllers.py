@@ -51,10 +51,10 @@ def test_a_route_that_lost_its_name_never_succeeds(installed: Installation) -> N
     assert wait("httproute/app") == 2
 
 
-def test_only_dns_tells_a_team_whether_a_hand_made_record_has_its_address(installed: Installation) -> None:
+def test_a_team_is_told_that_a_hand_made_record_has_its_address(installed: Installation) -> None:
     installed.put(ingress("old.example.com"))
-    assert wait("ingress/old") == 2
+    assert wait("ingress/old") == 0
 
-    for address, status in ((ADDRESS, 0), ("192.0.2.99", 1)):
+    for address, status in ((ADDRESS, 0), ("192.0.2.99", 4)):
         with serving({("old.example.com", "A"): [address]}) as server:
             assert wait("ingress/old", "--for=resolvable", f"--name-server={server}") == status

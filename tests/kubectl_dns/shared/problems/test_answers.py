@@ -66,7 +66,10 @@ def test_without_a_pipeline_only_a_name_that_nothing_answers_is_a_problem(instal
 
     assert [(problem["name"], problem["reason"]) for problem in list_problems()["problems"]] == [(HOST, "NoPipeline")]
     assert read_reasons(cluster) == ["NoPipeline"]
-    assert [explain(f"ingress/{name}").status for name in ("a", "old", "cdn", "app")] == [0, 0, 0, 1]
+    for name in ("a", "old", "cdn"):
+        ended = explain(f"ingress/{name}")
+        assert (ended.status, "dnsapi publishes no name of Ingress" in ended.out + ended.err) == (1, True)
+    assert explain("ingress/app").status == 1
     assert "sources.enabled=true" in [*findings.records(cluster, TEAM)][1].message
     shown("explain", "ingress/app", "--no-dns", "-n", TEAM).assert_fits("in sources.settings.source.")
     assert shown("records", "--problems", "-n", TEAM).text.endswith("in sources.settings.source.")
@@ -82,7 +85,7 @@ def test_a_team_cannot_tell_without_dns_whether_a_wildcard_answers(install: Inst
     assert "To ask DNS: kubectl dns explain ingress/app" in said
     assert said.endswith(f"No known problems in {TEAM}.\n")
     assert explain("ingress/app").status == 2
-    for answers, status in (({}, 1), ({(HOST, "A"): ["192.0.2.1"]}, 0)):
+    for answers, status in (({}, 1), ({(HOST, "A"): [ADDRESS]}, 0), ({(HOST, "A"): ["192.0.2.1"]}, 1)):
         with serving(answers) as server:
             assert explain("ingress/app", f"--name-server={server}").status == status
 
@@ -160,7 +163,7 @@ def test_a_shared_host_stays_fine_while_its_owner_leaves_but_not_when_that_one_m
         assert (list_problems()["problems"], explain("ingress/app").status, explain(HOST).status) == ([], 0, 0)
 
 
-def test_an_unmanaged_record_with_the_same_value_is_no_problem_for_who_can_see_it(install: Install) -> None:
+def test_an_unmanaged_record_with_the_same_value_is_no_problem_for_anybody(install: Install) -> None:
     cluster = install(stranger("app", "A", ADDRESS), protection={})
     cluster.run_sources()
     cluster.add_pipeline()
@@ -168,9 +171,10 @@ def test_an_unmanaged_record_with_the_same_value_is_no_problem_for_who_can_see_i
     assert (read_reasons(cluster), explain("ingress/app").status) == ([], 0)
 
     cluster.tenant = TEAM
-    assert (read_reasons(cluster), list_problems()["untold"]) == (["ProviderConflict"], [HOST])
-    unseen = explain("ingress/app")
-    assert (unseen.status, "is not live" in unseen.out, "kubectl dns restore" in unseen.out) == (2, False, True)
+    assert (read_reasons(cluster), list_problems()["untold"]) == ([], [])
+    told = explain("ingress/app")
+    assert (told.status, "an unmanaged record has the same values" in told.out) == (0, True)
+    assert "1 name has the right answer only from unmanaged records" in called("zones", f"--namespace={TEAM}").err
     with serving({(HOST, "A"): [ADDRESS]}) as server:
         assert explain("ingress/app", f"--name-server={server}").status == 0
 

@@ -32,6 +32,7 @@ OF_RECORD_SETS = {
     "DSMismatch": NEEDS_PERSON,
     "HiddenByCNAME": NEEDS_PERSON,
     "HiddenByDelegation": NEEDS_PERSON,
+    "Outdated": NEEDS_PERSON,
     "SharedName": NEEDS_PERSON,
 }
 OF_ZONES = {"NotDelegated": MAY_PASS, "DSMismatch": NEEDS_PERSON}

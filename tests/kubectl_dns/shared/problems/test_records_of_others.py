@@ -165,7 +165,7 @@ def test_a_hand_made_cname_answers_for_an_alias_with_its_target(
     assert (waited.status == 0, list_problems()["problems"] == []) == (status == 0, status == 0)
 
 
-def test_a_team_cannot_tell_what_a_record_of_another_type_answers(install: Install) -> None:
+def test_a_team_is_told_that_a_cname_is_not_the_address_that_it_asks_for(install: Install) -> None:
     cluster = start(install, stranger("app", "CNAME", "old.example.net."))
     cluster.put(ingress(HOST))
     cluster.tenant = TEAM
@@ -175,6 +175,5 @@ def test_a_team_cannot_tell_what_a_record_of_another_type_answers(install: Insta
     with serving({(HOST, "CNAME"): ["old.example.net."]}) as server:
         asked = explain("ingress/app", f"--name-server={server}")
 
-    assert (explained.status, waited.status, asked.status) == (2, 2, 1)
-    assert "may give the same answer" in explained.out
-    assert "may give the same answer" in waited.out + waited.err
+    assert (explained.status, waited.status, asked.status) == (1, 1, 1)
+    assert "may give the same answer" not in explained.out + waited.out + waited.err

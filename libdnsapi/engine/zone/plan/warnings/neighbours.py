@@ -11,9 +11,10 @@ from functools import cache
 from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import COMPARED_REASONS, Reason, WarningReason
+from libdnsapi.api.status.reason_table import find_reason, is_under_way
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.descriptions import shown
+from libdnsapi.engine.zone.model.descriptions import same_answers, shown
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.observation import Observation
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome, outcome, says_programmed, unprogrammed
@@ -25,9 +26,13 @@ from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine.zone.plan.names.confirmations import has_receipt
 from libdnsapi.engine.zone.plan.warnings.cnames import cname_warnings
 from libdnsapi.engine.zone.plan.warnings.lost_parents import find_lost_parents, keep_lost_parent
-from libdnsapi.engine.zone.plan.warnings.targets import target_warnings
+from libdnsapi.engine.zone.plan.warnings.targets import stored_warnings, target_warnings
 from libdnsapi.engine.zone.plan.warnings.wildcards import wildcard_warnings
 
+_SAME_VALUES = StatusWarning(
+    reason=WarningReason.SAME_VALUES,
+    message="A record that dnsapi does not manage already answers with these values. It follows no edit or deletion.",
+)
 _REPAIRED_TWICE = StatusWarning(
     reason=WarningReason.REPEATED_DRIFT,
     message="The same change at the provider was undone twice within an hour, so answers alternate. Stop the other "
@@ -97,10 +102,31 @@ def _collect_warnings(
     if is_published_member and (advice := advise_group(item.name, item.type)):
         warnings += (StatusWarning(reason=WarningReason.ONLY_STANDBYS, message=advice),)
 
+    programmed = (result.programmed if result is not None else None) or item.facts.programmed
+    reason = programmed.reason if programmed is not None else ""
     mark = (result or item.facts).mark
-    warnings += target_warnings(item, mark, _get_dangling_targets(item, observation))
+    is_shared = mark is None and find_reason(reason).is_conflict and _has_unmanaged_twin(item, snapshot, context)
+    if is_shared:
+        warnings += (_SAME_VALUES,)
+
+    # While a record is on its way, its target may be in the same batch.
+    is_published = mark is not None and (not is_under_way(reason) or bool(stored_warnings(item)))
+    if is_published or is_shared:
+        warnings += target_warnings(item, _get_dangling_targets(item, observation))
     warnings += ttl_warnings(item, mark, snapshot.dialect)
     return warnings
+
+
+def _has_unmanaged_twin(item: Item, snapshot: ZoneSnapshot, context: ZoneContext) -> bool:
+    """Return True if the record in an item's place has its values, and the item's readers may know that."""
+    if item.desired is None or item.set_identifier or item.acme_tokens or item.preview or not item.allowed:
+        return False
+    observed = same_set(item, context.list_near(item))
+    if observed is None or not same_answers(item.desired, observed, snapshot.dialect):
+        return False
+    # Otherwise a team could test guesses about values that DNS does not show to everybody.
+    is_public = not snapshot.state.private and not snapshot.dialect.is_proxied(observed)
+    return is_public or not snapshot.tenancy.hides_from(item)
 
 
 def _get_dangling_targets(item: Item, observation: Observation) -> tuple[str, ...] | None:

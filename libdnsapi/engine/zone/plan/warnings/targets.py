@@ -10,7 +10,7 @@ from libdnsapi.api.reasons import WarningReason
 from libdnsapi.dns.targets import CUTS, Target, is_computed
 from libdnsapi.dns.wildcards import ancestors
 from libdnsapi.engine.adapter import RecordSet
-from libdnsapi.engine.zone.model.items import Item, Mark
+from libdnsapi.engine.zone.model.items import Item
 
 SHOWN = 3
 MOST_HOPS = 32
@@ -185,10 +185,8 @@ def stored_warnings(item: Item) -> tuple[StatusWarning, ...]:
     return tuple(warning for warning in item.facts.warnings if warning.reason == WarningReason.DANGLING_TARGET)
 
 
-def target_warnings(item: Item, mark: Mark | None, dangling: Sequence[str] | None) -> tuple[StatusWarning, ...]:
+def target_warnings(item: Item, dangling: Sequence[str] | None) -> tuple[StatusWarning, ...]:
     """Return the warning about the targets of a published record. None: not known yet, so the stored one stays."""
-    if mark is None:
-        return ()
     if dangling is None:
         return stored_warnings(item)
     if not dangling:

@@ -7,10 +7,10 @@ from tests.core_controller.zoneunit.reading import TEAM_WWW, WWW, list_kstatus_c
 from tests.core_controller.zoneunit.world import World
 
 
-async def with_conflict(world: World) -> None:
+async def with_conflict(world: World, **spec: object) -> None:
     world.put(zone(allowedRecordSets=[allow()]), namespace("team", dns="yes"), record_set("www"))
     await world.settle()
-    world.put(record_set("www", "team"))
+    world.put(record_set("www", "team", **spec))
     await world.settle()
 
 
@@ -42,8 +42,14 @@ async def test_an_edit_is_reconciling_and_a_deletion_is_not(served: World) -> No
     assert list_kstatus_conditions(served.record_set(WWW)) == []
 
 
-async def test_a_conflict_with_another_namespace_is_stalled_until_the_owner_leaves(world: World) -> None:
+async def test_an_equal_record_set_of_another_namespace_is_not_stalled(world: World) -> None:
     await with_conflict(world)
+    assert [warning.reason for warning in world.record_set(TEAM_WWW).status.warnings] == ["SameValues"]
+    assert list_kstatus_conditions(world.record_set(TEAM_WWW)) == []
+
+
+async def test_a_conflict_with_another_namespace_is_stalled_until_the_owner_leaves(world: World) -> None:
+    await with_conflict(world, a={"addresses": ["192.0.2.77"]})
     assert list_kstatus_conditions(world.record_set(TEAM_WWW)) == ["Stalled=True RecordSetConflict"]
     assert [event.reason for event in world.recorder.events].count("RecordSetConflict") == 1
 

@@ -19,4 +19,5 @@ OTHER = ObjectKey("dns", "secret")
 async def dangling(world: TestedZone, *items: JsonObject) -> list[str]:
     await world.set_items(*items)
     await world.run()
+    await world.run()  # a missing target has asked for a second read, and this world has no queue
     return [name for name, text in warned(world).items() if text.startswith("DanglingTarget")]

@@ -1,4 +1,4 @@
-"""A target that never existed gets a warning too, but only once it is certain that clients get no answer."""
+"""A target that never existed gets a warning too. It comes with Programmed, and a second read may end it."""
 
 from datetime import timedelta
 from random import Random
@@ -60,26 +60,39 @@ async def test_the_warning_costs_nothing_while_it_lasts_and_ends_with_the_target
     assert not await dangling(world, www, TARGET)
 
 
-async def test_a_target_that_comes_with_the_same_apply_causes_no_warning() -> None:
+async def test_the_warning_comes_with_programmed() -> None:
     world, _ = await zone_with()
     await world.set_items(WWW)
-    assert await run_for(world, 4) == []
+    seen = []
+    for _ in range(10):
+        await world.step()
+        for entry in world.item_statuses():
+            is_programmed = any(found.type == "Programmed" and found.is_true for found in entry.conditions)
+            seen.append((is_programmed, bool(entry.warnings)))
+        world.clock.jump(timedelta(seconds=1))
+    assert set(seen) <= {(False, False), (True, True)}
+    assert seen[-1] == (True, True)
+
+
+async def test_a_target_that_comes_with_the_same_batch_causes_no_warning() -> None:
+    world, _ = await zone_with()
     await world.set_items(WWW, TARGET)
     assert await run_for(world, 30) == []
 
 
-async def test_a_target_that_is_on_its_way_for_long_causes_no_warning() -> None:
+async def test_the_warning_lasts_while_the_target_is_on_its_way() -> None:
     async def fail(call: str) -> None:
         if call == "submit":
             raise ServiceError(Failure.UNAVAILABLE, "the provider is down")
 
     world, _ = await zone_with()
     await world.set_items(WWW)
-    assert await run_for(world, 4) == []
+    await run_for(world, 4)
     world.check_programmed(WWW)
     world.service.before = fail
     await world.set_items(WWW, TARGET)
-    assert await run_for(world, 30) == []
+    await run_for(world, 30)
+    assert list(warned(world)) == ["www"]
 
 
 @pytest.mark.parametrize(
@@ -92,11 +105,14 @@ async def test_a_target_that_is_on_its_way_for_long_causes_no_warning() -> None:
     ],
     ids=["address", "wildcard", "delegation", "computed"],
 )
-async def test_what_a_stranger_has_created_since_the_last_comparison_causes_no_warning(record_set: RecordSet) -> None:
+async def test_what_a_stranger_has_created_since_the_last_comparison_ends_the_warning_soon(
+    record_set: RecordSet,
+) -> None:
     world, memory = await zone_with()
     await dangling(world, a("other"))
     memory.put(world.zone_id, record_set)
     await world.set_items(a("other"), WWW)
+    await run_for(world, 6)
     assert await run_for(world, 30) == []
 
 
@@ -105,14 +121,14 @@ async def test_a_record_that_is_not_published_does_not_dangle() -> None:
     assert not await dangling(world, WWW, cname("shop", HOST, adoption={"enabled": True, "preview": True}))
 
 
-async def test_another_zone_is_read_again_before_the_warning_and_ends_it() -> None:
+async def test_another_zone_is_read_again_and_ends_the_warning() -> None:
     world, memory = await zone_with(theirs("sub", "NS"))
     zone = memory.add_zone(f"sub.{DOMAIN}")
     world.put(ZONE_UNITS, unit_document(world.provider_name, key=OTHER, domain=zone.domain))
     await world.reconciler.reconcile(OTHER)
     memory.put(zone.id, RecordSet(RecordKey(f"new.{zone.domain}", "A"), 300, ("192.0.2.1",)))
     await world.set_items(WWW, cname("shop", f"new.{zone.domain}"))
-    assert await run_for(world, 30) == []
+    assert await run_for(world, 30) == ["shop", "www"]
 
     await world.reconciler.reconcile(OTHER)
     assert await run_for(world, 30) == ["www"]

@@ -1,0 +1,111 @@
+"""What the objects of a story ask for: its source objects, or its hand-written RecordSets."""
+
+from collections.abc import Sequence
+from typing import Protocol
+
+from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.simulation.judge.resolver import Served, is_within
+from tests.simulation.reports.truth import Ask, Heard, compare
+from tests.simulation.sources.world import SourcesWorld
+from tests.simulation.world.records import DOMAIN, alias_target
+from tests.simulation.world.world import World
+
+
+class Askers(Protocol):
+    def list_asks(self) -> list[Ask]: ...
+
+    def compare(self, ask: Ask, asks: Sequence[Ask]) -> Heard: ...
+
+    def is_left_out(self, ask: Ask) -> bool:
+        """Return True if somebody has chosen that dnsapi does not publish the name."""
+
+    def lacks_pipeline(self, ask: Ask) -> bool: ...
+
+    def has_our_record(self, ask: Ask, heard: Heard) -> bool:
+        """Return True if the name answers from a record that dnsapi once wrote for this object."""
+
+    def must_delete(self, ask: Ask) -> bool:
+        """Return True if the RecordSet of a name that is no longer asked for should go, and has not."""
+
+
+class SourceObjects:
+    """Reads the objects as if there were no pipeline."""
+
+    def __init__(self, world: SourcesWorld) -> None:
+        self._world = world
+        self._judge = world.judge
+        self._objects = world.judge.objects
+
+    def list_asks(self) -> list[Ask]:
+        return [Ask(*wish[:6]) for wish in self._objects.list_unfiltered()]
+
+    def compare(self, ask: Ask, asks: Sequence[Ask]) -> Heard:
+        child = self._world.child
+        return compare(self._judge.zones, child.domain if child.vpcs else "", ask, asks)
+
+    def is_left_out(self, ask: Ask) -> bool:
+        label = f"tier={self._objects.find(ask.kind, ask.namespace, ask.name)['metadata']['labels']['tier']}"
+        for pipeline in self._objects.moments[-1].pipelines:
+            spec = pipeline["spec"]
+            is_excluded = any(is_within(ask.host, name) for name in spec["domainFilter"]["exclude"])
+            if is_excluded or spec.get("labelFilter", label) != label:
+                return True
+        return False
+
+    def lacks_pipeline(self, ask: Ask) -> bool:
+        moment = self._objects.moments[-1]
+        is_selected = any(wish.selected for wish in moment.wishes if wish.source == ask.source)
+        return not is_selected or not moment.policies(ask.namespace, ask.host) or moment.is_cut_off(ask.host)
+
+    def has_our_record(self, ask: Ask, heard: Heard) -> bool:
+        judge = self._judge
+        ours = {record.key for record in heard.records - judge.strangers - judge.marked}
+        return any(made.key in ours and made.comes_from(ask.source) for made in judge.published.at(ask.host))
+
+    def must_delete(self, ask: Ask) -> bool:
+        is_synced = self._objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
+        return is_synced and ask.kind not in self._objects.removed_kinds and self._judge.published.has(ask)
+
+
+class RecordSets:
+    """Reads the RecordSets of the first zone."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self._objects = world.judge.objects
+
+    def list_asks(self) -> list[Ask]:
+        asks = []
+        for claim in self._objects.claims.values():
+            if claim.deleting:
+                continue
+            values = claim.values[max(claim.values)]
+            targets = tuple(alias_target(claim.wanted._replace(value=value)) or value for value in values)
+            name, type_, member = claim.key
+            asks.append(Ask(RECORD_SETS.kind, claim.namespace, claim.name, name, targets, member, type_))
+        return asks
+
+    def compare(self, ask: Ask, asks: Sequence[Ask]) -> Heard:
+        zone = self._world.zone
+        return compare({DOMAIN: Served(zone.name_servers, zone.records)}, "", ask, asks)
+
+    def is_left_out(self, ask: Ask) -> bool:
+        claim = self._objects.claims[ask.namespace, ask.name]
+        return claim.is_preview or claim.is_passive
+
+    def lacks_pipeline(self, ask: Ask) -> bool:
+        del ask
+        return False
+
+    def has_our_record(self, ask: Ask, heard: Heard) -> bool:
+        ownership = self._world.judge.ownership
+        for record in heard.records:
+            owners = ownership.owners[record.key] if record.id in ownership.ours else ()
+            if any((owner.namespace, owner.name) == (ask.namespace, ask.name) for owner in owners):
+                return True
+        return False
+
+    def must_delete(self, ask: Ask) -> bool:
+        """A deleted RecordSet shows by itself that it stays."""
+        del ask
+        return False

@@ -1,0 +1,31 @@
+# The judge of reports must notice each of these.
+- rule: A name works only if its RecordSets have all asked targets
+  function: api.status.verdicts:is_followed
+  old: facts.asked <= written
+  new: not facts.asked.isdisjoint(written)
+  provider: troubles-sources
+- rule: A name does not work while it has a target that nobody asks for
+  function: api.status.verdicts:is_followed
+  old: and not has_left_over
+  new: ""
+  provider: troubles-pipelines
+- rule: A name works only if all its RecordSets work
+  function: api.status.verdicts:judge_name
+  old: choose_worst(*needed)
+  new: min(needed, key=_ORDER.index)
+  provider: troubles-protected
+- rule: A warning that is a problem ends the success of a live RecordSet
+  function: api.status.verdicts:_judge_answer
+  old: if is_problem(warning, in_private_zone=in_private_zone)
+  new: if False
+  provider: troubles-sources
+- rule: A refused RecordSet works only with the warning SameValues
+  function: api.status.verdicts:judge_record_set
+  old: if Effect.SHARES in effects
+  new: if is_kept_out
+  provider: reports
+- rule: What is on its way for minutes is a problem
+  function: api.status.verdicts:is_overdue
+  old: now - since > PATIENCE
+  new: "False"
+  provider: troubles-sources
