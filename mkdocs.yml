@@ -81,6 +81,7 @@ nav:
   - Reference:
       - Commands: reference/commands.md
       - States and output: reference/kubectl-dns.md
+      - When a name works: reference/verdicts.md
       - File formats: reference/file-formats.md
       - All kinds: reference/api.md
       - RecordSet: reference/fields/recordset.md

@@ -72,7 +72,8 @@ changes to no less than 1/4. `size` is `few` (up to 200 changes wait in the host
     "The Route 53 controller: zones": """\
 `zone` is `namespace/name` of the Zone. `state` of a record set is `programmed`, `pending`, `deferred`, `failed`,
 `unknown`, `leaving`, `waiting` (its RecordSet was deleted in a protected Zone), `withheld` (not allowed at present),
-`preview` or `passive`.
+`shared` (an unmanaged record has its values), `preview` (also when the sources only look for a record)
+or `passive`.
 
 In `route53_zone_problems`, `team` is the namespace of the RecordSets, and empty for the zone itself. `reason` is that
 of the [condition](conditions.md), or `Displaced`, `ZoneMissing`, `ZoneFull`, `QuotaReached` or `RestoreUnfinished`.

@@ -186,6 +186,13 @@ class NameGroup:
         return self._claims_by_key.get(key)
 
     @cached_property
+    def left_by_namespaces(self) -> list[RecordSetItem]:
+        """The items that have outlived their namespace, and whose type no claim of the name has."""
+        kept = [place.item for place in self.items if place.item is not None and place.item.kept]
+        claimed = {facts.claim.spec.type for facts in self.claims} if kept else set()
+        return [item for item in kept if not (item.reserved or item.is_leaving or item.type in claimed)]
+
+    @cached_property
     def has_several_namespaces(self) -> bool:
         """True if the items are of several namespaces, or go to another. Each member of a routing group asks."""
         namespaces = set[str]()

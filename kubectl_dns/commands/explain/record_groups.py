@@ -17,7 +17,7 @@ from kubectl_dns.shared.diagnosis.record_index import Pair
 from kubectl_dns.shared.diagnosis.record_steps import is_zone_missing, list_steps
 from kubectl_dns.shared.diagnosis.record_verdicts import RecordVerdict, judge_record
 from kubectl_dns.shared.diagnosis.sources import marks
-from kubectl_dns.shared.diagnosis.sources.excuses import Excuse
+from kubectl_dns.shared.diagnosis.sources.excuses import UNMANAGED_TWIN, Excuse
 from kubectl_dns.shared.diagnosis.sources.unasked import find_unasked
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.api.advice.leaving_out import advise_leaving_out
@@ -103,6 +103,9 @@ def _with_excuse(explanation: Explanation, excuse: Excuse) -> Explanation:
             kept.append(step)
         elif step.stops and excuse.verdict is Verdict.WORKS:
             kept.append(replace(step, result=ExplanationResult.INFO))
+    summary = explanation.record.summary
+    if excuse == UNMANAGED_TWIN and explanation.record.has_shared_answer:  # the status tells how to take it over
+        kept.append(Step("provider", ExplanationResult.INFO, summary.message, summary.reason))
     result = ExplanationResult.UNKNOWN if excuse.verdict is Verdict.CANNOT_TELL else ExplanationResult.OK
     return replace(
         explanation,
@@ -141,6 +144,7 @@ def _explain_owner(pair: Pair, group: Group, view: View, subject: Subject, verdi
         group.waiting_for(record),
         zone_missing=is_zone_missing(claim, zone),
         sources=authors,
+        is_generated=bool(marks.contributors(claim)),
         source_actions=[finding.action for finding in of_sources if finding.action],
         own_action=refusal.action,
         leaving_out=advise_leaving_out(claim),

@@ -179,7 +179,11 @@ def _list_requests(name: str, found: Sequence[Pair], view: View) -> list[Request
     home = next((record.owner.namespace for claim, record in found if marks.contributors(claim)), view.namespace)
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
     sources = view.context.sources(home, everywhere=view.whole and is_new)
-    return view.context.requests(sources, name)
+    requests = view.context.requests(sources, name)
+    if requests or is_new or home == view.namespace:
+        return requests
+    # The record has outlasted its objects, so an object of the user's namespace may be the only one that asks.
+    return view.context.requests(view.context.sources(view.namespace), name)
 
 
 def resolve_name(text: str, view: View) -> tuple[str, ClaimedRecord | None]:

@@ -85,6 +85,8 @@ class Explanation:
     """Why the RecordSet needs nobody although it is not live, or CANNOT_TELL."""
     verdict: Verdict = Verdict.CANNOT_TELL
     """The verdict on the RecordSet, and on the requests that it was made for."""
+    is_generated: bool = False
+    """True if the sources made it, even if its objects are gone."""
     is_asked_for: bool = False
     """True if a source object of its namespace asks for its name."""
     zone_unread: bool = False

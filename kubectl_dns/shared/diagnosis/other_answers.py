@@ -36,6 +36,12 @@ class OtherAnswer:
         return self.predicted.origin is Origin.WILDCARD
 
     @property
+    def is_ending(self) -> bool:
+        """True if only deleted records answer."""
+        records = self.predicted.records
+        return bool(records) and all(record.deleted for record in records)
+
+    @property
     def values(self) -> Sequence[str]:
         """The values of the answer, as far as they are known."""
         if self.is_delegated:

@@ -29,7 +29,7 @@ READERS = (
 )
 WAITERS = (
     "wait ingress/early -n team-a --timeout 20s",
-    "wait team-a/held-3 --for gone --timeout 20s",
+    "wait ingress/shop -n team-a --for gone --timeout 20s",
     "wait team-a/lost --timeout 20s",
     "reconcile dns/example.com --wait",
     "keep dns/held.example --yes --timeout 20s",

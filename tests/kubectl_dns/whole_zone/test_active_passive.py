@@ -82,7 +82,7 @@ def test_a_tenant_learns_at_once_who_publishes(passive: Running, monkeypatch: py
     assert called("wait", "a.green.example.com", TEAM).status == 0
     assert called("wait", "equal-a", TEAM).out.lower().count("passive") == 1
     assert "is passive" in called("zones", TEAM).err
-    gone = called("wait", "deleted", "--for=gone", TEAM)
+    gone = called("wait", "deleted", "--for=gone", "--timeout=0s", TEAM)
     assert (gone.status, "records stay" in gone.err) == (0, True)
 
 

@@ -184,7 +184,10 @@ def test_all_messages_give_an_ingress_the_step_that_publishes_it(
 
     assert (planned.status, f": {command}\n" in planned.out) == (status, True), planned.out
     assert not any(word in planned.out + message for word in ("import", "spec.adoption", "ask its owner"))
-    assert any(event.regarding.kind == "Ingress" and command in event.note for event in running.events)
+    # An equal record already gives the Ingress its answer.
+    warnings = [event.note for event in running.events if (event.regarding.kind, event.type) == ("Ingress", "Warning")]
+    assert any(command in note for note in warnings) if status else not warnings
+    assert command in called("explain", "ingress/www", "--no-dns", "--namespace=team-a").out
 
     running.take_over(planned.out)
     assert (running.answers("www"), running.plan(web).err) == ({"A": (NEW,)}, "1 unchanged.\n")

@@ -89,7 +89,9 @@ def test_any_other_wildcard_is_left_alone_and_is_no_problem(publish: Publish, ex
     assert not any("*" in event.note for event in of_ingress)
     assert called("wait", "ingress/web", "--namespace=team-a").status == 0
     for key in running.api.keys(RECORD_SETS):
-        assert called("wait", f"recordset/{key.name}", "--namespace=team-a").status == 0
+        waited = called("wait", f"recordset/{key.name}", "--namespace=team-a")
+        only_looks = key.name.startswith("any.")
+        assert (waited.status, "NotNeeded" in waited.out) == (int(only_looks), only_looks)
     assert called("explain", "ingress/web", "--namespace=team-a", "--no-dns").status == 0
     assert "spec.tls" in called("explain", f"{WILDCARD}.example.com", "--namespace=team-a", "--no-dns").out
     assert running.plan(with_certificate("team-a", "web", NEW)).status == 0

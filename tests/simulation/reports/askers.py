@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Protocol
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from tests.simulation.judge.objects import condition
 from tests.simulation.judge.resolver import Served, is_within
 from tests.simulation.reports.truth import Ask, Heard, compare
 from tests.simulation.sources.world import SourcesWorld
@@ -23,6 +24,9 @@ class Askers(Protocol):
 
     def has_our_record(self, ask: Ask, heard: Heard) -> bool:
         """Return True if the name answers from a record that dnsapi once wrote for this object."""
+
+    def has_record_set(self, ask: Ask) -> bool:
+        """Return True if the object has a RecordSet at the name that is not deleted."""
 
     def must_delete(self, ask: Ask) -> bool:
         """Return True if the RecordSet of a name that is no longer asked for should go, and has not."""
@@ -48,7 +52,8 @@ class SourceObjects:
         for pipeline in self._objects.moments[-1].pipelines:
             spec = pipeline["spec"]
             is_excluded = any(is_within(ask.host, name) for name in spec["domainFilter"]["exclude"])
-            if is_excluded or spec.get("labelFilter", label) != label:
+            is_selected = ask.namespace in spec.get("namespaces", [ask.namespace])
+            if is_excluded or not is_selected or spec.get("labelFilter", label) != label:
                 return True
         return False
 
@@ -60,11 +65,17 @@ class SourceObjects:
     def has_our_record(self, ask: Ask, heard: Heard) -> bool:
         judge = self._judge
         ours = {record.key for record in heard.records - judge.strangers - judge.marked}
-        return any(made.key in ours and made.comes_from(ask.source) for made in judge.published.at(ask.host))
+        made = [each for each in judge.published.at(ask.host) if each.key in ours and each.comes_from(ask.source)]
+        made = [each for each in made if not heard.records.isdisjoint(judge.zones[each.domain].records.values())]
+        reasons = [condition(each.document.get("status", {}), "Accepted")["reason"] for each in made]
+        return any(reason != "RecordSetConflict" for reason in reasons)
+
+    def has_record_set(self, ask: Ask) -> bool:
+        return self._judge.published.has(ask)
 
     def must_delete(self, ask: Ask) -> bool:
         is_synced = self._objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
-        return is_synced and ask.kind not in self._objects.removed_kinds and self._judge.published.has(ask)
+        return is_synced and ask.kind not in self._objects.removed_kinds and self.has_record_set(ask)
 
 
 class RecordSets:
@@ -104,6 +115,10 @@ class RecordSets:
             if any((owner.namespace, owner.name) == (ask.namespace, ask.name) for owner in owners):
                 return True
         return False
+
+    def has_record_set(self, ask: Ask) -> bool:
+        del ask
+        return True
 
     def must_delete(self, ask: Ask) -> bool:
         """A deleted RecordSet shows by itself that it stays."""

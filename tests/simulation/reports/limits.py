@@ -5,7 +5,8 @@ from enum import StrEnum
 from functools import partial
 from math import inf
 
-from tests.simulation.judge.objects import COMPARISON, REACTION, Document
+from libdnsapi.api.dns.zone import ZONES
+from tests.simulation.judge.objects import COMPARISON, REACTION, Document, condition
 from tests.simulation.judge.resolver import is_within
 from tests.simulation.reports.askers import Askers
 from tests.simulation.reports.readers import User
@@ -22,8 +23,9 @@ GRANT_DELAY = 1
 class Limit(StrEnum):
     UNREAD_CHANGE = "a stranger's change that no read has shown"
     UNSEEN_GATEWAY = "a Gateway that the user may not read, and that the sources may not have seen"
-    UNLISTED_DELETION = "a deleted record that the ZoneGrant does not list yet"
+    UNLISTED_DELETION = "a deleted record that the ZoneGrant does not list"
     WITHHELD_IPV6 = "a member whose IPv6 is withheld, because its group has none"
+    SURPLUS_OF_OTHERS = "a name that somebody else's records answer with its targets, and with further ones"
     LEFT_OUT = "a name that is left out on purpose, and has no record of ours"
     LEFT_TO_OTHERS = "a name that no pipeline takes, and that somebody else's record answers"
 
@@ -33,6 +35,7 @@ class Limits:
 
     def __init__(self, world: World, askers: Askers) -> None:
         self._network = world.network
+        self._api = world.api
         self._askers = askers
         self._changed_at: dict[tuple[str, str], float] = {}
         """By domain and name: when a stranger last changed it."""
@@ -40,6 +43,9 @@ class Limits:
         """When a read first showed that change."""
         self._deleted_at: dict[str, float] = {}
         """By full name: when a RecordSet last went."""
+        self._namespace_times: dict[str, str] = {}
+        self._as_old_as_namespace: set[tuple[str, str]] = set()
+        """The RecordSets that were never Programmed. A ZoneGrant cannot tell them from an earlier namespace's."""
         world.api.watchers.append(self._note_object)
         for zone in (world.zone, world.child):
             log = zone.logs[world.network]
@@ -53,12 +59,18 @@ class Limits:
     def find(self, ask: Ask, heard: Heard, user: User, lasted: float) -> Limit | None:
         """Return why a user need not be told of a wrong name. It has been so for at least `lasted` seconds."""
         if heard.truth is Truth.UNASKED:
-            return None
-        if not self._askers.has_our_record(ask, heard):
-            if self._askers.is_left_out(ask):
+            is_as_old_as_namespace = (ask.namespace, ask.name) in self._as_old_as_namespace
+            return Limit.UNLISTED_DELETION if user is User.TEAM and is_as_old_as_namespace else None
+        has_our_record = self._askers.has_our_record(ask, heard)
+        if self._askers.is_left_out(ask) and not (has_our_record and self._askers.has_record_set(ask)):
+            return Limit.LEFT_OUT
+        if not has_our_record:
+            if user is not User.ADMIN and self._askers.lacks_pipeline(ask) and self._is_zone_deleted:
                 return Limit.LEFT_OUT
             if heard.records and self._askers.lacks_pipeline(ask):
                 return Limit.LEFT_TO_OTHERS
+            if heard.truth is Truth.SURPLUS:
+                return Limit.SURPLUS_OF_OTHERS
         lacking = set(ask.targets) - heard.targets
         if ask.member and heard.truth is Truth.PARTIAL and all(":" in target for target in lacking):
             whole_group = self._askers.compare(ask._replace(member=""), [])
@@ -74,6 +86,11 @@ class Limits:
         if has_route and user is not User.ADMIN and not is_seen:
             return Limit.UNSEEN_GATEWAY
         return None
+
+    @property
+    def _is_zone_deleted(self) -> bool:
+        """It has no ZoneGrant then, so its names look like those of a foreign domain."""
+        return any("deletionTimestamp" in self._api.read(ZONES, key)["metadata"] for key in self._api.keys(ZONES))
 
     def _is_unread(self, ask: Ask) -> bool:
         for place, changed_at in self._changed_at.items():
@@ -93,8 +110,15 @@ class Limits:
         return end - seconds
 
     def _note_object(self, kind: str, event: str, document: Document) -> None:
+        metadata, status = document["metadata"], document.get("status", {})
+        if kind == "Namespace":
+            self._namespace_times[metadata["name"]] = metadata["creationTimestamp"]
         if (kind, event) == ("RecordSet", "DELETED"):
-            self._deleted_at[document.get("status", {}).get("fqdn", "")] = self.now
+            self._deleted_at[status.get("fqdn", "")] = self.now
+            programmed = condition(status, "Programmed")
+            created = self._namespace_times.get(metadata["namespace"])
+            if programmed["status"] != "True" and created and programmed.get("lastTransitionTime") == created:
+                self._as_old_as_namespace.add((metadata["namespace"], metadata["name"]))
 
     def _note_write(self, domain: str, forward: Callable[[Write], None], write: Write) -> None:
         forward(write)

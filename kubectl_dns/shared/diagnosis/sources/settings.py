@@ -18,7 +18,9 @@ def are_written(source: Source, outcome: Outcome, *, is_assumed: bool) -> bool:
         return bool(outcome.values)
     updated = [wanted for wanted in outcome.wanted if wanted.pipeline.policy != "create-only"]
     if outcome.entries and (updated or is_assumed):
-        specs = [wanted.spec for wanted in updated]
+        # What the assumed pipeline ignores with a remark, the real one may apply.
+        is_guess = is_assumed and any(remark.entry in outcome.entries for remark in outcome.remarks)
+        specs = [] if is_guess else [wanted.spec for wanted in updated]
         if not all(outcome.is_followed_by(old) or old.spec.to_json() in specs for old in outcome.stored):
             return False
 
