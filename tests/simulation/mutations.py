@@ -40,7 +40,6 @@ PACKAGES = {
     "sources": "sources_controller",
     "source_rules": "libdnsapi.sources",
     "bridge": "bridge_controller",
-    "plugin": "kubectl_dns",
 }
 
 

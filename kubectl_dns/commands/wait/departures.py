@@ -113,6 +113,8 @@ class Departures:
             self._has_seen_record = True
         if rows or visible.has_ledgers:
             return rows
+        if visible.hidden_kept:
+            poll.notes.append(f"Not awaited: {grants.describe_kept_records(visible.hidden_kept)}")
         return self._judge_without_ledgers(poll, namespace, visible.doubt)
 
     def _judge_without_ledgers(self, poll: Poll, namespace: str, doubt: str) -> list[Row]:

@@ -117,6 +117,11 @@ class Explanation:
         return self.verdict is Verdict.WORKS and not self.has_fault
 
     @property
+    def is_wanted(self) -> bool:
+        """True if it is hand-written, or if one of the objects that it was made for is seen to ask for it."""
+        return not self.is_generated or (bool(self.sources) and self.is_asked_for)
+
+    @property
     def is_known_to_fail(self) -> bool:
         """True if it has a fault, and no record that the user cannot see may give its values."""
         return self.has_fault and self.excuse is not Verdict.CANNOT_TELL

@@ -75,7 +75,8 @@ class SourceObjects:
 
     def must_delete(self, ask: Ask) -> bool:
         is_synced = self._objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
-        return is_synced and ask.kind not in self._objects.removed_kinds and self.has_record_set(ask)
+        is_orphan = any(made.is_orphan for made in self._judge.published.at(ask.host) if made.comes_from(ask.source))
+        return is_synced and not is_orphan and ask.kind not in self._objects.removed_kinds and self.has_record_set(ask)
 
 
 class RecordSets:

@@ -11,6 +11,7 @@ from tests.simulation.judge.resolver import is_within
 from tests.simulation.reports.askers import Askers
 from tests.simulation.reports.readers import User
 from tests.simulation.reports.truth import Ask, Heard, Truth
+from tests.simulation.sources.wishes import GRACE
 from tests.simulation.world.records import Records
 from tests.simulation.world.world import World
 from tests.simulation.world.zone import Write
@@ -24,8 +25,10 @@ class Limit(StrEnum):
     UNREAD_CHANGE = "a stranger's change that no read has shown"
     UNSEEN_GATEWAY = "a Gateway that the user may not read, and that the sources may not have seen"
     UNLISTED_DELETION = "a deleted record that the ZoneGrant does not list"
+    COUNTED_AS_KEPT = "a kept record that the command can count, but not name"
     WITHHELD_IPV6 = "a member whose IPv6 is withheld, because its group has none"
     SURPLUS_OF_OTHERS = "a name that somebody else's records answer with its targets, and with further ones"
+    OUTSIDE = "a name whose Zone is deleted, and that has no record of ours"
     LEFT_OUT = "a name that is left out on purpose, and has no record of ours"
     LEFT_TO_OTHERS = "a name that no pipeline takes, and that somebody else's record answers"
 
@@ -44,8 +47,10 @@ class Limits:
         self._deleted_at: dict[str, float] = {}
         """By full name: when a RecordSet last went."""
         self._namespace_times: dict[str, str] = {}
-        self._as_old_as_namespace: set[tuple[str, str]] = set()
-        """The RecordSets that were never Programmed. A ZoneGrant cannot tell them from an earlier namespace's."""
+        self._deleted: set[tuple[str, str]] = set()
+        """The namespaces and full names whose RecordSet has gone."""
+        self._of_earlier_namespace: set[tuple[str, str]] = set()
+        """Those that a ZoneGrant takes for an earlier namespace's, and hides."""
         world.api.watchers.append(self._note_object)
         for zone in (world.zone, world.child):
             log = zone.logs[world.network]
@@ -59,14 +64,14 @@ class Limits:
     def find(self, ask: Ask, heard: Heard, user: User, lasted: float) -> Limit | None:
         """Return why a user need not be told of a wrong name. It has been so for at least `lasted` seconds."""
         if heard.truth is Truth.UNASKED:
-            is_as_old_as_namespace = (ask.namespace, ask.name) in self._as_old_as_namespace
-            return Limit.UNLISTED_DELETION if user is User.TEAM and is_as_old_as_namespace else None
+            is_hidden = user is not User.ADMIN and (ask.namespace, ask.host) in self._of_earlier_namespace
+            return Limit.UNLISTED_DELETION if is_hidden else None
         has_our_record = self._askers.has_our_record(ask, heard)
         if self._askers.is_left_out(ask) and not (has_our_record and self._askers.has_record_set(ask)):
             return Limit.LEFT_OUT
         if not has_our_record:
-            if user is not User.ADMIN and self._askers.lacks_pipeline(ask) and self._is_zone_deleted:
-                return Limit.LEFT_OUT
+            if not self._is_in_zone(ask, user):
+                return Limit.OUTSIDE
             if heard.records and self._askers.lacks_pipeline(ask):
                 return Limit.LEFT_TO_OTHERS
             if heard.truth is Truth.SURPLUS:
@@ -81,16 +86,21 @@ class Limits:
         is_listed = self._deleted_at.get(ask.host, -inf) <= self._find_calm(GRANT_DELAY)
         if heard.truth is Truth.SURPLUS and user is not User.ADMIN and not is_listed:
             return Limit.UNLISTED_DELETION
-        is_seen = self.now - lasted <= self._find_calm(REACTION)
+        # The sources keep the address of a route that has gone with its CRD.
+        is_seen = self.now - lasted <= self._find_calm(GRACE + REACTION if heard.truth is Truth.SURPLUS else REACTION)
         has_route = any(other.kind == "HTTPRoute" and other.host == ask.host for other in self._askers.list_asks())
         if has_route and user is not User.ADMIN and not is_seen:
             return Limit.UNSEEN_GATEWAY
         return None
 
-    @property
-    def _is_zone_deleted(self) -> bool:
-        """It has no ZoneGrant then, so its names look like those of a foreign domain."""
-        return any("deletionTimestamp" in self._api.read(ZONES, key)["metadata"] for key in self._api.keys(ZONES))
+    def _is_in_zone(self, ask: Ask, user: User) -> bool:
+        """A Zone that is being deleted has no ZoneGrants, so its names look like those of a foreign domain."""
+        for key in self._api.keys(ZONES):
+            zone = self._api.read(ZONES, key)
+            is_seen = user is User.ADMIN or "deletionTimestamp" not in zone["metadata"]
+            if is_seen and is_within(ask.host, zone["spec"]["domainName"]):
+                return True
+        return False
 
     def _is_unread(self, ask: Ask) -> bool:
         for place, changed_at in self._changed_at.items():
@@ -111,14 +121,20 @@ class Limits:
 
     def _note_object(self, kind: str, event: str, document: Document) -> None:
         metadata, status = document["metadata"], document.get("status", {})
-        if kind == "Namespace":
+        if (kind, event) == ("Namespace", "ADDED"):
             self._namespace_times[metadata["name"]] = metadata["creationTimestamp"]
-        if (kind, event) == ("RecordSet", "DELETED"):
-            self._deleted_at[status.get("fqdn", "")] = self.now
+            self._of_earlier_namespace |= {place for place in self._deleted if place[0] == metadata["name"]}
+        if kind != "RecordSet":
+            return
+        place = metadata["namespace"], status.get("fqdn", "")
+        if event == "DELETED":
+            self._deleted_at[place[1]] = self.now
+            self._deleted.add(place)
+            # A record that was never Programmed has only the second of its creation to show its age.
             programmed = condition(status, "Programmed")
-            created = self._namespace_times.get(metadata["namespace"])
-            if programmed["status"] != "True" and created and programmed.get("lastTransitionTime") == created:
-                self._as_old_as_namespace.add((metadata["namespace"], metadata["name"]))
+            created = self._namespace_times.get(place[0], "")
+            if programmed["status"] != "True" and programmed.get("lastTransitionTime") == created:
+                self._of_earlier_namespace.add(place)
 
     def _note_write(self, domain: str, forward: Callable[[Write], None], write: Write) -> None:
         forward(write)

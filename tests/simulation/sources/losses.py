@@ -95,7 +95,8 @@ def _never_deletes(made: Made, moments: list[Moment]) -> bool:
     if made.with_namespace and made.is_orphan and POLICY_ANNOTATION not in annotations:
         return False
     policies = [each.policies(made.namespace, made.key.name) for each in moments]
-    return not any("sync" in each for each in policies) and (not made.with_namespace or all(policies))
+    is_served = all(policies) and all(each.selects(made.namespace) for each in moments)
+    return not any("sync" in each for each in policies) and (not made.with_namespace or is_served)
 
 
 def serves_only_ipv4(wishes: list[Wish]) -> bool:

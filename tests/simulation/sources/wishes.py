@@ -87,6 +87,10 @@ class Moment(NamedTuple):
     def at(self, namespace: str, host: str) -> list[Wish]:
         return [each for each in self.wishes if (each.namespace, each.host) == (namespace, host)]
 
+    def selects(self, namespace: str) -> bool:
+        """Return True if `spec.namespaces` of a pipeline admits a namespace."""
+        return any(namespace in each["spec"].get("namespaces", [namespace]) for each in self.pipelines)
+
     def policies(self, namespace: str, host: str) -> list[str]:
         """Return the policy of each pipeline that covers a name."""
         if self.is_cut_off(host):
