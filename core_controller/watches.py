@@ -30,7 +30,6 @@ from core_controller.zoneunit.plan.ownership.decisions import is_generated
 from libdnsapi.api.conditions import ConditionType, find_condition
 from libdnsapi.api.deletions.delay import IMMEDIATE
 from libdnsapi.api.dns.annotations import ours
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
@@ -47,6 +46,7 @@ from libdnsapi.api.names import (
     KEEP_RECORDS_ANNOTATION,
     RECORDSET_FINALIZER,
 )
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.ledger.documents import LedgerState, changed_names
 from libdnsapi.ledger.edits import LedgerRef
 from libdnsapi.rules.zones.other_zones import visibility_of

@@ -13,13 +13,13 @@ from core_controller.zoneunit.plan.acceptance.zones import keeps
 from core_controller.zoneunit.plan.ownership.items import newest_places
 from libdnsapi.api.deletions.delay import ACME_TOKEN
 from libdnsapi.api.dns.annotations import is_true
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem, ZoneUnit
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PAUSED_ANNOTATION
 from libdnsapi.api.status.followers import FollowerState
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.contract.follower_copies import ZonePair
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.ledger.ledgers import require_whole_ledger

@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from datetime import datetime
 
 from core_controller.grants.deletions import Deletion
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
+from libdnsapi.api.status.previews import is_preview
 
 
 def count_unclaimed(ledger: ZoneUnit | ZoneUnitSlice) -> Counter[str]:

@@ -1,10 +1,10 @@
 """Tells whether the sources made a RecordSet."""
 
 from kubectl_dns.objects.models import RecordSet
-from libdnsapi.api.dns.fields.adoption import asks_for_marker
 from libdnsapi.api.source_metadata.generated import has_generated_name, has_mark_of_sources, is_from_elsewhere
 from libdnsapi.api.source_metadata.names import ORPHANED_LABEL, PIPELINE_ANNOTATION, POLICY_ANNOTATION
 from libdnsapi.api.status import verdicts
+from libdnsapi.api.status.previews import asks_for_marker
 
 
 def is_of_source(claim: RecordSet) -> bool:

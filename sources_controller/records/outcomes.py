@@ -7,12 +7,12 @@ from libdnsapi.api.advice.leaving_out import advise_leaving_out
 from libdnsapi.api.advice.reasons import ACTORS, ADVICE, AUTHOR, NOBODY, ZONE_OWNER
 from libdnsapi.api.conditions import Condition, ConditionType, changed, find_condition
 from libdnsapi.api.dns.fields.adoption import needs_permission
+from libdnsapi.api.dns.judgements import judge_model
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.status import reason_table
 from libdnsapi.api.status.reason_table import is_under_way, needs_somebody
-from libdnsapi.api.status.verdicts import judge_model
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import LIVE
 from libdnsapi.sources.records.probes import is_empty_probe

@@ -5,11 +5,11 @@ from functools import lru_cache
 from itertools import chain
 
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import RECORDSET_FINALIZER, is_wildcard_copy
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.contract.record_sets import child_problem
 from libdnsapi.dns.name_order import NameOrder

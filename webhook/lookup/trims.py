@@ -4,10 +4,10 @@ Removed fields use no memory and cannot make an object unfit for its model.
 """
 
 from libdnsapi.api.conditions import ConditionType
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import WILDCARD_COPY_LABEL
 from libdnsapi.api.status.followers import ORIGINAL_ANNOTATION
+from libdnsapi.api.status.previews import is_preview
 from webhook.documents import object_at, value_at
 from webhook.validators.pipelines import SELECTING
 

@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import NamedTuple
 
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.rules.access.quotas import Limit, add_stored_totals, select_stored_totals
 
 MAX_CHALLENGE_RECORDS = 300

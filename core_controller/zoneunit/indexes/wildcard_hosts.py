@@ -18,7 +18,6 @@ from core_controller.zoneunit.indexes.caches import (
 from core_controller.zoneunit.indexes.entries import LedgerEntries
 from core_controller.zoneunit.indexes.neighbours import Mark
 from core_controller.zoneunit.snapshot import AnsweringWildcard
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zoneunit import ZoneTargetStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
@@ -26,6 +25,7 @@ from libdnsapi.api.domains import APEX
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.provider_table import wildcards_cover_empty_names
 from libdnsapi.api.reasons import WarningReason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.dns.wildcards import ADDRESS_TYPES, ancestors, find_answering_wildcard
 from libdnsapi.ledger.documents import LedgerState, changed_names, object_at
 from libdnsapi.rules.ownership.unmanaged_filter import may_have_names_below, may_have_records, may_meet_record

@@ -15,10 +15,10 @@ from kubectl_dns.shared.takeovers.takeovers import has_state, is_over_quota
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.dns.fields.adoptable import Adoptable
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem, RecordSetItemStatus
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.ledger.restores import is_noted_as_restored
 
 _COMPARED = {

@@ -132,7 +132,8 @@ def command(  # noqa: PLR0913 — one argument an option
         for note in ending.notes:
             output.say(note)
         if shape == "json":
-            output.document("Wait", report.as_json(rows, ending.code, round(time.monotonic() - begun)))
+            result = report.as_json(rows, ending.code, round(time.monotonic() - begun))
+            output.document("Wait", result | ({"notes": ending.notes} if ending.notes else {}))
         else:
             report.show_result(rows, Goal(goal), ending.code)
         if goal == Goal.GONE:

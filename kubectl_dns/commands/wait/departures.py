@@ -120,7 +120,9 @@ class Departures:
     def _judge_without_ledgers(self, poll: Poll, namespace: str, doubt: str) -> list[Row]:
         """Return a row unless the namespace's ZoneGrants, or its own Zones, would show a record that waits."""
         has_grant = bool(grants.read_grants(poll.cluster, namespace))
-        if not has_grant and not reading.list_readable(poll.cluster, Zone, [namespace]):
+        has_own_zone = bool(reading.list_readable(poll.cluster, Zone, [namespace]))
+        is_seen = unclaimed.read_records(poll.cluster, namespace)[1] if has_own_zone else has_grant
+        if not is_seen:
             doubt = "you can read neither a ledger nor a ZoneGrant, so a deleted record may still answer"
         if doubt:
             step = "Ask the Zone's owner, who sees them with `kubectl dns records`."

@@ -153,8 +153,8 @@ def _has_address_by_hand(rows: Sequence[Row]) -> bool:
 
 
 def _keep_leaving(poll: Poll, text: str, fitting: Sequence[ClaimedRecord]) -> list[ClaimedRecord]:
-    """Return the RecordSets that are being deleted. Others with the same DNS name may stay, and are not waited for."""
-    leaving = [record for record in fitting if record.deleted or _has_lost_objects(poll, record)]
+    """Return the RecordSets to wait for. Others with the same DNS name may stay."""
+    leaving = [record for record in fitting if record.deleted or _is_left_to_sources(poll, record)]
     if staying := [str(record.owner) for record in fitting if record not in leaving]:
         output.say(
             f"Skipped, because they are not being deleted: {', '.join(staying)}. To wait for all, write {text}. with "
@@ -163,11 +163,13 @@ def _keep_leaving(poll: Poll, text: str, fitting: Sequence[ClaimedRecord]) -> li
     return leaving
 
 
-def _has_lost_objects(poll: Poll, record: ClaimedRecord) -> bool:
-    """Return True if the sources are about to delete a RecordSet, because all its objects are gone."""
+def _is_left_to_sources(poll: Poll, record: ClaimedRecord) -> bool:
+    """Return True for the address of a source object, and for any other record whose objects are all gone."""
     claim = poll.find_record_sets([record.owner])[record.owner]
     if claim is None or origins.is_kept(claim):
         return False
+    if record.type in ADDRESS_TYPES:
+        return True
     authors = [key for key in marks.contributors(claim) if key.kind in BY_NAME]
     for key in authors:
         poll.reader.sources(BY_NAME[key.kind], key.namespace)

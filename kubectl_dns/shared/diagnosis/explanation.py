@@ -300,6 +300,7 @@ _REASONS = frozenset(Reason)
 _OPERATORS_ADVICE = {
     problems.UNANSWERED: "Find out whether the controllers run: {check}",
     problems.OVERDUE: "Find out whether the provider can be read and written: {check}",
+    WarningReason.OUTDATED: "Let a pipeline take the name again, or give it a policy that updates and deletes records.",
     problems.UNASKED: "If no pipeline takes its Zone, delete the RecordSet. Otherwise check the sources: {check}",
 }
 _REPAIR_WEBHOOK = (

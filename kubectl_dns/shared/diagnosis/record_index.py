@@ -18,9 +18,9 @@ from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.record_set_reader import RecordSetReader
 from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
-from libdnsapi.api.dns.fields.adoption import asks_for_marker
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
+from libdnsapi.api.status.previews import asks_for_marker
 
 
 class Pair(NamedTuple):

@@ -15,8 +15,8 @@ from kubectl_dns.shared.plans import forms
 from kubectl_dns.shared.plans.changes import PlannedChange
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.terminal.errors import FORBIDDEN, RequestError
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.meta import ObjectKey, ResourceType, is_object_name
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.rules.ownership.waiting_teams import yields_to_zone_owner
 
 NAME_LABEL = "kubernetes.io/metadata.name"

@@ -1,10 +1,10 @@
 """Says how a source object gives up one of its hosts. An object behind a CDN needs the host, and no record for it."""
 
 from libdnsapi.api.conditions import ConditionType, find_condition
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES, CONTRIBUTORS_ANNOTATION
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.status.waits import UNMANAGED_CAUSES
 
 _OTHERS_RECORD = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}

@@ -3,7 +3,13 @@
 import re
 from collections.abc import Mapping
 
-from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, MANAGED_BY, MANAGED_BY_LABEL, SOURCES_GROUP
+from libdnsapi.api.source_metadata.names import (
+    CONTRIBUTORS_ANNOTATION,
+    HASH_LENGTH,
+    MANAGED_BY,
+    MANAGED_BY_LABEL,
+    SOURCES_GROUP,
+)
 
 GENERATED_ANNOTATION = f"{SOURCES_GROUP}/generated"
 """On a RecordSet: its own name. The sources add it with any write, and make no write only for it."""
@@ -18,8 +24,6 @@ def has_mark_of_sources(name: str, labels: Mapping[str, str], annotations: Mappi
 
 def has_generated_name(name: str, type_: str) -> bool:
     """Return True for an object name that ends as the sources' do. In a ledger, nothing else tells the origin."""
-    from libdnsapi.api.externaldns.dnsprovider import HASH_LENGTH  # noqa: PLC0415 — slow imports that the plugin seldom needs
-
     return re.search(rf"-{type_.lower()}(-[a-z0-9]+)*-[0-9a-f]{{{HASH_LENGTH}}}$", name) is not None
 
 

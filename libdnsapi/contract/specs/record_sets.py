@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from pydantic import ValidationError
 
 from libdnsapi.api.dns.bodies import RecordContent
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetSpec
 from libdnsapi.api.meta import JsonObject
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.contract.cel.engine import Deadline, unlimited
 from libdnsapi.contract.provider_rules import new_payload_problems
 from libdnsapi.contract.record_sets import own_problems

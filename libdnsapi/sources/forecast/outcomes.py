@@ -36,8 +36,7 @@ UNKNOWN_ADDRESS = "198.51.100.255"
 OTHER_CONTROLLER = "OtherController"
 DELIBERATE = frozenset({NOT_SELECTED, LEFT_OUT_BY_FILTER, OTHER_CONTROLLER})
 """The reasons with which somebody has chosen to leave a name to another controller."""
-LOSSES = frozenset({"SeveralHostnameTargets", "TargetOfAnotherObject"})
-"""The remarks that are causes if another object has got the name, or one of its types."""
+_LOSSES = frozenset({"TargetOfAnotherObject", "RecordTypesConflict"})
 _NO_ADDRESS = frozenset(
     f"{what}WithoutAddress" for what in ("Ingress", "LoadBalancer", "Gateway", "Router", "Nodes", "Pods")
 )
@@ -124,8 +123,7 @@ class Outcome:
     @property
     def loss(self) -> SourceFinding | None:
         """The remark that another object's target takes the place of some of its own."""
-        reasons = {*LOSSES, "RecordTypesConflict"}
-        return next((remark for remark in self.remarks if remark.reason in reasons), None)
+        return next((remark for remark in self.remarks if remark.reason in _LOSSES), None)
 
     def describe(self, finding: SourceFinding) -> str:
         """Return the text of a finding, after the path of the field that it is about."""

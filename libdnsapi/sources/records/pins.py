@@ -5,8 +5,8 @@ Earlier releases ignored the pin, and a new one may be mistyped. So a pin delete
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.sources.objects.annotations import SourceFinding
 from libdnsapi.sources.objects.endpoints import SourceEndpoint, interchangeable
 from libdnsapi.sources.pipelines.routing import ZonePlacement

@@ -7,11 +7,12 @@ first stopped from adopting, and deleted only if the provider then refuses it.
 from dataclasses import replace
 
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
-from libdnsapi.api.dns.fields.adoption import LAST_LOOK, OWN_RECORD_ONLY, is_preview
+from libdnsapi.api.dns.fields.adoption import LAST_LOOK, OWN_RECORD_ONLY
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.private_names import PRIVATE_NAME_ANNOTATION, PrivateNameRole, is_adopt_only
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.sources.patches import replacing
 from libdnsapi.sources.pipelines.model import Pipeline
 from libdnsapi.sources.records.plan import Update

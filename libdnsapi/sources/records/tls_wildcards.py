@@ -13,10 +13,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from libdnsapi.api.conditions import ConditionType, find_condition, is_current
-from libdnsapi.api.dns.fields.adoption import asks_for_marker, is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, MARKER_QUERY_ANNOTATION
+from libdnsapi.api.status.previews import asks_for_marker, is_preview
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.pipelines.model import PipelineTable
 from libdnsapi.sources.records.desired import desired

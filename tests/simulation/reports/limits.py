@@ -14,7 +14,7 @@ from tests.simulation.reports.truth import Ask, Heard, Truth
 from tests.simulation.sources.wishes import GRACE
 from tests.simulation.world.records import Records
 from tests.simulation.world.world import World
-from tests.simulation.world.zone import Write
+from tests.simulation.world.zone import Write, Zone
 
 AFTER_READ = 60
 """Seconds of undisturbed work in which the statuses must show what a read has found."""
@@ -23,6 +23,7 @@ GRANT_DELAY = 1
 
 class Limit(StrEnum):
     UNREAD_CHANGE = "a stranger's change that no read has shown"
+    STALE_READ = "a record that the provider's last read showed, although it was gone"
     UNSEEN_GATEWAY = "a Gateway that the user may not read, and that the sources may not have seen"
     UNLISTED_DELETION = "a deleted record that the ZoneGrant does not list"
     COUNTED_AS_KEPT = "a kept record that the command can count, but not name"
@@ -44,6 +45,8 @@ class Limits:
         """By domain and name: when a stranger last changed it."""
         self._read_at: dict[tuple[str, str], float] = {}
         """When a read first showed that change."""
+        self._misread: set[str] = set()
+        """The names whose last read showed a record that was gone."""
         self._deleted_at: dict[str, float] = {}
         """By full name: when a RecordSet last went."""
         self._namespace_times: dict[str, str] = {}
@@ -55,7 +58,7 @@ class Limits:
         for zone in (world.zone, world.child):
             log = zone.logs[world.network]
             log.written = partial(self._note_write, zone.domain, log.written)
-            log.read = partial(self._note_read, zone.domain, log.read)
+            log.read = partial(self._note_read, zone, log.read)
 
     @property
     def now(self) -> float:
@@ -83,6 +86,8 @@ class Limits:
                 return Limit.WITHHELD_IPV6
         if self._is_unread(ask):
             return Limit.UNREAD_CHANGE
+        if heard.truth is Truth.NONE and ask.host in self._misread:
+            return Limit.STALE_READ
         is_listed = self._deleted_at.get(ask.host, -inf) <= self._find_calm(GRANT_DELAY)
         if heard.truth is Truth.SURPLUS and user is not User.ADMIN and not is_listed:
             return Limit.UNLISTED_DELETION
@@ -143,12 +148,17 @@ class Limits:
                 self._changed_at[domain, record.key.name] = self.now
                 self._read_at.pop((domain, record.key.name), None)
 
-    def _note_read(self, domain: str, forward: Callable[..., None], *shown: Records | Container[str] | None) -> None:
+    def _note_read(self, zone: Zone, forward: Callable[..., None], *shown: Records | Container[str] | None) -> None:
         """A read of the networks has no arguments. One that lags shows nothing new."""
         forward(*shown)
-        if not shown or not self._network.worked(self.now, self.now):
+        if not shown:
             return
-        names = shown[1]
+        records, names = shown
+        gone = {record.key.name for record in set(records.values()) - set(zone.records.values())}
+        self._misread = {name for name in self._misread if names is not None and name not in names}
+        self._misread |= {name for name in gone if names is None or name in names}
+        if not self._network.worked(self.now, self.now):
+            return
         for place in self._changed_at:
-            if place[0] == domain and (names is None or place[1] in names):
+            if place[0] == zone.domain and (names is None or place[1] in names):
                 self._read_at.setdefault(place, self.now)

@@ -2,10 +2,10 @@
 
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, ALLOW_MARKER_ADOPTION_ANNOTATION
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused
 from libdnsapi.rules.access.permissions import lacks_adoption_permission
 

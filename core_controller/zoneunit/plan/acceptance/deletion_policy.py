@@ -11,7 +11,6 @@ from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, PolicyMark,
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.deletions.delay import DELETE, IMMEDIATE, asks_for_deletion, is_acme_challenge
 from libdnsapi.api.dns.annotations import is_true, listed_uids
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.dns.zoneunit import RecordSetItem
@@ -19,6 +18,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION, DELETION_POLICY_ANNOTATION, KEEP_RECORDS_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION, YIELDS_TO_ANNOTATION
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused, undecided
 
 RETAIN = "Retain"

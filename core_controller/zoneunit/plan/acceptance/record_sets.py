@@ -17,10 +17,10 @@ from core_controller.zoneunit.plan.acceptance.zones import (
 )
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import ConditionStatus, ConditionType, Verdict
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.dns.zone import Zone
 from libdnsapi.api.reasons import RECORD_SET_REASONS, Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.record_sets import (
     child_problem,

@@ -10,10 +10,10 @@ from core_controller.zoneunit.plan.ownership.items import newest_places, subject
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.record_sets import ZonePairRules
 from libdnsapi.ledger import transitions

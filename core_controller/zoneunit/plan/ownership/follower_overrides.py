@@ -14,10 +14,10 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import YIELDS_TO_ANNOTATION
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.contract.follower_copies import ZonePair
 from libdnsapi.contract.follower_overrides import can_replace, describe_removal

@@ -9,11 +9,11 @@ from core_controller.zoneunit.plan.acceptance.child_zones import child_values
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.deletions.delay import is_token_set
 from libdnsapi.api.dns.bodies import CONTENT_FIELDS, NSBody, RdataBody
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import is_wildcard_copy
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.contract.conversion import Converted
 from libdnsapi.ledger import transitions
 

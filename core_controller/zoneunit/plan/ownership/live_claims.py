@@ -29,11 +29,11 @@ from core_controller.zoneunit.plan.ownership.restores import after_restore
 from core_controller.zoneunit.plan.ownership.returns import until_proven
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import POLICY_ANNOTATION
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.status.waits import waits_for_member
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.dns.record_set_key import RecordSetKey

@@ -13,9 +13,9 @@ from core_controller.zoneunit.plan.acceptance.record_sets import (
 )
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.previews import is_preview
 
 
 def refused_members(snapshot: UnitSnapshot, zone: ZoneVerdicts, group: NameGroup) -> dict[ObjectKey, RecordSet]:

@@ -17,11 +17,11 @@ from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, UnitSnapshot
 from libdnsapi.api.conditions import Verdict
 from libdnsapi.api.dns.annotations import listed_uids, permits_adoption
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
 from libdnsapi.api.reasons import PREVIEW_REASONS, Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.rules.ownership.unmanaged_filter import may_meet_record
 

@@ -16,10 +16,10 @@ from core_controller.zoneunit.plan.ownership.quota_previews import is_quota_verd
 from core_controller.zoneunit.plan.ownership.successors import foreign_successors, own_successors
 from core_controller.zoneunit.snapshot import ClaimFacts
 from libdnsapi.api.conditions import Verdict
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused
 from libdnsapi.ledger import transitions
 from libdnsapi.ledger.lifecycle import Delay

@@ -12,8 +12,8 @@ from core_controller.zoneunit.plan.ownership.items import is_served, live_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import AWAITS_PROVIDER
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.previews import is_preview
 
 
 def enters_with(name: NameState, new: ClaimFacts, place: PlacedItem) -> bool:

@@ -12,10 +12,10 @@ from core_controller.zoneunit.plan.ownership.items import newest_place, newest_p
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, OwnerState
 from libdnsapi.api.deletions.delay import MOVED_SEPARATOR, WITHDRAWAL
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import undecided
 from libdnsapi.ledger import transitions
 from libdnsapi.ledger.edits import LedgerRef

@@ -8,9 +8,9 @@ from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.successors import own_successors
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused
 
 

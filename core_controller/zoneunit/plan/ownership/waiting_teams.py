@@ -16,10 +16,10 @@ from core_controller.zoneunit.plan.ownership.items import has_item, newest_place
 from core_controller.zoneunit.plan.ownership.name_state import NameState
 from core_controller.zoneunit.plan.ownership.returns import returns_to
 from core_controller.zoneunit.snapshot import ClaimFacts
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.dns.zoneunit import RecordSetItem
 from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.api.reasons import Reason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.verdicts import refused, undecided
 from libdnsapi.ledger import transitions
 from libdnsapi.ledger.lifecycle import ItemState, state_of

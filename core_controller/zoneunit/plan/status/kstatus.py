@@ -15,11 +15,11 @@ from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.condition_types import KSTATUS_TYPES, RECONCILING, STALLED
 from libdnsapi.api.conditions import Condition, ConditionStatus, ConditionType, changed_conditions, find_condition
+from libdnsapi.api.dns.judgements import judge_model
 from libdnsapi.api.dns.recordset import RecordSet, RecordSetStatus
 from libdnsapi.api.dns.zone import Zone, ZoneStatus
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.reason_table import Verdict, find_reason
-from libdnsapi.api.status.verdicts import judge_model
 
 
 def with_kstatus(snapshot: UnitSnapshot, plan: UnitPlan) -> UnitPlan:

@@ -7,9 +7,9 @@ from core_controller.zoneunit.plan.ownership.entry_rules import entry_conflict
 from core_controller.zoneunit.plan.ownership.items import desired_item
 from core_controller.zoneunit.snapshot import ClaimFacts, NameGroup, UnitSnapshot
 from libdnsapi.api.conditions import Condition
-from libdnsapi.api.dns.fields.adoption import is_preview
 from libdnsapi.api.names import ALLOW_RETAIN_ANNOTATION
 from libdnsapi.api.reasons import Reason, WarningReason
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.rules.warnings.advice import Advice
 
 

@@ -14,7 +14,6 @@ from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.advice.sources import MORE_HOSTS, REMARKS, SOURCES, find_event_step
-from libdnsapi.sources.forecast.outcomes import LOSSES
 
 _REPORTERS = ("dnsapi-sources", "dnsapi-core")
 """The sources run alone, or in the process of core."""
@@ -38,6 +37,8 @@ _UNFORESEEN = {
     *("LeftOutByFilter", "ListenerSetsNotRead", "PodsNotRead", "TargetFromUnresolved"),
 }
 """The reasons that no forecast shows, even to a user who may read everything."""
+_LOSSES = {"SeveralHostnameTargets", "TargetOfAnotherObject"}
+"""The remarks that are causes if another object has got the name."""
 _WORD = re.compile(r"[\w*@-]+(?:\.[\w-]+)*")
 _ENTRY = re.compile(r"endpoints\[(\d+)\]")
 
@@ -63,7 +64,7 @@ def find_cause(
     """
     reasons = SOURCES.keys() - REMARKS - _IN_STATUS - (_OF_THE_OBJECT if is_judged else set())
     if has_lost:
-        reasons |= LOSSES
+        reasons |= _LOSSES
     # The forecast applies the same limits. If it finds nothing, such an Event is about an earlier version.
     if request.outcome is not None and request.outcome.cause is None:
         reasons -= {"ObjectTooLarge", "TooManyNames"}

@@ -1,13 +1,11 @@
 """The members of a RecordSet's `adoption` that mean the same at every provider. Core and the engine read them."""
 
-from collections.abc import Mapping
 from typing import Literal
 
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.kubernetes.schema import rule, validations
 from libdnsapi.api.meta import JsonObject, WireModel
-from libdnsapi.api.source_metadata.names import MARKER_QUERY_ANNOTATION
 
 AFFIX_PATTERN = r"^([-A-Za-z0-9_.]|%\{record_type\})*$"
 
@@ -51,21 +49,8 @@ class CommonAdoption(WireModel):
     """True: only compare with the provider. The RecordSet writes nothing and owns nothing."""
 
 
-def is_preview(adoption: JsonObject | None) -> bool:
-    """Return True if a RecordSet or item with this `adoption` is only compared with the provider."""
-    return adoption is not None and adoption.get("preview") is True
-
-
 def needs_permission(adoption: JsonObject | None) -> bool:
     """Return True if this `adoption` can take over a record that differs, or one that ExternalDNS has marked."""
     if adoption is None or adoption in (OWN_RECORD_ONLY, LAST_LOOK):
         return False
     return adoption.get("whenDifferent") == "Overwrite" or "marker" in adoption
-
-
-def asks_for_marker(annotations: Mapping[str, str], adoption: JsonObject | None) -> bool:
-    """Return True for a marker query, with which a migration looks for a marked wildcard of `spec.tls`.
-
-    Only a preview is one, because a team can put the annotation on any RecordSet.
-    """
-    return MARKER_QUERY_ANNOTATION in annotations and is_preview(adoption)

@@ -15,11 +15,12 @@ from typing import NamedTuple
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
 from libdnsapi.api.deletions.delay import ACME_TOKEN
 from libdnsapi.api.dns.bodies import RecordType
-from libdnsapi.api.dns.fields.adoption import CommonAdoption, is_preview
+from libdnsapi.api.dns.fields.adoption import CommonAdoption
 from libdnsapi.api.dns.fields.waits_for import WaitsFor
 from libdnsapi.api.dns.zoneunit import REJECTED_KEY, RecordSetItem, RecordSetItemStatus, ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.api.status.previews import is_preview
 from libdnsapi.api.status.released_waits import released_cause
 from libdnsapi.api.status.waits import WAITS, WaitCause
 from libdnsapi.dns.names import APEX, fqdn

@@ -106,6 +106,7 @@ def test_each_reason_and_each_warning_has_a_row() -> None:
     assert WORKS not in {row.verdict for row in REASONS.values()}
 
 
+@pytest.mark.needs("git")
 def test_no_other_module_makes_the_verdict_that_something_works() -> None:
     """Others may only compare a verdict with it, or name it in a set or a table of texts."""
     command = ["git", "grep", "-n", "Verdict.WORKS", "--", "*.py", ":!tests", ":!libdnsapi/api/status/verdicts.py"]

@@ -9,7 +9,7 @@ from libdnsapi.api.meta import ObjectKey
 from tests.simulation.reports.readers import User
 from tests.simulation.reports.simulation import HeardSourcesSimulation
 from tests.simulation.sources.manifests import RESOURCES, App
-from tests.simulation.stories.reports.test_warnings import WEB, run, story
+from tests.simulation.stories.reports.commands import WEB, run, story
 
 OTHER = "Ingress/team-a/other"
 
@@ -97,3 +97,11 @@ def test_a_record_that_another_object_shares_is_named() -> None:
         s.teams.delete(WEB)
         status, said = wait_until_gone(s, "ingress/web")
         assert (status, "publishes the name for others" in said) == (0, True)
+
+
+def test_a_host_is_not_gone_while_its_ingress_exists() -> None:
+    with story() as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+
+        assert wait_until_gone(s, "www.example.com", "--timeout=5s")[0] == 4

@@ -1,31 +1,13 @@
 """What the controllers tell a team that can read neither pipelines, Gateways nor unmanaged records."""
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.reports.readers import User
 from tests.simulation.reports.simulation import HeardSourcesSimulation
-from tests.simulation.stories.sources.test_private_names import HOST, add_private_child
+from tests.simulation.stories.reports.commands import ROUTE, WEB, run, story
 
-WEB, ROUTE = "Ingress/team-a/web", "HTTPRoute/team-a/web"
-
-
-@contextmanager
-def story(**options: object) -> Iterator[HeardSourcesSimulation]:
-    """The pipeline has no domain filter, like that of `init`."""
-    s = HeardSourcesSimulation("route53", **{"pipeline": "cluster", **options})
-    try:
-        s.pipeline.apply(domainFilter={"exclude": []})
-        yield s
-    finally:
-        s.time.close()
-
-
-def run(s: HeardSourcesSimulation, *arguments: str, user: User = User.TEAM) -> tuple[int, dict]:
-    return s.reports.readers.run(user, "team-a", *arguments, "--namespace=team-a")
+HOST = "db.sub"
 
 
 def list_problems(s: HeardSourcesSimulation, user: User = User.TEAM) -> list[str]:
@@ -58,6 +40,7 @@ def test_a_route_without_updates_is_a_problem_while_its_gateway_has_another_addr
         s.platform.gateway("east", "two")
         s.time.wait(30)
         assert (list_problems(s, user), run(s, "wait", "httproute/web", user=user)[0]) == (["Outdated"], 1)
+        assert "Let a pipeline take" in run(s, "records", "--problems", user=user)[1]["problems"][0]["nextStep"]
         assert "Outdated" in s.reports.readers.list_reasons("HTTPRoute")
 
         s.pipeline.add_zones()
@@ -113,7 +96,9 @@ def test_a_team_cannot_test_guesses_about_a_private_zone() -> None:
 
 def test_a_probe_is_no_failure_for_any_reader() -> None:
     with story() as s:
-        add_private_child(s)
+        s.stranger.create_private_child()
+        s.pipeline.add_zones()
+        s.time.wait(60)
         s.stranger.write("put", HOST, "A")
         s.pipeline.take_over("blue")
         s.teams.apply(WEB, hosts=HOST)
