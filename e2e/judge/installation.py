@@ -204,4 +204,5 @@ class Installation:
 
 def _is_decided(record_set: Document) -> bool:
     is_refused = condition(record_set, "Accepted").get("status") == "False"
-    return is_refused or is_true(record_set, "Programmed") or is_true(record_set, "Stalled")
+    is_shared = any(warning["reason"] == "SameValues" for warning in record_set.get("status", {}).get("warnings", ()))
+    return is_refused or is_shared or is_true(record_set, "Programmed") or is_true(record_set, "Stalled")

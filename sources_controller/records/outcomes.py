@@ -189,8 +189,9 @@ def _report_warnings(record_set: RecordSet, is_problem: IsProblem) -> list[Sourc
         note = f"{_shown(record_set)}: {message}"
         if reason == WarningReason.ANSWERS_DIFFER:
             note = f"{_shown(record_set)} is published only at the leader. {message}"
-        may_come = reason == WarningReason.DANGLING_TARGET  # with the same apply
-        findings.append(SourceFinding(reason, note, subject=_name_subject(record_set), report_after_delay=may_come))
+        # A target may come with the same apply, and the RecordSets of a name are deleted one by one.
+        may_end = reason in {WarningReason.DANGLING_TARGET, WarningReason.OUTDATED}
+        findings.append(SourceFinding(reason, note, subject=_name_subject(record_set), report_after_delay=may_end))
     return findings
 
 
