@@ -123,6 +123,7 @@ def _explain_owner(pair: Pair, group: Group, view: View, subject: Subject, verdi
     own_verdicts = [verdict for verdict in verdicts.get(record.name, ()) if served.serves(record, verdict.request)]
     of_sources = list(served.list_findings(claim, requests, reader, own_verdicts))
     authors = served.list_authors(claim, requests, reader)
+    asking = {request.source.key for request in subject.find_requests(record.name)}
 
     known = KnownPlaces() if record.summary.state is State.LIVE else view.context.places(record.owner.namespace)
     at_name = [other for _, other in view.at_name(record.zone, record.name)]
@@ -144,7 +145,7 @@ def _explain_owner(pair: Pair, group: Group, view: View, subject: Subject, verdi
         group.waiting_for(record),
         zone_missing=is_zone_missing(claim, zone),
         sources=authors,
-        is_generated=bool(marks.contributors(claim)),
+        is_wanted=not marks.contributors(claim) or any(key in asking or not reader.has_seen(key) for key in authors),
         source_actions=[finding.action for finding in of_sources if finding.action],
         own_action=refusal.action,
         leaving_out=advise_leaving_out(claim),

@@ -176,11 +176,16 @@ def find_by_name(text: str, type_: str, view: View) -> Subject:
 
 def _list_requests(name: str, found: Sequence[Pair], view: View) -> list[Request]:
     """Return the requests of the objects that may ask for a name. Only for a new name are all namespaces searched."""
-    home = next((record.owner.namespace for claim, record in found if marks.contributors(claim)), view.namespace)
+    made = [record for claim, record in found if marks.contributors(claim)]
+    home = made[0].owner.namespace if made else view.namespace
     is_new = not any(record.has_full_name and not record.unclaimed for _, record in found)
     sources = view.context.sources(home, everywhere=view.whole and is_new)
+    # Only the objects of the namespace that has the name show whether its record is still wanted.
+    holder = next((record.owner.namespace for record in made if record.is_published), home)
+    if holder != home:
+        sources += view.context.sources(holder)
     requests = view.context.requests(sources, name)
-    if requests or is_new or home == view.namespace:
+    if requests or is_new or view.namespace in (home, holder):
         return requests
     # The record has outlasted its objects, so an object of the user's namespace may be the only one that asks.
     return view.context.requests(view.context.sources(view.namespace), name)

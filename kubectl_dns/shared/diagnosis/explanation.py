@@ -85,8 +85,8 @@ class Explanation:
     """Why the RecordSet needs nobody although it is not live, or CANNOT_TELL."""
     verdict: Verdict = Verdict.CANNOT_TELL
     """The verdict on the RecordSet, and on the requests that it was made for."""
-    is_generated: bool = False
-    """True if the sources made it, even if its objects are gone."""
+    is_wanted: bool = True
+    """False if the sources made it, and its objects are known to be gone or to ask for other names."""
     is_asked_for: bool = False
     """True if a source object of its namespace asks for its name."""
     zone_unread: bool = False
@@ -115,11 +115,6 @@ class Explanation:
     def is_live(self) -> bool:
         """True if it works, and DNS has shown nothing else."""
         return self.verdict is Verdict.WORKS and not self.has_fault
-
-    @property
-    def is_wanted(self) -> bool:
-        """True if it is hand-written, or if one of the objects that it was made for is seen to ask for it."""
-        return not self.is_generated or (bool(self.sources) and self.is_asked_for)
 
     @property
     def is_known_to_fail(self) -> bool:
@@ -165,7 +160,10 @@ class Explanation:
             if for_waiting_record := self._advise_waiting_record():
                 return for_waiting_record
             remedies = self._remedies()
-        return [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
+        actions = [*map(self._at_the_source, remedies), *self._mend_target(), *self.source_actions]
+        if self.record.problem == WarningReason.OUTDATED:
+            actions.append(Action(OPERATOR, _RESUME_UPDATES))
+        return actions
 
     def _remove_copy(self) -> Action:
         owner = self.record.owner
@@ -300,9 +298,9 @@ _REASONS = frozenset(Reason)
 _OPERATORS_ADVICE = {
     problems.UNANSWERED: "Find out whether the controllers run: {check}",
     problems.OVERDUE: "Find out whether the provider can be read and written: {check}",
-    WarningReason.OUTDATED: "Let a pipeline take the name again, or give it a policy that updates and deletes records.",
     problems.UNASKED: "If no pipeline takes its Zone, delete the RecordSet. Otherwise check the sources: {check}",
 }
+_RESUME_UPDATES = "Let a pipeline take the name again, or give it a policy that updates and deletes records."
 _REPAIR_WEBHOOK = (
     "The API server cannot call the webhook, so no manifest can be applied, and the record stays meanwhile. "
     f"Repair that first: see {manual.page(manual.WEBHOOK_UNREACHABLE)}."
