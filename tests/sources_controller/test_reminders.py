@@ -147,7 +147,8 @@ def test_a_warning_that_is_a_problem_replaces_the_event_that_the_record_is_live(
     published: Cluster, reason: str
 ) -> None:
     published.report(LIVE, reason)
-    published.wait(seconds=10 if reason == "DanglingTarget" else 0)  # the target may come with the same apply
+    # A target may come with the same apply, and the RecordSets of a name are deleted one by one.
+    published.wait(seconds=10 if reason in {"DanglingTarget", "Outdated"} else 0)
     assert "is live" not in published.notes()
     assert {reason for reason, _ in published.describe()} == {reason}
 
