@@ -6,10 +6,12 @@ from typing import Any
 
 from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.providers.azure.resources import ALIAS_TO
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import Summary
 from libdnsapi.api.status.verdicts import Judgement
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.contract.content import Content, read_shown_content
 from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE
 
@@ -45,6 +47,7 @@ class ClaimedRecord:
     problem: str = ""
     """The reason why the RecordSet needs a person's attention, or ""."""
     deleted: bool = False
+    deleted_at: str = ""
     unclaimed: str = ""
     """KEPT, ORPHANED or WAITING if only the ledger has it. `owner` is then the RecordSet that it had."""
     due_at: str = ""
@@ -59,6 +62,12 @@ class ClaimedRecord:
     """True if the provider has a record for it, maybe with earlier values."""
     is_flattened: bool = False
     """True for a CNAME that name servers show as addresses, as Cloudflare does at the apex and behind its proxy."""
+    is_proxied: bool = False
+    """True if name servers give the addresses of Cloudflare's proxy in place of its values."""
+    may_have_old_values: bool = False
+    """True if it is published, and its last edit is not known to have reached the provider."""
+    old_values: tuple[str, ...] = ()
+    """The values before that edit, as far as they are known."""
     is_unfit: bool = False
     """True if the RecordSet has a value that this release does not understand."""
     is_left_over: bool = False
@@ -92,7 +101,15 @@ class ClaimedRecord:
     @property
     def why_unclaimed(self) -> str:
         """The value of `unclaimed`, followed by the end of the deletion delay unless a person must act first."""
+        if self.is_being_deleted:
+            return "being deleted"
         return f"{self.unclaimed} until {self.due_at}" if self.due_at and self.summary.state.passes else self.unclaimed
+
+    @property
+    def is_being_deleted(self) -> bool:
+        """True if the delay of a deleted record is over or confirmed, so that only the provider's call is left."""
+        summary = self.summary
+        return bool(self.due_at) and summary.state.passes and summary.waits_for != WaitCause.DELETION_DELAY
 
     @property
     def title(self) -> str:
@@ -131,8 +148,8 @@ class ClaimedRecord:
 
     @property
     def alias(self) -> bool:
-        """True for an alias, which has no TTL of its own."""
-        return self.ttl is None
+        """True for an alias. Its TTL does not tell: a plain record with Cloudflare's TTL Auto has none either."""
+        return bool(self.values) and self.values[0].startswith((ALIAS, ALIAS_TO))
 
     @property
     def target(self) -> str:
@@ -156,6 +173,7 @@ class ClaimedRecord:
             "ttl": self.ttl,
             "values": self.values,
             "alias": self.alias,
+            **({"proxied": True} if self.is_proxied else {}),
             "zone": as_reference(self.zone),
             "owner": None if self.unclaimed == UNMANAGED else as_reference(self.owner),
             "state": self.summary.state.value,

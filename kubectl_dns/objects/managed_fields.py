@@ -37,3 +37,9 @@ def find_last_write(document: Document) -> datetime | None:
     times = [write.time for write in list_managed_fields(document) if write.time is not None]
     created = document["metadata"].get("creationTimestamp")
     return max(times, default=datetime.fromisoformat(created) if created else None)
+
+
+def find_spec_write(document: Document) -> datetime | None:
+    """Return when an object's spec was last set. Edits by the sources leave no entry."""
+    entries = list_managed_fields(document)
+    return max((entry.time for entry in entries if entry.has_spec and entry.time), default=None)

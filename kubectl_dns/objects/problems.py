@@ -8,7 +8,8 @@ from kubectl_dns.objects.claimed_record import ORPHANED
 from kubectl_dns.objects.models import RecordSet, Zone
 from libdnsapi.api.advice.leaving_out import is_unmanaged_conflict
 from libdnsapi.api.condition_types import ConditionType
-from libdnsapi.api.names import RECORDSET_FINALIZER
+from libdnsapi.api.deletions.delay import ended_until
+from libdnsapi.api.names import END_DELAY_ANNOTATION, RECORDSET_FINALIZER
 from libdnsapi.api.reasons import Reason, WarningReason
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.status.reason_table import WARNINGS, Verdict, hides_record, needs_somebody
@@ -39,6 +40,7 @@ NOT_AT_PROVIDER = {
     Reason.EXTERNAL_RESOURCE_NOT_MARKED,
 }
 """Reasons with which a RecordSet may never have had its record."""
+_CONFIRMED = "The deletion is confirmed, and the record is being deleted."
 QUOTA_REMEDY = (
     "The team can delete RecordSets, or the Zone's owner can raise the quota. "
     "A held deletion makes no room until the owner confirms it."
@@ -132,11 +134,24 @@ def summary_of(claim: RecordSet, zone: Zone | None) -> Summary:
     programmed = summarise(claim.document, [ConditionType.PROGRAMMED])
     if needs_somebody(summary.reason):
         return replace(summary, waits_for=programmed.waits_for)
+    if zone is not None and not zone_facts.is_paused(zone) and is_confirmed(claim, zone, programmed.waits_for):
+        return Summary(State.LEAVING, Reason.PROVIDER_CHANGE_PENDING, _CONFIRMED, waits_for=WaitCause.DELETION)
     if programmed.state is State.HELD:
         return programmed
     if zone is None or RECORDSET_FINALIZER not in claim.metadata.finalizers:
         return summary
     return _held_by(zone, claim) or summary
+
+
+def is_confirmed(claim: RecordSet, zone: Zone, cause: str) -> bool:
+    """Return True if the Zone's annotations end what a deletion waits for. The controllers follow a moment later."""
+    if cause not in {WaitCause.DELETION_DELAY, WaitCause.CONFIRMATION} or zone_facts.held_deletions(zone):
+        return False
+    deleted_at = claim.metadata.deletion_timestamp
+    if not claim.due_at or deleted_at is None:
+        return zone.status.held_deletions is not None
+    ended = ended_until(zone.metadata.annotations.get(END_DELAY_ANNOTATION, ""), claim.spec.name)
+    return ended is not None and deleted_at <= ended
 
 
 def _held_by(zone: Zone, claim: RecordSet) -> Summary | None:

@@ -7,6 +7,10 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import PAUSED_ANNOTATION
 
 PAUSE = {PAUSED_ANNOTATION: "true"}
+PAUSE_EFFECT = (
+    "Nothing is changed at the provider until the Zone is resumed. Published records stay. Every team's changes and "
+    "ACME challenges wait."
+)
 RESUME = {PAUSED_ANNOTATION: None}
 
 

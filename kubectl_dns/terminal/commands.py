@@ -59,6 +59,9 @@ def omit_identity(*, when: bool) -> Iterator[None]:
         yield
         return
     flags = [flag for flag in list_flags() if not flag.startswith(_IDENTITY_FLAGS)]
+    # Without such a flag, the caller's kubeconfig is the identity. The other actor has another file.
+    if len(flags) == len(list_flags()) and any(flag.startswith("--kubeconfig=") for flag in flags):
+        flags = []
     with repeat_connection(flags, _caller.get().namespace):
         yield
 

@@ -13,6 +13,7 @@ from libdnsapi.api.reasons import PREVIEW_REASONS, Reason, WarningReason
 from libdnsapi.api.source_metadata.names import HOSTNAME_ANNOTATION
 from libdnsapi.api.status import reason_table
 from libdnsapi.api.status.reason_table import is_under_way, needs_somebody
+from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import LIVE
 from libdnsapi.sources.records.probes import is_empty_probe
@@ -149,6 +150,9 @@ def _choose_step(record_set: RecordSet, reason: str) -> str:
         return f"If this lasts, ask the {zone_owner}." if _waits_for_person(record_set) else ""
     if reason == Reason.RECORD_SET_CONFLICT and WarningReason.TAKEOVER_PENDING in _read_warnings(record_set):
         return ""  # the name is given up already, and the message says when it is free
+    waits_for = record_set.status.waits_for
+    if waits_for is not None and waits_for.cause == WaitCause.ZONE:
+        return f"Send this message to the {zone_owner}."
     if reason in _OWN_STEPS:
         return _OWN_STEPS[reason]
     if reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(record_set.spec.adoption):

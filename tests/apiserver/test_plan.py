@@ -1,15 +1,19 @@
 """`kubectl dns plan` on a real API server with the webhook, by an account that can try changes and make none."""
 
-from collections.abc import Iterator
+import subprocess
+from collections.abc import Callable, Iterator
 from functools import partial
+from itertools import count, product
 from pathlib import Path
 
 import pytest
 import yaml
 
 from e2e.controlplane import ControlPlane
-from e2e.kube import Document, Kube, KubeError
+from e2e.kube import Document, Kube, KubeError, load_documents
 from e2e.polling import eventually
+from e2e.stack import installation
+from e2e.toolchain import gateway
 from libdnsapi.api.names import RECORDSET_FINALIZER
 from tests.apiserver.definitions import install
 from tests.apiserver.manifests import changed
@@ -191,3 +195,103 @@ def test_a_cname_that_replaces_an_address_is_refused_while_another_type_has_the_
     assert blocked["verdict"] == "refused"
     assert blocked["notes"] == [f"AAAA swap in Zone {NAMESPACE}/example-com belongs to RecordSet {NAMESPACE}/swap-6."]
     assert (free["verdict"], free["notes"]) == ("accepted", [])
+
+
+def make_ingress(name: str) -> Document:
+    backend = {"service": {"name": "web", "port": {"number": 80}}}
+    rule = {"host": f"{name}.example.com", "http": {"paths": [{"path": "/", "pathType": "Prefix", "backend": backend}]}}
+    metadata = {"namespace": TEAM, "name": name, "annotations": {"external-dns.kubernetes.io/ttl": "60"}}
+    return {"apiVersion": "networking.k8s.io/v1", "kind": "Ingress", "metadata": metadata, "spec": {"rules": [rule]}}
+
+
+def make_service(name: str) -> Document:
+    annotations = {"external-dns.kubernetes.io/hostname": f"{name}.example.com"}
+    metadata = {"namespace": TEAM, "name": name, "annotations": annotations}
+    spec = {"type": "LoadBalancer", "ports": [{"port": 80}]}
+    return {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
+
+
+def make_route(name: str) -> Document:
+    spec = {"parentRefs": [{"name": "public"}], "hostnames": [f"{name}.example.com"]}
+    head = {"apiVersion": "gateway.networking.k8s.io/v1", "kind": "HTTPRoute"}
+    return head | {"metadata": {"namespace": TEAM, "name": name}, "spec": spec}
+
+
+SLIPS = [
+    ("pathType", "pathtype"),
+    ("k8s.io/v1", "k8s.io/v1alpha9"),
+    ("apiVersion: v1", "apiVersion: v2"),
+    (".example.com", ".Example.com"),
+    (".example.com", ".example.com."),
+    ("name: slip", "name: Slip_"),
+    ("rules:", "rule:"),
+    ("host:", "hosts:"),
+    ("hostnames:", "hostname:"),
+    ("parentRefs:", "parentRef:"),
+    ("LoadBalancer", "Loadbalancer"),
+    ("port: 80", "port: http"),
+    ("number: 80", "number: 8080"),
+    ("name: public", "name: pubilc"),
+    ("'60'", "60"),
+    ("annotations:", "annotation:"),
+]
+"""A text in a manifest, and what somebody types in its place. Some do no harm."""
+
+
+@pytest.fixture(scope="module")
+def gateway_api(kube_with_zone: Kube) -> Iterator[None]:
+    definitions = [load_documents(file.read_text())[0] for file in gateway.definition_files()]
+    installation.definitions(kube_with_zone, definitions)
+    yield
+    for definition in definitions:
+        kube_with_zone.delete(definition["apiVersion"], definition["kind"], "", definition["metadata"]["name"])
+
+
+@pytest.mark.usefixtures("gateway_api")
+@pytest.mark.parametrize("make", [make_ingress, make_service, make_route])
+def test_a_plan_refuses_exactly_the_source_objects_that_kubectl_rejects(
+    dns: Program, kube_with_zone: Kube, control_plane: ControlPlane, make: Callable[[str], Document]
+) -> None:
+    texts = []
+    for number, ((right, typed), is_stored) in enumerate(product(SLIPS, (False, True))):
+        manifest = make(f"slip{number}")
+        if right in (text := yaml.safe_dump(manifest)):
+            texts.append(text.replace(right, typed))
+            if is_stored:
+                kube_with_zone.apply(manifest)
+
+    done = dns("plan", "--filename=-", "--output=json", given="---\n".join(texts))
+
+    refused_by_plan = {line["object"]["name"] for line in done.document["changes"] if not line["name"]}
+    rejected = set()
+    for text in texts:
+        command = ["kubectl", f"--kubeconfig={control_plane.kubeconfig}", "apply", "--dry-run=server", "--filename=-"]
+        if subprocess.run(command, input=text, text=True, capture_output=True, check=False).returncode:  # noqa: S603 — our texts
+            rejected.add(yaml.safe_load(text)["metadata"]["name"])
+    assert refused_by_plan == rejected, done.out
+    assert 0 < len(rejected) < len(texts)
+    assert "not checked" not in done.err
+
+
+def test_an_ingress_keeps_the_default_class_that_its_manifest_does_not_name(dns: Program, kube_with_zone: Kube) -> None:
+    default = {"name": "planned", "annotations": {"ingressclass.kubernetes.io/is-default-class": "true"}}
+    head = {"apiVersion": "networking.k8s.io/v1", "kind": "IngressClass"}
+    kube_with_zone.apply(head | {"metadata": default, "spec": {"controller": "example.net/ingress"}})
+    manifests = (make_ingress(f"classless{number}") for number in count())
+
+    def create_with_default() -> Document | None:
+        manifest = next(manifests)
+        return manifest if "ingressClassName" in kube_with_zone.create(manifest)["spec"] else None
+
+    try:
+        manifest = eventually(create_with_default)
+    finally:
+        kube_with_zone.delete(*head.values(), "", "planned")
+    zones = {"refs": [{"namespace": NAMESPACE, "name": "example-com"}]}
+    pipeline = {"apiVersion": "externaldns.k8s.io/v1alpha1", "kind": "ClusterDNSProvider", "metadata": {"name": "plan"}}
+    pipeline["spec"] = {"type": "dns-api", "zones": zones, "ingressClassNames": ["planned"]}
+
+    done = dns("plan", "--filename=-", "--output=json", given=yaml.safe_dump_all([manifest, pipeline]))
+
+    lines = [line for line in done.document["changes"] if line["object"]["name"] == manifest["metadata"]["name"]]
+    assert [line["action"] for line in lines] == ["create"], done.out

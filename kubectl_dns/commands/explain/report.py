@@ -103,6 +103,9 @@ def _describe_state(explanation: Explanation) -> str:
         return f"{'answers' if explanation.answered else 'may still answer'}, but changes are blocked"
     if explanation.excuse is not None and not explanation.is_known_to_fail:
         return "may answer from an unmanaged record" if explanation.stopped else HEADLINES[explanation.excuse]
+    is_at_provider = any(step.id == "provider" and step.result is ExplanationResult.OK for step in explanation.steps)
+    if explanation.stopped and explanation.stopped.id == "policy" and is_at_provider:
+        return f"keeps its answer, but follows no edit ({record.summary.state})"
     if explanation.stopped and explanation.keeps_earlier_answer:
         keeps = "keeps" if record.summary.state is State.HELD else "may keep"
         return f"{keeps} its old answer in DNS, because the edit is not live ({record.summary.state})"

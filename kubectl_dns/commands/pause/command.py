@@ -4,7 +4,7 @@ import click
 
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
-from kubectl_dns.objects.zone_actions import PAUSE, annotate
+from kubectl_dns.objects.zone_actions import PAUSE, PAUSE_EFFECT, annotate
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -21,4 +21,5 @@ def command(connection: ConnectionOptions, zone: str) -> None:
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
         annotate(cluster, "zones", key, PAUSE)
-    output.say(f"Zone {key} is paused. To resume: {spell_dns('resume', str(key))}")
+    output.say(f"Zone {key} is paused. {PAUSE_EFFECT}")
+    output.say(f"To resume: {spell_dns('resume', str(key))}")

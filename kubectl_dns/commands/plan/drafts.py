@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.manifests import ManifestKey
@@ -28,6 +29,8 @@ class Draft:
     """True if nothing shows that the sources read the object. It may be meant for another controller."""
     is_overlooked: bool = False
     """True if no pipeline takes the name. That is a problem only if nothing else answers for it."""
+    is_new_host: bool = False
+    """True if the stored object does not ask for this name. Only then is a host without a record worth a line."""
     is_optional: bool = False
     """True for a wildcard that only names a certificate."""
     old_answers: tuple[ClaimedRecord, ...] = ()
@@ -44,7 +47,7 @@ class Draft:
         return change
 
     def _copy_verdict(self, judged: PlannedChange) -> PlannedChange:
-        if self.change.is_indirect and judged.is_unpublished:  # only a RecordSet without a record goes
+        if _only_removes_object(judged):
             return replace(self.change, action=PlannedAction.NONE, stored=judged.stored)
         change = replace(
             self.change,
@@ -54,6 +57,7 @@ class Draft:
             is_passive=judged.is_passive,
             adoption=judged.adoption,
             lacks_name=judged.lacks_name,
+            may_lack_name=judged.may_lack_name,
             rule_effect=judged.rule_effect,
             stored=judged.stored,
         )
@@ -71,3 +75,11 @@ class Draft:
         if is_deleted and judged.notes and not (judged.is_passive or is_replaced_outside):
             notes.append(_COMES_BACK.format("pipeline" if change.is_indirect else change.key.kind))
         return change.with_notes(*notes)
+
+
+def _only_removes_object(change: PlannedChange) -> bool:
+    """Return True for the deletion of a RecordSet that has no record."""
+    stored = change.stored_record_set
+    if change.action is not PlannedAction.DELETE or stored is None or change.is_refused:
+        return False
+    return change.is_unpublished or not claims.describe_record(stored, {}).is_published

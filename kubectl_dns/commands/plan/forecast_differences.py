@@ -1,6 +1,7 @@
 """Finds what differs between two forecasts of the sources."""
 
 from kubectl_dns.client.cluster import Document
+from kubectl_dns.objects.source_kinds import BY_NAME, items
 from kubectl_dns.shared.sources.forecasts import Forecaster
 from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import ObjectKey
@@ -55,3 +56,20 @@ def find_asked(forecaster: Forecaster, source: SourceKey) -> object:
     """Return what an object asks for, in a form that can be compared with the other forecast."""
     evaluation = forecaster.objects.evaluations.get(source)
     return evaluation and (evaluation.endpoints, evaluation.withheld)
+
+
+def is_rerouted(before: Forecaster, after: Forecaster, source: SourceKey) -> bool:
+    """Return True if an edit gives a stored object another class or other parents. Pipelines select by these."""
+    kind = BY_NAME[source.kind]
+    key = ObjectKey(source.namespace, source.name)
+    old, new = (forecaster.objects.find_document(kind.group, kind.resource, key) for forecaster in (before, after))
+    return old is not None and new is not None and _read_servers(old) != _read_servers(new)
+
+
+def _read_servers(document: Document) -> object:
+    """Return the class and the parents of an object, without the defaults that the API server adds to parents."""
+    namespace = document["metadata"]["namespace"]
+    parents = [parent for parent in items(document, "spec", "parentRefs") if isinstance(parent, dict)]
+    named = sorted((str(parent.get("namespace", namespace)), str(parent.get("name"))) for parent in parents)
+    annotated = items(document, "metadata", "annotations", "kubernetes.io/ingress.class")
+    return items(document, "spec", "ingressClassName") or annotated, named

@@ -27,6 +27,11 @@ from kubectl_dns.shared.plans.evaluation import Planned
 from kubectl_dns.shared.plans.manifests import ManifestKey, Manifests
 from kubectl_dns.terminal.output import count
 
+_UNCHECKED = (
+    "The API server checks a source object only if its namespace and its kind exist, and if you may create and patch "
+    "it. So `kubectl apply` may still reject a mistyped one."
+)
+
 
 @dataclass(frozen=True, slots=True)
 class Plan:
@@ -122,6 +127,9 @@ def _complete_plan(
         summary += f" {len(new.unplanned)} of other kinds only checked."
     if skipped:
         summary += f" {skipped} of other kinds skipped."
+    if entries.unchecked:
+        summary += f" {count(len(entries.unchecked), 'source object')} not checked by the API server."
+        notes.append(_UNCHECKED)
     if any(change.may_lack_pipeline for change in found):
         summary += " Cannot tell whether a pipeline selects every object."
 

@@ -2,22 +2,18 @@
 
 from collections.abc import Collection, Iterator
 
-from pydantic import ValidationError
-
-from kubectl_dns.client.cluster import Cluster, Document, collection
+from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.plan.pipelines import PipelineChange
 from kubectl_dns.objects.source_kinds import BY_NAME, GATEWAY_API, items
-from kubectl_dns.shared.plans import dry_run, forms, replies
 from kubectl_dns.shared.plans.manifests import InputResource, ManifestKey, Manifests, spec_of
 from kubectl_dns.shared.plans.spelling import closest
-from kubectl_dns.shared.sources import stored
-from kubectl_dns.terminal.errors import NOT_FOUND, RequestError
-from libdnsapi.api.externaldns.open_endpoints import OpenDNSEndpoint, entry_path
+from libdnsapi.api.externaldns.open_endpoints import entry_path
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.sources.forecast.outcomes import UNKNOWN_ADDRESS
 from libdnsapi.sources.forecast.reading import ClusterReader, Edits
 
 _FIELDS = ("dnsName", "recordType", "targets", "recordTTL", "setIdentifier", "providerSpecific", "labels")
+_CLASS = "ingressClassName"
 _ACCEPTED = [{"type": "Accepted", "status": "True"}]
 
 
@@ -54,11 +50,20 @@ def _as_applied(manifest: Document, live: Document) -> Document:
     if manifest["kind"] == "Service" and not spec.get("clusterIP") and spec.get("type") != "ExternalName":
         given = {name: value for name, value in spec_of(live).items() if name in {"clusterIP", "clusterIPs"}}
         applied["spec"] = spec | (given or {"clusterIP": UNKNOWN_ADDRESS})
+    if manifest["kind"] == "Ingress" and _has_default_class(live):
+        applied["spec"] = {_CLASS: spec_of(live)[_CLASS]} | spec
     if manifest["apiVersion"].startswith(GATEWAY_API) and spec.get("parentRefs") and _is_unjudged(spec, live):
         # The listeners' own rules still apply, so this only assumes that the Gateway's controller follows them.
         parents = [{"parentRef": parent, "conditions": _ACCEPTED} for parent in items(spec, "parentRefs")]
         applied["status"] = {"parents": parents + _list_default_parents(spec, live)}
     return applied
+
+
+def _has_default_class(live: Document) -> bool:
+    """Return True if the API server has given an Ingress its class. Applying a manifest without one then keeps it."""
+    # Admission sets it after the server has noted who wrote which field.
+    written = items(live, "metadata", "managedFields", "fieldsV1", "f:spec")
+    return _CLASS in spec_of(live) and bool(written) and not any(f"f:{_CLASS}" in fields for fields in written)
 
 
 def _list_default_parents(spec: Document, live: Document) -> list[Document]:
@@ -76,38 +81,6 @@ def _is_unjudged(spec: Document, live: Document) -> bool:
         if not isinstance(parent, dict) or not any(parent.items() <= old.items() for old in stored_parents):
             return True
     return spec.get("hostnames") != spec_of(live).get("hostnames")
-
-
-def check_endpoint(cluster: Cluster | None, key: ManifestKey, document: Document, live: Document | None) -> list[str]:
-    """Return why a DNSEndpoint would not be stored or read. ExternalDNS's CRD is stricter than ours."""
-    if problems := list(forms.head_problems(key.kind, document, stored.API_VERSION)) or _check_form(document):
-        return problems
-    if cluster is None:
-        return []
-    path = collection(stored.RESOURCE, key.namespace, stored.API_VERSION)
-    try:
-        if live is None:
-            cluster.request("POST", f"{path}?{dry_run.TRY}", document)
-        elif live.get("spec") != document["spec"]:
-            patch = [{"op": "add", "path": "/spec", "value": document["spec"]}]
-            cluster.request("PATCH", f"{path}/{key.name}?{dry_run.TRY}", patch, "application/json-patch+json")
-    except TypeError as error:  # such as a number of more than 64 bits
-        return [f"it cannot be sent as JSON: {error}"]
-    except RequestError as error:
-        if error.is_failure:
-            raise
-        return [] if error.status == NOT_FOUND else replies.reasons(error.message)  # the namespace may be new
-    return []
-
-
-def _check_form(document: Document) -> list[str]:
-    try:
-        OpenDNSEndpoint.model_validate({"metadata": document["metadata"], "spec": document.get("spec") or {}})
-    except ValidationError as error:
-        if error.errors()[0]["loc"][0] == "metadata":
-            return ["metadata: the name and all labels and annotations must be strings; put them in quotes"]
-        return ["spec.endpoints: must be a list of entries; begin each with a hyphen"]
-    return []
 
 
 def find_unknown_fields(document: Document, index: int) -> Iterator[str]:

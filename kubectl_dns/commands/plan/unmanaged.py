@@ -24,7 +24,7 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.provider_table import BUILT_IN
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.states import summarise
-from libdnsapi.api.status.waits import UNMANAGED_CAUSES
+from libdnsapi.api.status.waits import UNMANAGED_CAUSES, WaitCause
 from libdnsapi.dns.exclusions import allows_beside_cname
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.ownership.adoption import is_removable_type
@@ -95,7 +95,8 @@ def judge_changes(planned: Planned, records: ProviderRecords) -> Planned:
         zone = _Zone(key, own, records)
         verdicts = zone.judge_other_types([*map(zone.judge, asking), *redirecting])
         for change in verdicts:
-            judged[change.key] = replace(change, is_refused_by_provider=True) if change.is_refused else change
+            may_lack_name = zone.is_forbidden and not change.is_refused
+            judged[change.key] = replace(change, is_refused_by_provider=change.is_refused, may_lack_name=may_lack_name)
         doubts += zone.describe_doubts(verdicts)
         if key in planned.domains and zone.is_forbidden:
             closed.append(str(key))
@@ -253,7 +254,7 @@ class _Zone:
             return change.warned(f"Today it is not published: {conflict}")
         waits_for = summarise(change.stored.document).waits_for if change.stored else ""
         # A record of the same type may give the answer that the object asks for.
-        if change.of_source and waits_for not in UNMANAGED_CAUSES:
+        if change.of_source and waits_for not in {*UNMANAGED_CAUSES, WaitCause.ZONE}:
             return replace(change, verdict=PlanVerdict.UNKNOWN).warned(conflict)
         return change.refused(conflict)
 

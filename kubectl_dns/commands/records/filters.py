@@ -11,9 +11,11 @@ from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.terminal.errors import CommandError
+from kubectl_dns.terminal.output import count
 from libdnsapi.api.meta import ObjectKey
 
 Test = Callable[[ClaimedRecord], bool]
+_NAMED = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -90,7 +92,10 @@ def owned_by(text: str, namespace: str, records: list[ClaimedRecord]) -> Test:
 
 
 def points_to(text: str) -> Test:
-    """Return whether a record has an address, an address of a network, or a host name as its target."""
+    """Return whether a record has an address, an address of a network, or a host name as its target.
+
+    While an edit is unfinished, DNS may still have the values from before it, so these count too.
+    """
     try:
         network = ipaddress.ip_network(text, strict=False)
     except ValueError:
@@ -99,10 +104,25 @@ def points_to(text: str) -> Test:
                 f"--points-to {text}: write an address, a network such as 192.0.2.0/24, or a host name"
             ) from None
         host = text.lower().rstrip(".")
-        return lambda record: any(value.split()[-1].rstrip(".").lower() == host for value in record.values if value)
+        return lambda record: any(_ends_with(value, host) for value in (*record.values, *record.old_values))
     return lambda record: (
-        record.type in {"A", "AAAA"} and not record.alias and any(_within(value, network) for value in record.values)
+        record.type in {"A", "AAAA"} and any(_within(value, network) for value in (*record.values, *record.old_values))
     )
+
+
+def _ends_with(value: str, host: str) -> bool:
+    return bool(value.strip()) and value.rsplit(maxsplit=1)[-1].rstrip(".").lower() == host
+
+
+def describe_unfinished(records: Iterable[ClaimedRecord], found: Iterable[ClaimedRecord]) -> str:
+    """Return what a search by value may have missed, or "". The status of a generated RecordSet has no old values."""
+    shown = {record.owner for record in found}
+    names = [record.name for record in records if record.may_have_old_values and record.owner not in shown]
+    if not names:
+        return ""
+    others = count(len(names), "other record set has", "other record sets have")
+    listed = ", ".join(names[:_NAMED]) + (" and more" if names[_NAMED:] else "")
+    return f"{others} an unfinished change, so DNS may still answer with earlier values: {listed}."
 
 
 def _within(address: str, network: ipaddress.IPv4Network | ipaddress.IPv6Network) -> bool:

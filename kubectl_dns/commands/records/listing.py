@@ -41,6 +41,8 @@ class RecordList:
     """The Zone that the user has chosen. Its namespace is "" if any was meant."""
     used: Collection[ObjectKey] = ()
     """The Zones that the namespace's RecordSets refer to."""
+    unfinished: str = ""
+    """What a search by value may have missed."""
     hidden_kept: int = 0
     """How many kept records among the namespace's names the user may not see."""
 
@@ -88,6 +90,7 @@ def read_records(  # noqa: PLR0913 — one argument an option
         doubt=left.doubt,
         expects_waiting=bool(left.omitted) or any(map(zone_facts.waiting_deletions, zones.values())),
         lacks_kept=left.has_grants,
+        unfinished=filters.describe_unfinished(listable, items),
         hidden_kept=left.hidden_kept,
         zone=wanted,
         used={record.zone for record in records if record.is_published},

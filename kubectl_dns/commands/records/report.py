@@ -71,7 +71,7 @@ def print_answer(answer: Answer, shape: str, *, is_search: bool, is_filtered: bo
         for record in answer.shown:
             output.line(str(record.owner))
     elif not has_no_problems:
-        _print_tables(answer, wide=shape == "wide")
+        _print_tables(answer, wide=shape == "wide", is_search=is_search)
 
     if not answer.only_unmanaged:
         _say_gaps(answer.found, is_search=is_search)
@@ -124,6 +124,8 @@ def _say_gaps(found: RecordList, *, is_search: bool) -> None:
         output.say(f"Not shown: {output.count(number, 'copy', 'copies')}. To list them, add --zone {key}.")
     if found.doubt and (is_search or not found.items or found.expects_waiting):
         output.say(found.doubt)
+    if found.unfinished and is_search:
+        output.say(found.unfinished)
     if found.hidden_kept:
         output.say(f"Not shown: {grants.describe_kept_records(found.hidden_kept)}")
     elif found.lacks_kept and is_search:
@@ -177,7 +179,7 @@ def _print_json(answer: Answer) -> None:
     output.document("RecordList", fields | {"unseen": [*answer.notes, *fields.get("unseen", ())]})
 
 
-def _print_tables(answer: Answer, *, wide: bool) -> None:
+def _print_tables(answer: Answer, *, wide: bool, is_search: bool) -> None:
     """Print the RecordSets, and then the requests. Only the wide list of problems has a row for each of many names."""
     if answer.only_problems and not wide:
         records = fold_causes(answer.shown, lambda record: record.name, _find_cause_of_record)
@@ -188,7 +190,8 @@ def _print_tables(answer: Answer, *, wide: bool) -> None:
 
     if records or not requests:
         shown = [case.item for case in records]
-        _print_records(shown, wide=wide, problems=answer.only_problems or any(map(_hides_problem, shown)))
+        has_problems = answer.only_problems or any(map(_hides_problem, shown))
+        _print_records(shown, wide=wide, problems=has_problems, is_search=is_search)
         _print_names(records)
     if records and requests:
         output.line()
@@ -220,7 +223,7 @@ def _hides_problem(record: ClaimedRecord) -> bool:
     return bool(record.problem) and record.summary.state is State.LIVE
 
 
-def _print_records(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool) -> None:
+def _print_records(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool, is_search: bool) -> None:
     """Print the table, with the columns ROUTING and ZONE only if rows cannot be told apart without them."""
     zones = {record.name: record.zone for record in shown}
     needed = {
@@ -229,14 +232,18 @@ def _print_records(shown: Sequence[ClaimedRecord], *, wide: bool, problems: bool
         "PROBLEM": problems,
     }
     kept = [needed.get(title, True) for title in HEAD]
-    rows = (list(compress(_make_row(record, wide=wide), kept)) for record in shown)
+    rows = (list(compress(_make_row(record, wide=wide, is_search=is_search), kept)) for record in shown)
     output.table(list(compress(HEAD, kept)), rows)
 
 
-def _make_row(record: ClaimedRecord, *, wide: bool) -> tuple[str, ...]:
+def _make_row(record: ClaimedRecord, *, wide: bool, is_search: bool) -> tuple[str, ...]:
     value = record.shown
     if not wide and len(value) > SHOWN:
         value = f"{value[: SHOWN - 3]}..."
+    if record.is_proxied:
+        value += " (proxied)"
+    if is_search and record.old_values:
+        value += f" (before: {', '.join(record.old_values)})"
     return (
         record.name,
         record.type,

@@ -1,16 +1,19 @@
 """`kubectl dns resume`: end a pause."""
 
 import sys
+from collections.abc import Sequence
 
 import click
 
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.objects.zone_actions import RESUME, annotate
-from kubectl_dns.shared.deletions.reviews import resumption
+from kubectl_dns.shared.deletions.resuming import WaitingChange, read_resumption
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
+
+SHOWN = 50
 
 
 @click.command(cls=CommandWithExamples)
@@ -20,19 +23,27 @@ from kubectl_dns.terminal.errors import ExitCode
 def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
     """Resume a paused Zone: waiting changes are sent to the DNS provider.
 
-    It warns if a deleted RecordSet has the annotation `deletion-policy`, but its record would be deleted anyway. On a
-    terminal, it then asks.
+    It first lists what is created, changed and deleted, and when. It warns if that overwrites a change that somebody
+    made at the provider, or deletes a record in spite of its `deletion-policy`. On a terminal, it then asks.
 
     Exit status: 0 resumed; 1 you declined; 2 an error.
     """
     with connection.open() as cluster:
         key = typed_names.zone(cluster, zone, connection)
-        found = resumption(cluster, key)
-        for line in found.warning:
+        found = read_resumption(cluster, key)
+        _list_changes(found.changes)
+        for line in (*found.notes, *found.warning):
             output.say(line)
         if found.warning and not yes and sys.stdin.isatty() and not click.confirm("Resume anyway?", err=True):
             output.say("The Zone stays paused.")
             return ExitCode.NO
         annotate(cluster, "zones", key, RESUME)
-    output.say(f"Zone {key} is resumed. {found.effect}")
+    output.say(f"Zone {key} is resumed.")
     return ExitCode.DONE
+
+
+def _list_changes(changes: Sequence[WaitingChange]) -> None:
+    for record, write, when in changes[:SHOWN]:
+        output.say(f"  {write} {when}: {record.name}  {record.title}  {record.shown}  {record.owner}")
+    if len(changes) > SHOWN:
+        output.say(f"  ... {len(changes) - SHOWN} more")

@@ -8,8 +8,9 @@ from kubectl_dns.commands.ui.visit import Visit
 from kubectl_dns.inputs.typed_names import without_kind
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.source_kinds import GATEWAY, KINDS, SourceName
+from kubectl_dns.objects.source_kinds import BY_NAME, GATEWAY, KINDS, SourceName
 from kubectl_dns.shared.diagnosis.sources import marks
+from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.meta import ObjectKey
 
 _NAMESPACE_KINDS = ("ns", "namespace", "namespaces")
@@ -100,5 +101,13 @@ def _of_source(visit: Visit, kinds: set[str], key: ObjectKey) -> Owned:
     # The lists lack Gateways and the kinds that the user may not list. Then `explain` looks for the object itself.
     if not sources and key.name:
         sources = {SourceName(kind, key.namespace or view.namespace, key.name) for kind in kinds}
+    reader = view.context.reader
+    sources = {source for source in sources if not _is_forbidden(reader, source)}
     arguments = sorted(f"{source.kind.lower()}/{source.namespace}/{source.name}" for source in sources)
     return Owned(found, sources=arguments[:_MOST_OBJECTS], has_kind=True)
+
+
+def _is_forbidden(reader: SourceReader, source: SourceName) -> bool:
+    kind = BY_NAME.get(source.kind)
+    key = ObjectKey(source.namespace, source.name)
+    return kind is not None and reader.named_object(kind.group, kind.resource, key) is None

@@ -22,6 +22,7 @@ PAGES: Mapping[tuple[str, str], Callable[[Visit], Page | Response]] = {
     ("GET", "deletions"): lists.deletions,
     ("GET", "name"): name.explain,
     ("GET", "undo"): name.undo,
+    ("GET", "bring-back"): name.bring_back,
     ("GET", "zone"): zone.overview,
     ("GET", "history"): zone.history,
     ("GET", "export"): zone.export,

@@ -15,17 +15,35 @@ from kubectl_dns.commands.zones.listing import Grant, ListedZone, read_granted, 
 from kubectl_dns.objects import grants
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import ZoneUnit, ZoneUnitSlice
+from kubectl_dns.objects.source_kinds import SourceName
 from kubectl_dns.shared.diagnosis.view import View, list_view_paths, read_view
 from kubectl_dns.shared.problems.finding import find_problems
-from kubectl_dns.shared.problems.model import Problem
+from kubectl_dns.shared.problems.model import Problem, ProblemList
 from kubectl_dns.shared.sources.reading import list_pipeline_paths
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.status.reason_table import Verdict
 
 LIFETIME_IN_READS = 40
 """A snapshot is used this many times as long as it took to read, so that large clusters are read rarely."""
 LONGEST_LIFETIME = 300.0
+
+
+class UnpublishedHost(NamedTuple):
+    """A host of a source object that needs a record, and has no RecordSet."""
+
+    name: str
+    source: SourceName
+    zone: str
+    """NAMESPACE/NAME, or ""."""
+    message: str
+    is_problem: bool
+
+    @property
+    def argument(self) -> str:
+        """The object, as `explain` takes it."""
+        return f"{self.source.kind.lower()}/{self.source.namespace}/{self.source.name}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +58,7 @@ class Snapshot:
     copies: Sequence[ClaimedRecord]
     """The followers' copies. They are in `records` only if the console was started for their Zone."""
     problems: Sequence[Problem]
+    unpublished: Sequence[UnpublishedHost]
     unchecked: Sequence[str]
     """What the list of problems could not see."""
     notes: Sequence[str]
@@ -102,6 +121,7 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         records=troubles.correct(found.items) if found else None,
         copies=found.copies if found else (),
         problems=troubles.items,
+        unpublished=[*_list_unpublished(troubles, view)],
         unchecked=troubles.unseen,
         notes=troubles.notes,
         untold=troubles.untold,
@@ -114,6 +134,16 @@ def read(session: Session, before: Snapshot | None) -> Snapshot:
         lists=_drop_ledgers(cluster.lists),
         version=f"{hash(repr((found, listed, granted, troubles.items, troubles.unseen, troubles.notes))):x}",
     )
+
+
+def _list_unpublished(troubles: ProblemList, view: View) -> Iterator[UnpublishedHost]:
+    for verdict in troubles.verdicts:
+        request = verdict.request
+        has_record_set = request.outcome is not None and bool(request.outcome.stored)
+        if has_record_set or not request.name or verdict.verdict in {Verdict.WORKS, Verdict.NOT_NEEDED}:
+            continue
+        zone = next((str(place.zone) for place in view.known.find_closest(request.name)), "")
+        yield UnpublishedHost(request.name, request.source.key, zone, verdict.message, verdict.is_problem)
 
 
 def _read_zones(cluster: CachingCluster, session: Session, view: View) -> list[ListedZone]:

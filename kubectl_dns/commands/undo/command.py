@@ -41,8 +41,8 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     if not (name or start):
         hint = "For your deletions: undo --since 20m. For a whole Zone: undo --zone example.com --since 20m"
         raise CommandError("give NAME or --since", hint)
-    if name and deleted_from:
-        raise CommandError("give either NAME or --deleted-from")
+    if deleted_from and not start:
+        raise CommandError("--deleted-from needs --since")
     namespace = namespace_of(connection)
     with connection.open() as opened:
         cluster = RememberingCluster(opened)

@@ -12,6 +12,7 @@ from kubectl_dns.objects.contents import content_of, is_split
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.edits import writers
 from kubectl_dns.shared.history.writes import NO_RECORD_SET, History, Write, shown_content
+from kubectl_dns.terminal.commands import spell_dns
 from libdnsapi.api.dns.references import FullRef
 from libdnsapi.api.dns.zonehistory import HistoryRecordSet, WriteCause
 from libdnsapi.api.status.states import State, summarise
@@ -113,6 +114,7 @@ def _undo_unfinished_deletion(
     content = content_of(claim)
     if history.zone and zone_facts.held_deletions(history.zone):
         yield Note(Step.HELD, f"{title}: {claim.key}")
+        yield Note(Step.KEEP, f"{spell_dns('keep', str(history.key), only=claim.metadata.namespace)} >> kept.yaml")
     elif origins.pipeline(claim):
         yield source_objects.advise_reverting(title, claim, content)
     elif claim.metadata.namespace in terminating:
@@ -341,7 +343,8 @@ def _find_child_zone(goal: _Goal) -> FullRef | None:
 
 def _remove(goal: _Goal, claim: RecordSet) -> Results:
     zone = goal.history.zone
-    awaits_repair = summarise(claim.document).waits_for == WaitCause.RESUME and not goal.record.has_pending_change
+    is_paused = summarise(claim.document).waits_for in {WaitCause.RESUME, WaitCause.PAUSED_REPAIR}
+    awaits_repair = is_paused and not goal.record.has_pending_change
     if awaits_repair and zone and zone_facts.is_protected(zone):
         yield Note(Step.CARE, f"{goal.title}: {_UNREPAIRED}")
     if claims.deletion_policy(claim) == "Retain":

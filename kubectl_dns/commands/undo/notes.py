@@ -115,7 +115,8 @@ class Step(Enum):
         "Your ZoneGrant lists only the newest deletions in these Zones. Apply the manifests and repeat this command "
         "until none is left, or ask the Zone's owner to run it:"
     )
-    HELD = "These deletions are held, so the records still exist. Keep them, which prints their manifests:"
+    HELD = "These deletions are held, so the records still exist:"
+    KEEP = "To keep them, the Zone's owner runs this, and then applies kept.yaml:"
     LEAVING = "These RecordSets are still being deleted. Run this command again when they are gone:"
     RETAINED = "Remove the annotation dns.appthrust.io/deletion-policy from these first, or their records stay:"
     UNPUBLISHED = (
@@ -152,7 +153,6 @@ NEXT_COMMANDS: dict[Remark | Step, tuple[str, ...]] = {
     Remark.NOT_LIVE: ("explain", "NAME"),
     Remark.UNMANAGED: ("undo", "NAME"),
     Step.CONFLICT: ("explain", "NAME"),
-    Step.HELD: ("keep", "NAMESPACE/ZONE"),
     Step.NO_HISTORY: ("history",),
     Step.VANISHED: ("undo", "NAME"),
 }

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 
 from kubectl_dns.objects.fitting import UNKNOWN_TIME
-from kubectl_dns.objects.managed_fields import list_managed_fields
+from kubectl_dns.objects.managed_fields import find_spec_write
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.shared.history.writes import Write
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
@@ -21,8 +21,7 @@ def find_edit_time(claim: RecordSet) -> datetime | None:
     """Return when a RecordSet's spec was last set, or None. Edits by the sources leave no managedFields to tell."""
     if claim.metadata.generation == 1:
         return claim.metadata.creation_timestamp
-    entries = list_managed_fields(claim.document)
-    return max((entry.time for entry in entries if entry.has_spec and entry.time), default=None)
+    return find_spec_write(claim.document)
 
 
 def find_request_time(claim: RecordSet) -> datetime | None:

@@ -51,8 +51,7 @@ def _expect_cname(alias: ClaimedRecord, servers: Sequence[str], *, is_private: b
     heard = dns_queries.look_up(servers, alias.name, alias.type, recursive=is_private)
     if heard is None or heard.type != "CNAME":
         return alias
-    # Without a TTL it would still count as an alias, for which any answer is right.
-    return replace(alias, type="CNAME", ttl=0, values=(alias.target,))
+    return replace(alias, type="CNAME", values=(alias.target,))
 
 
 def _trust_status(record: ClaimedRecord, remark: str) -> tuple[State, str]:

@@ -1,21 +1,21 @@
-"""The effects of `confirm` and `resume`, to be shown before they act."""
+"""The effect of `confirm`, to be shown before it acts."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.objects import claims, ledgers, reading, waiting, zone_facts
+from kubectl_dns.objects import claims, reading, zone_facts
 from kubectl_dns.objects.choices import count_namespaces, list_namespaces
 from kubectl_dns.objects.claimed_record import KEPT, ClaimedRecord
 from kubectl_dns.objects.models import Zone
-from kubectl_dns.shared.deletions import deletions, heirs, keeping, unsaved
+from kubectl_dns.shared.deletions import deletions, heirs, unsaved
 from kubectl_dns.shared.deletions.deletions import Deletions
 from kubectl_dns.shared.deletions.parts import Part
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
+from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
-from libdnsapi.api.status.waits import WaitCause
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,16 +25,6 @@ class Confirmation:
     deletions: Deletions
     records: Sequence[ClaimedRecord]
     notes: Sequence[str]
-
-
-@dataclass(frozen=True, slots=True)
-class Resumption:
-    """What the end of a pause would do."""
-
-    effect: str
-    warning: Sequence[str] = ()
-    records: Sequence[ClaimedRecord] = ()
-    """The records whose change or deletion waits."""
 
 
 def confirmation(cluster: Cluster, key: ObjectKey, name: str) -> Confirmation:
@@ -74,23 +64,6 @@ def review_part(cluster: Cluster, zone: Zone, part: Part) -> Confirmation:
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
         notes.append(f"Deletions from a backup cannot be chosen or released. See `{spell_dns('restore')}`.")
     return Confirmation(going, claims.describe_records(going.record_sets, claims.index_domains([zone])), notes)
-
-
-def resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
-    """Read what waits in a paused Zone. The right to read the Zone is not needed."""
-    zone = reading.find_readable(cluster, Zone, key)
-    effect = "Waiting changes are sent to the provider."
-    if zone is None:
-        return Resumption(effect)
-    if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
-        effect = f"Changes still wait for a restore. To finish it: {spell_dns('restore')}"
-    listed = keeping.list_record_sets(cluster, key) if zone_facts.is_paused(zone) else []
-    ledger = ledgers.find_readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
-    delayed = waiting.drop_shown(listed, waiting.list_waiting_records(ledger)) if ledger else []
-    records = claims.describe_records([*listed, *delayed], claims.index_domains([zone]), {key: zone})
-    goes_on = {WaitCause.RESUME, WaitCause.DELETION_DELAY}
-    held = [record for record in records if record.summary.waits_for in goes_on]
-    return Resumption(effect, unsaved.warning(listed, zone, "resuming"), held)
 
 
 def _advise_on_followers(cluster: Cluster, leader: ObjectKey) -> Iterator[str]:
@@ -143,11 +116,18 @@ def _name_namespaces(going: Deletions, zone: Zone) -> Iterator[str]:
         yield f"To confirm only some, run: {spell_dns('confirm', str(zone.key), only='NAMESPACE')}"
 
 
+def _warn_of_delegations(going: Deletions, zone: Zone) -> Iterator[str]:
+    delegations = [claim for claim in going.record_sets if claim.spec.type is RecordType.NS]
+    if names := sorted(claims.full_name(claim, claims.index_domains([zone])) for claim in delegations):
+        yield f"Warning: without their delegation, these names and all below them stop resolving: {', '.join(names)}."
+
+
 def _list_notes(going: Deletions, zone: Zone) -> Iterator[str]:
     if why := zone_facts.why_held(zone):
         keep = spell_dns("keep", str(zone.key))
         yield f"The deletions are held{why}. To keep the records, do not confirm, but run: {keep}"
     yield from _name_namespaces(going, zone)
+    yield from _warn_of_delegations(going, zone)
     yield from going.notes
     if len(going.record_sets) > going.count:
         yield (

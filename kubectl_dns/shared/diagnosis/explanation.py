@@ -247,7 +247,7 @@ class Explanation:
     def _advise_wait(self) -> Action | None:
         """Return the advice for the cause in `status.waitsFor`, if it has its own."""
         cause = self.record.summary.waits_for
-        if cause not in WAIT_ADVICE:
+        if cause not in WAIT_ADVICE or (cause == WaitCause.ZONE and self.zone_missing and not self.record.deleted):
             return None
         who, template = WAIT_ADVICE[cause]
         if cause == WaitCause.CONFIRMATION and not self.zone_deleted:

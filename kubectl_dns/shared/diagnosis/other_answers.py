@@ -99,7 +99,7 @@ class OtherAnswer:
     @property
     def _is_as_predicted(self) -> bool:
         records = self.predicted.records
-        if any(record.alias for record in records):
+        if any(record.alias or record.is_proxied for record in records):
             return True
         expected: set[str] = set()
         for record in records:

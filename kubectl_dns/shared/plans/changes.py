@@ -126,7 +126,9 @@ class PlannedChange:
     is_assumed: bool = False
     """True if it rests on an assumed pipeline."""
     may_lack_pipeline: bool = False
-    """True if it is new, and nothing shows that the assumed pipeline reads its kind."""
+    """True if nothing shows that the assumed pipeline reads its kind, or takes its new class or parents."""
+    may_lack_name: bool = False
+    """True if a record that the user cannot see may keep it from its name."""
     may_be_refused: bool = False
     """True if it gets no record, but the source object may be meant for another controller. The plan does not fail."""
     lacks_address: bool = False

@@ -48,27 +48,35 @@ def has_webhook(cluster: Cluster, new: Manifests) -> bool:
 
 def online(cluster: Cluster, new: Manifests, gone: Sequence[ManifestKey], *, webhook: bool) -> list[PlannedChange]:
     """Try all manifests on the server, and the deletion of objects that exist."""
+
+    def try_change(connection: Cluster, key: ManifestKey) -> PlannedChange | None:
+        if key in new.objects:
+            return _try_manifest(connection, key, new.objects[key], webhook=webhook)
+        return _try_deletion(connection, key)
+
+    return [change for change in try_all(cluster, [*new.objects, *gone], try_change) if change is not None]
+
+
+def try_all[T, R](cluster: Cluster, objects: Sequence[T], try_object: Callable[[Cluster, T], R]) -> list[R]:
+    """Make the dry runs of some objects in parallel, each thread with its own connection. The order stays."""
     local = threading.local()
     opened: list[Cluster] = []
 
-    def try_change(key: ManifestKey) -> PlannedChange | None:
+    def try_in_thread(tried: T) -> R:
         if not hasattr(local, "cluster"):
             local.cluster = Cluster(cluster.path)
             opened.append(local.cluster)
-        if key in new.objects:
-            return _try_manifest(local.cluster, key, new.objects[key], webhook=webhook)
-        return _try_deletion(local.cluster, key)
+        return try_object(local.cluster, tried)
 
     try:
         with ThreadPoolExecutor(AT_ONCE) as pool:
-            keys = [*new.objects, *gone]
-            return [change for change in _show_progress(pool.map(try_change, keys), len(keys)) if change is not None]
+            return list(_show_progress(pool.map(try_in_thread, objects), len(objects)))
     finally:
         for connection in opened:
             connection.close()
 
 
-def _show_progress(results: Iterable[PlannedChange | None], total: int) -> Iterator[PlannedChange | None]:
+def _show_progress[R](results: Iterable[R], total: int) -> Iterator[R]:
     """Pass the results on, and show progress on standard error if they are slow."""
     shown_at = time.monotonic()
     for done, result in enumerate(results, 1):

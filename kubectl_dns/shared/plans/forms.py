@@ -69,6 +69,13 @@ def head_problems(kind: str, document: Document, api_version: str = API_VERSION)
     for name, right in (("apiVersion", api_version), ("kind", kind)):
         if document.get(name) != right:
             yield f"{name}: write {right}"
+    yield from name_problems(document)
+    if not isinstance(document.get("spec"), dict):
+        yield "spec: is required; write `spec:` and indent its fields below it"
+
+
+def name_problems(document: Document) -> Iterator[str]:
+    """Yield what is wrong with a manifest's namespace and name. Both become parts of a request's path."""
     for name, is_legal in (("namespace", is_namespace_name), ("name", is_object_name)):
         text = document["metadata"].get(name)
         if not isinstance(text, str):
@@ -76,8 +83,6 @@ def head_problems(kind: str, document: Document, api_version: str = API_VERSION)
         elif not is_legal(text):
             signs = "digits, dots and hyphens" if name == "name" else "digits and hyphens"
             yield f"metadata.{name}: only lower case letters, {signs} are allowed, with a letter or digit at each end"
-    if not isinstance(document.get("spec"), dict):
-        yield "spec: is required; write `spec:` and indent its fields below it"
 
 
 def _frame(model: type[WireModel], document: Document) -> Iterator[str]:

@@ -37,13 +37,11 @@ def outcome(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedCha
 
 
 def _judge_deletion(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedChange:
-    if claim in contest.leaving:
-        awaited = contest.awaited(claim)
-        return (
-            change.with_notes(f"The record stays until RecordSet {awaited.key} can replace it.") if awaited else change
-        )
-    if claim in contest.gone:
-        return replace(change, is_replaced=claim in contest.replaced)
+    if claim in contest.leaving and (awaited := contest.awaited(claim)):
+        return change.with_notes(f"The record stays until RecordSet {awaited.key} can replace it.")
+    if claim in contest.leaving or claim in contest.gone:
+        notes = [f"RecordSet {heir.key} waits for this name, and gets it." for heir in contest.list_heirs(claim)]
+        return replace(change, is_replaced=claim in contest.replaced).warned(*notes)
     return replace(change, is_unpublished=True, notes=tuple(note for note in change.notes if RECORD_STAYS not in note))
 
 

@@ -18,7 +18,6 @@ from kubectl_dns.shared.plans.manifests import ManifestKey
 from libdnsapi.api.advice.admission_warnings import RECORD_STAYS
 from libdnsapi.api.deletions.delay import DEFAULT_DELAY, delay_for
 from libdnsapi.api.meta import ObjectKey, is_object_name
-from libdnsapi.api.status.waits import WaitCause
 
 NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns restore`."
 UNSEEN = "You may not read Zone {zone}. A waiting or kept record there can block a new name."
@@ -129,9 +128,8 @@ class _ZoneNotes:
 
     def _describe_delay(self, old: RecordSet) -> str:
         if old.due_at:
-            summary = claims.describe_record(old, {}).summary
-            is_over = summary.state.passes and summary.waits_for != WaitCause.DELETION_DELAY
-            return "The record is due." if is_over else summary.message
+            record = claims.describe_record(old, {})
+            return "The record is due." if record.is_being_deleted else record.summary.message
 
         protection = self.zone.spec.protection
         delay = delay_for(protection.delay if protection else DEFAULT_DELAY, old.metadata.annotations)

@@ -91,13 +91,8 @@ def totals(changes: Sequence[PlannedChange]) -> Document:
 
 
 def _count_actions(changes: Sequence[PlannedChange]) -> Counter[str]:
-    """Count the actions, without refused ones. What an unchecked source object would do is unknown."""
-    actions = Counter[str]()
-    for change in changes:
-        is_unknown = change.of_source and change.verdict is PlanVerdict.UNKNOWN
-        if not (is_unknown or change.is_refused):
-            actions[change.shown_action] += 1
-    return actions
+    """Count the actions of the accepted changes."""
+    return Counter(change.shown_action for change in changes if change.verdict is PlanVerdict.ACCEPTED)
 
 
 def select_reportable(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
@@ -181,6 +176,8 @@ def as_json(change: PlannedChange, domains: Domains) -> Document:
         fields["indirect"] = True
     if change.rule_effect and not change.is_refused:
         fields["ruleEffect"] = change.rule_effect.value
+    if change.may_lack_name:
+        fields["nameChecked"] = False
     if change.is_passive:
         fields["passive"] = True
     fields["file"] = change.file or None

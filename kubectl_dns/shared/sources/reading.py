@@ -96,7 +96,11 @@ class SourceReader:
 
     def serves(self, kind: Kind) -> bool:
         """Return True if the cluster has a kind."""
-        return bool(self._version(kind.group, kind.resource))
+        return bool(self.find_version(kind))
+
+    def find_version(self, kind: Kind) -> str:
+        """Return the apiVersion in which the cluster prefers to serve a kind, or ""."""
+        return self._version(kind.group, kind.resource)
 
     def sources(self, kind: Kind, namespace: str, *, everywhere: bool = False) -> list[Source]:
         """Return the objects of a kind in a namespace. With `everywhere`, those of all that may be read."""

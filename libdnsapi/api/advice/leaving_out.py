@@ -5,7 +5,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES, CONTRIBUTORS_ANNOTATION
 from libdnsapi.api.status.previews import is_preview
-from libdnsapi.api.status.waits import UNMANAGED_CAUSES
+from libdnsapi.api.status.waits import UNMANAGED_CAUSES, WaitCause
 
 _OTHERS_RECORD = {Reason.PROVIDER_CONFLICT, Reason.EXTERNAL_RESOURCE_MISMATCH, Reason.EXTERNAL_RESOURCE_NOT_MARKED}
 _ADDRESS_TYPES = ("A", "AAAA", "CNAME")
@@ -15,8 +15,8 @@ _GATEWAY_ROUTES = ("HTTPRoute", "GRPCRoute", "TLSRoute", "TCPRoute", "UDPRoute")
 
 def is_unmanaged_conflict(reason: str, cause: str, set_identifier: str | None) -> bool:
     """Return True if a RecordSet's reason, and the cause for which it waits, mean that a record has its place."""
-    # With these causes, the other record has another type or name.
-    if cause in UNMANAGED_CAUSES:
+    # With these causes, the other record has another type or name, or there is none.
+    if cause in UNMANAGED_CAUSES or cause == WaitCause.ZONE:
         return False
     # The conflict of a member may be one within its own group.
     return reason in _OTHERS_RECORD and not set_identifier

@@ -39,6 +39,7 @@ class WaitCause(StrEnum):
     GUARD = "Guard"
     ACCEPTANCE = "Acceptance"
     RESUME = "Resume"
+    PAUSED_REPAIR = "PausedRepair"
     CONFIRMATION = "Confirmation"
     RESTORE = "Restore"
     RESTORED_DELETION = "RestoredDeletion"
@@ -185,6 +186,12 @@ WAITS: Mapping[WaitCause, WaitText] = {
     WaitCause.RESUME: WaitText(
         _DEFERRED, "The zone is paused: this change is not sent until the Zone is resumed.", needs_person=True
     ),
+    WaitCause.PAUSED_REPAIR: WaitText(
+        _DEFERRED,
+        "Somebody changed this record at the provider, and the Zone is paused. Resuming overwrites that change. To "
+        "keep it, first put it into this RecordSet or its source object.",
+        needs_person=True,
+    ),
     # With a count in the message, each further held deletion would cause a write of all the others.
     WaitCause.CONFIRMATION: WaitText(
         _DEFERRED,
@@ -218,7 +225,12 @@ WAITS: Mapping[WaitCause, WaitText] = {
         needs_person=True,
     ),
     # If the zone is missing at the provider, the condition has the Zone's reason instead.
-    WaitCause.ZONE: WaitText(_DEFERRED, GIVE_UP_MESSAGE + " The zone: {}", needs_person=True),
+    WaitCause.ZONE: WaitText(
+        _DEFERRED,
+        GIVE_UP_MESSAGE + " The zone: {}",
+        needs_person=True,
+        meaning="The Zone is at fault, and its status says why. Until then, no record is written or deleted.",
+    ),
     WaitCause.SHARED_ZONE: WaitText(
         Reason.PROVIDER_CONFLICT, "{}", needs_person=True, meaning="The record may belong to another cluster."
     ),

@@ -113,6 +113,8 @@ class EndpointOptions:
     routing: RoutingOptions = field(default=SIMPLE, kw_only=True)
     pipelines: RequestedPipelines = field(default_factory=RequestedPipelines)
     asked: bool = False
+    annotated_names: frozenset[str] = field(default=frozenset(), compare=False, repr=False)
+    """The names in the annotation `hostname`. They can be thousands, so endpoints are compared without them."""
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
     differences: tuple[Difference, ...] = ()
     """The differences from ExternalDNS that only the code of the object's kind can see."""
@@ -338,6 +340,7 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
         routing=RoutingOptions.read(annotations.get("set-identifier") or "", ANNOTATION, annotations.even_blank),
         pipelines=RequestedPipelines(annotations.items("provider"), annotations.items("cluster-provider")),
         asked=annotations.ask_for_dns,
+        annotated_names=frozenset(legal_hostnames(annotations.items("hostname"))[0]),
     )
     return options, tuple(findings)
 

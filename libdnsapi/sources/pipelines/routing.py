@@ -9,6 +9,7 @@ of a private one below it. Last, a pin to a hosted zone excludes all other Zones
 
 from dataclasses import dataclass, replace
 
+from libdnsapi.api.externaldns.dnsendpoint import DNS_ENDPOINTS
 from libdnsapi.api.externaldns.dnsprovider import pipeline_resource
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
@@ -215,8 +216,11 @@ def _unrouted(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
     if may_be_mistyped and (meant := table.find_meant_name(source.namespace, endpoint.name)):
         step = f"Do you mean {meant}?"
         return Routing(findings=(SourceFinding(UNROUTED, f"{note}. {step}", step=step),))
+    # An annotation such as `ttl` is about the object's other hosts, if this one is a customer's own domain.
+    is_spelled_out = endpoint.name in options.annotated_names or source.kind == DNS_ENDPOINTS.kind
+    is_asked_for = is_spelled_out or (options.asked and table.has_zone_for(endpoint.name))
     # Without any pipeline, an annotation asks another tool for the name, such as ExternalDNS.
-    asks_us = options.asked and bool(table.pipelines)
+    asks_us = is_asked_for and bool(table.pipelines)
     if is_expected or asks_us:
         return Routing(findings=(SourceFinding(UNROUTED, note, quiet=is_expected),))
     if not table.has_zone_for(endpoint.name) or endpoint.is_new_tls_wildcard:

@@ -53,7 +53,7 @@ def check_rights(rights: Sequence[Right], user: str, request: Request) -> None:
     if is_allowed(rights, request.verb, request.resource, namespace):
         return
     scope = f'in the namespace "{namespace}"' if namespace else "at the cluster scope"
-    raise refuse(403, f'{request.resource} is forbidden: User "{user}" cannot use it {scope}')
+    raise refuse(403, f'{request.resource} is forbidden: User "{user}" cannot {request.verb} resource {scope}')
 
 
 @dataclass(frozen=True)

@@ -22,6 +22,6 @@ def follow_plan(records: Records, changes: list[Document]) -> Records:
             continue
         if change["action"] == "delete":
             del after[change["name"], change["type"]]
-        elif change["name"]:
+        elif change["name"] and change.get("addressKnown", True):
             after[change["name"], change["type"]] = (change["after"]["ttl"], sorted(change["after"]["values"]))
     return after

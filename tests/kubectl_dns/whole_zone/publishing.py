@@ -3,6 +3,7 @@
 import re
 import shlex
 from collections import Counter
+from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
@@ -13,6 +14,7 @@ from kubectl_dns.client.cluster import Document
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.engine.adapter import RecordSet
+from libdnsapi.runtime.manager import Manager
 from sources_controller.assembly import add_sources
 from sources_controller.settings import SourcesSettings
 from tests.kubectl_dns.calls import Ended, called
@@ -29,6 +31,8 @@ PIPELINE = {"type": "dns-api", "zones": {"refs": [ZONE._asdict()]}}
 class Publishing(Running):
     """Commands may patch the Zone, and the controllers work while they sleep."""
 
+    settings = SETTINGS
+
     def __init__(self, monkeypatch: pytest.MonkeyPatch, folder: Path, *record_sets: RecordSet, **spec: object) -> None:
         super().__init__(monkeypatch, *record_sets, **spec)
         self.writable = ["zones"]
@@ -37,8 +41,10 @@ class Publishing(Running):
 
     def start_sources(self, **pipeline: object) -> None:
         self.api.seed(CLUSTER_DNS_PROVIDERS, {"metadata": {"name": "main"}, "spec": PIPELINE | pipeline})
-        network = Network(self.clock, Counter())
-        Process("sources", self.api, network, self.events, partial(add_sources, settings=SETTINGS))
+        self.start_process("sources", partial(add_sources, settings=self.settings))
+
+    def start_process(self, name: str, assemble: Callable[[Manager], None]) -> None:
+        Process(name, self.api, Network(self.clock, Counter()), self.events, assemble)
         self.run()
 
     def put(self, *documents: Document) -> None:

@@ -39,7 +39,7 @@ from tests.simulation.world.clock import VirtualClock
 from tests.simulation.world.cluster import ApiServer
 from tests.simulation.world.network import Network
 from tests.simulation.world.platform import seed_platform
-from tests.simulation.world.process import Events, Process, assemble_engine
+from tests.simulation.world.process import MOST_DELETIONS, Events, Process, assemble_engine
 
 ZONE, TEAMS = ObjectKey(NAMESPACE, "zone"), ("team-a", "team-b")
 SERVED = (ZONES, ZONE_CLASSES, ZONE_UNITS, ZONE_UNIT_SLICES, ZONE_GRANTS, ZONE_INVENTORIES, RECORD_SETS)
@@ -50,6 +50,8 @@ OVERWRITES = ADOPTS | {"whenDifferent": "Overwrite"}
 
 class Running(Looking):
     """A Zone that adopts a hosted zone with these record sets, and admits both teams."""
+
+    most_deletions = MOST_DELETIONS
 
     def __init__(
         self, monkeypatch: pytest.MonkeyPatch, *record_sets: RecordSet, domain: str = "example.com", **spec: object
@@ -78,7 +80,9 @@ class Running(Looking):
     def prepare_provider(self, zone: Document) -> Callable[[Manager], None]:
         """Return what assembles the engine. A subclass changes the Zone and its class here, before anything runs."""
         connect = partial(Route53Service, self.route53)
-        return partial(assemble_engine, zone["spec"]["provider"]["name"], ROUTE53, connect)
+        return partial(
+            assemble_engine, zone["spec"]["provider"]["name"], ROUTE53, connect, most_deletions=self.most_deletions
+        )
 
     def run(self, *steps: Awaitable[object], seconds: float = 30) -> None:
         """Take the steps, and let the controllers work."""

@@ -12,7 +12,7 @@ from kubectl_dns.commands.ui.visit import Page, Response, Visit, link, redirect
 from kubectl_dns.objects import drift, reading, zone_actions, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import Zone
-from kubectl_dns.shared.deletions import reviews
+from kubectl_dns.shared.deletions import resuming, reviews
 from kubectl_dns.terminal.errors import FORBIDDEN, CommandError, RequestError
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.names import GROUP, RECONCILE_REQUEST_ANNOTATION
@@ -32,6 +32,7 @@ class Effect:
     token: str = ""
     """What the page has shown: the deletions, or the last request for a drift check. A form must still match it."""
     deletions: int = 0
+    changes: Sequence[resuming.WaitingChange] = ()
 
 
 def _confirm(visit: Visit, _: Zone | None) -> Effect:
@@ -54,16 +55,14 @@ def _confirm(visit: Visit, _: Zone | None) -> Effect:
 def _pause(_: Visit, zone: Zone | None) -> Effect:
     if zone is not None and zone_facts.asks_for_pause(zone):
         return Effect(["The Zone is paused, so there is nothing to pause."])
-    effect = "Nothing is changed at the provider until the Zone is resumed. Published records stay."
-    return Effect([effect, "Every team's changes and ACME challenges wait."], "Pause the Zone", zone_actions.PAUSE)
+    return Effect([zone_actions.PAUSE_EFFECT], "Pause the Zone", zone_actions.PAUSE)
 
 
 def _resume(visit: Visit, zone: Zone | None) -> Effect:
     if zone is not None and not zone_facts.asks_for_pause(zone):
         return Effect(["The Zone is not paused, so there is nothing to resume."])
-    found = reviews.resumption(visit.live, visit.zone)
-    notes = [found.effect, "Deletions in a protected Zone keep their delay, and held ones still need a confirmation."]
-    return Effect(notes, "Resume the Zone", zone_actions.RESUME, found.warning, found.records)
+    found = resuming.read_resumption(visit.live, visit.zone)
+    return Effect(found.notes, "Resume the Zone", zone_actions.RESUME, found.warning, changes=found.changes)
 
 
 def _reconcile(visit: Visit, zone: Zone | None) -> Effect:
@@ -125,6 +124,7 @@ def review(visit: Visit) -> Page:
         "effect": effect,
         "is_outdated": is_outdated,
         "rows": rows,
+        "changes": visit.rows(effect.changes),
         "obstacle": effect.button and obstacle(visit),
         "keep": visit.command("keep", zone),
     }

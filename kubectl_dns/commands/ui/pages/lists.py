@@ -7,8 +7,9 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 
-from kubectl_dns.commands.records.filters import RecordFilter
+from kubectl_dns.commands.records.filters import RecordFilter, describe_unfinished
 from kubectl_dns.commands.ui.owner_search import Owned, find_owned, split_namespace
+from kubectl_dns.commands.ui.snapshot import UnpublishedHost
 from kubectl_dns.commands.ui.visit import Page, Visit
 from kubectl_dns.inputs.typed_names import dns_name
 from kubectl_dns.objects import waiting
@@ -25,6 +26,7 @@ PROBLEMS = "Needs attention"
 _DOUBTS = 3
 """For how many Zones a search says that it lacks their unmanaged records."""
 _ONLY_IN_VALUES = re.compile(r'[ =;:+"]')
+_ADDRESS_PATTERN = re.compile(r"((?:\d+\.){1,3})\*(?:\.\*)*")
 _URL = re.compile(r"^https?://([^/:?#]+).*")
 
 
@@ -66,7 +68,7 @@ def names(visit: Visit) -> Page:
 
     # An unmanaged record has no namespace and no state.
     may_be_unmanaged = not namespace and not visit.text("state")
-    inventories = _read_inventories(visit) if may_be_unmanaged and (text or zone) else []
+    inventories = _read_inventories(visit) if may_be_unmanaged and (text or zone or chosen.type) else []
     unmanaged: list[ClaimedRecord] = []
     for inventory in inventories:
         unmanaged += filter(search.finds_anywhere, inventory.records)
@@ -83,7 +85,9 @@ def names(visit: Visit) -> Page:
         "choices": _list_choices([*(visit.snapshot.records or ()), *visit.snapshot.copies]),
         "search": visit.text("q"),
         "zone": zone,
-        "explainable": [text] if len(search.readings) > 1 else owned.sources,
+        "explainable": [text] if len(search.readings) > 1 and "*" not in text else owned.sources,
+        "requests": visit.rows(_find_requests(visit, search, namespace), "requests"),
+        "unfinished": describe_unfinished(scope, found) if search.is_by_value else "",
     }
     return Page("names", "Names", commands, values)
 
@@ -97,6 +101,21 @@ class _Search:
         self._alternatives = [reading.tests() for reading in self.readings]
         self._filters = chosen.tests()
         self._part = text.casefold().removesuffix(".")
+
+    @property
+    def is_by_value(self) -> bool:
+        """True for a search for an address, a network or a host name."""
+        return any(reading.points_to for reading in self.readings)
+
+    def finds_request(self, request: UnpublishedHost) -> bool:
+        """Return True if a host without a RecordSet is found. It has no values, no type and no state."""
+        if self._owned.has_kind:
+            return request.argument in self._owned.sources
+        for reading in self.readings:
+            is_filtered_out = reading.type or reading.state or (reading.problems and not request.is_problem)
+            if not (is_filtered_out or reading.points_to) and reading.matches_name(request.name):
+                return True
+        return False
 
     def finds(self, record: ClaimedRecord) -> bool:
         """Return True if one of the page's commands would find a record."""
@@ -123,6 +142,15 @@ class _Search:
 
     def _passes_filters(self, record: ClaimedRecord) -> bool:
         return all(test(record) for test in self._filters)
+
+
+def _find_requests(visit: Visit, search: _Search, namespace: str) -> list[UnpublishedHost]:
+    """Return the hosts of source objects that have no RecordSet."""
+    in_scope = []
+    for host in visit.snapshot.unpublished:
+        if namespace in ("", host.source.namespace) and visit.chosen_zone in ("", host.zone):
+            in_scope.append(host)
+    return list(filter(search.finds_request, in_scope))
 
 
 def _read_filter(visit: Visit) -> RecordFilter:
@@ -161,13 +189,18 @@ def _readings(search: str, chosen: RecordFilter) -> list[RecordFilter]:
 
     A text that only a value can contain has none of these meanings.
     """
+    if found := _ADDRESS_PATTERN.fullmatch(search):
+        octets = found[1].split(".")[:-1]
+        search = f"{'.'.join([*octets, '0', '0', '0'][:4])}/{8 * len(octets)}"
     with suppress(ValueError):
         ipaddress.ip_network(search, strict=False)
         return [replace(chosen, points_to=search)]
     if search.isprintable() and _ONLY_IN_VALUES.search(search):
         return []
-    if not search or "*" in search:
+    if not search or search.endswith("*"):
         return [replace(chosen, pattern=search)]
+    if "*" in search:  # it may lack the domain
+        return [replace(chosen, pattern=search), replace(chosen, pattern=f"{search.removesuffix('.')}.*")]
     search = dns_name(search)
     by_name = replace(chosen, pattern=f"*{search}*")
     return [by_name, replace(chosen, points_to=search)] if "." in search and "/" not in search else [by_name]

@@ -1,14 +1,20 @@
 """The pages of one name: why it is live or not, what changed, and the way back."""
 
 from kubectl_dns.commands.explain.diagnosis import diagnose
+from kubectl_dns.commands.explain.subjects import find_named_source
 from kubectl_dns.commands.history import timeline
 from kubectl_dns.commands.ui.visit import Page, Visit
 from kubectl_dns.commands.undo import lookup
 from kubectl_dns.commands.undo.report import describe_undo
+from kubectl_dns.objects import claims
+from kubectl_dns.objects.claimed_record import ClaimedRecord
+from kubectl_dns.objects.models import RecordSet
+from kubectl_dns.objects.reading import list_readable
 from kubectl_dns.shared.history import reading
 from kubectl_dns.shared.history.writes import Subject
 from kubectl_dns.terminal import yaml_output
 from kubectl_dns.terminal.errors import CommandError
+from libdnsapi.api.status.states import State
 
 
 def explain(visit: Visit) -> Page:
@@ -17,24 +23,31 @@ def explain(visit: Visit) -> Page:
     home = visit.session.home
     zone = str(visit.session.zone or "")
     servers = visit.session.servers if visit.text("dns") else None
-    found = diagnose(visit.cached, visit.snapshot.view.through(visit.cached), name, "", servers)
+    view = visit.snapshot.view.through(visit.cached)
+    found = diagnose(visit.cached, view, name, "", servers)
     if zone and not (found.records or found.requests or found.offers):
         raise CommandError(f"{name} is not in Zone {zone}", "To see other Zones, start the console without --zone.")
+    # The history knows names and RecordSets. That of a source object is the history of its first host.
+    is_source = find_named_source(name, view) is not None
+    subject = found.name if is_source else name
     commands = [
         visit.command("explain", name, no_dns=servers is None, name_server=servers or (), zone=zone, namespace=home),
-        visit.command("history", name, zone=zone, namespace=home),
     ]
     moves = []
     for explanation, _ in found.records:
         if not (explanation.sources or explanation.stopped or explanation.record.unclaimed):
             moves.append(visit.command("move", str(explanation.record.owner), to="NAMESPACE"))
-    values = {
+    values: dict[str, object] = {
         "name": name,
+        "subject": subject,
         "found": found,
         "zones": sorted({explanation.record.zone for explanation, _ in found.records}),
         "moves": moves,
     }
-    return Page("name", found.name or name, commands, values | changes(visit, reading.subject_of(name, home), zone))
+    if subject:
+        commands.append(visit.command("history", subject, zone=zone, namespace=home))
+        values |= changes(visit, reading.subject_of(subject, home), zone)
+    return Page("name", found.name or name, commands, values)
 
 
 def changes(visit: Visit, subject: Subject, zone: str) -> dict[str, object]:
@@ -51,17 +64,40 @@ def changes(visit: Visit, subject: Subject, zone: str) -> dict[str, object]:
 def undo(visit: Visit) -> Page:
     """Show the manifests that undo the last change of a name."""
     name = _name(visit)
-    zone = visit.chosen_zone
+    command = visit.command("undo", name, zone=visit.chosen_zone, namespace=visit.namespace)
+    return Page("undo", f"Undo the last change of {name.replace('rset/', 'RecordSet ')}", [command], _read_undo(visit))
+
+
+def bring_back(visit: Visit) -> Page:
+    """Show the manifests that undo one deletion. Unlike the name's last change, that stays the same after a rescue."""
+    name = _name(visit)
     namespace = visit.namespace
+    since = visit.text("since")
+    returned = _find_returned(visit)
+    values = {"returned": returned} if returned else _read_undo(visit, start=since, deleted_from=namespace)
+    options = {"since": since, "deleted_from": namespace, "zone": visit.chosen_zone, "namespace": namespace}
+    return Page("undo", f"Bring back {name}", [visit.command("undo", name, **options)], values)
+
+
+def _find_returned(visit: Visit) -> ClaimedRecord | None:
+    """Return the RecordSet that has taken the deleted record back."""
+    own = list_readable(visit.live, RecordSet, [visit.namespace])
+    domains = {place.zone: place.domain for place in visit.snapshot.view.known}
+    wanted = visit.zone, visit.text("name"), visit.text("type"), visit.text("member")
+    for record in claims.describe_records(own, domains):
+        has_name = not record.deleted and record.summary.state not in {State.REFUSED, State.CONFLICT}
+        if has_name and (record.zone, record.name, record.type, record.set_identifier) == wanted:
+            return record
+    return None
+
+
+def _read_undo(visit: Visit, **period: str) -> dict[str, object]:
     try:
-        found = lookup.find_undo(visit.live, namespace, name=name, zone=zone)
-        manifests = yaml_output.joined(found.manifests)
-        report = [*describe_undo(found)]
-        values: dict[str, object] = {"manifests": manifests, "report": report, "is_complete": found.is_complete}
+        found = lookup.find_undo(visit.live, visit.namespace, name=_name(visit), zone=visit.chosen_zone, **period)
     except CommandError as error:
-        values = {"error": error}
-    command = visit.command("undo", name, zone=zone, namespace=namespace)
-    return Page("undo", f"Undo the last change of {name.replace('rset/', 'RecordSet ')}", [command], values)
+        return {"error": error}
+    manifests = yaml_output.joined(found.manifests)
+    return {"manifests": manifests, "report": [*describe_undo(found)], "is_complete": found.is_complete}
 
 
 def _name(visit: Visit) -> str:

@@ -16,6 +16,7 @@ from kubectl_dns.readers.files import unify_line_ends
 from kubectl_dns.shared.edits import neighbours, placement, results, side_effects, submission, values, writers
 from kubectl_dns.shared.exports.manifests import written_metadata
 from kubectl_dns.shared.plans import manifests, texts
+from kubectl_dns.shared.plans.changes import PlanVerdict
 from kubectl_dns.shared.plans.manifests import Manifests
 from kubectl_dns.terminal import yaml_output
 from kubectl_dns.terminal.commands import spell_dns
@@ -62,16 +63,20 @@ def _show_result(visit: Visit) -> Page:
         new = manifests.from_documents([draft.claim]) if draft else _pasted(visit)
         plan = planning.online(visit.live, new, Manifests())
     except CommandError as error:
-        return _show_forms(visit, error=error)
+        return _show_forms(visit, error=_without_options(error))
     changes = [(change, texts.described(change, plan.domains)) for change in texts.select_reportable(plan.changes)]
-    touched = {change.place.zone for change in plan.changes if change.place}
-    paused = [zone for zone in visit.snapshot.zones or () if zone.paused and zone.key in touched]
-    outcome: dict[str, object] = {"plan": plan, "changes": changes, "paused": paused}
+    outcome: dict[str, object] = {"plan": plan, "changes": changes}
     if draft is None:
         return _show_forms(visit, warnings=(), **outcome)
-    if draft.is_for_git and not any(change.is_refused for change in plan.changes):
+    if draft.is_for_git and all(change.verdict is PlanVerdict.ACCEPTED for change in plan.changes):
         outcome["manifest"] = yaml_output.joined([draft.claim])
     return _show_forms(visit, draft.command, warnings=draft.warnings, **outcome)
+
+
+def _without_options(error: CommandError) -> CommandError:
+    """Return an error in the words of the form. It has fields for two of the options that hints name."""
+    hints = [hint.replace("--zone ", "Zone ").replace("--namespace", "the namespace") for hint in error.hints]
+    return CommandError(error.message, *(hint for hint in hints if " --" not in hint))
 
 
 def _draft_record(visit: Visit) -> RecordDraft:

@@ -88,17 +88,22 @@ def export(visit: Visit) -> Page | Response:
     shape = visit.text("format") or "manifests"
     if shape not in FORMATS:
         raise CommandError(f'"{shape}" is not a format', f"Choose one of {', '.join(FORMATS)}.")
-    found = backup.read(visit.live, key, shape)
+    with_unmanaged = bool(visit.text("unmanaged"))
+    found = backup.read(visit.live, key, shape, unmanaged=with_unmanaged)
     if visit.text("download"):
         file = f'attachment; filename="{key.name}.{FORMATS[shape]}"'
         return Response(found.text, TEXT, headers={"Content-Disposition": file})
     summary, *notes = found.notes
+    listed = visit.snapshot.find_zone(key)
     values = {
         "key": zone,
         "shape": shape,
         "formats": FORMATS,
+        "unmanaged": visit.text("unmanaged"),
+        "has_unmanaged": listed is not None and bool(listed.unmanaged),
         "summary": summary,
         "remarks": [note for note in notes if isinstance(note, backup.RecordNote)],
         "sentences": [note.strip() for note in notes if isinstance(note, str)],
     }
-    return Page("export", f"Export Zone {zone}", [visit.command("export", zone, output=shape)], values)
+    command = visit.command("export", zone, output=shape, unmanaged=with_unmanaged)
+    return Page("export", f"Export Zone {zone}", [command], values)

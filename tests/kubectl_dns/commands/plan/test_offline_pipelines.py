@@ -51,14 +51,15 @@ def pipeline(name: str = "main", **spec: object) -> Document:
 
 
 def plan(folder: Path, new: list[Document], old: list[Document] | None = None) -> list[Document]:
-    """Return the accepted changes of the Ingress."""
+    """Return the accepted changes of the Ingress. A host without a record has a line too, which says why."""
     (folder / "new.yaml").write_text(yaml.safe_dump_all(new))
     (folder / "old.yaml").write_text(yaml.safe_dump_all(old or []))
     options = ["--old", folder / "old.yaml"] if old else []
     ended = called("plan", "--offline", "-f", folder / "new.yaml", *options, "--output=json")
     changes = json.loads(ended.out)["changes"]
-    accepted = [change for change in changes if change["verdict"] == "accepted"]
-    return [change for change in accepted if change["kind"] == "Ingress"]
+    lines = [change for change in changes if change["kind"] == "Ingress"]
+    assert lines
+    return [line for line in lines if line["verdict"] == "accepted" and "leaves this host" not in str(line["notes"])]
 
 
 def list_actions(changes: list[Document]) -> list[str]:

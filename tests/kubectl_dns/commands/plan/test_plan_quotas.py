@@ -142,7 +142,7 @@ def test_a_new_record_is_warned_of_a_full_zone(cause: str, tmp_path: Path, monke
 
     done = protection.online(tmp_path, monkeypatch, [protection.WWW], stored)
 
-    assert ("1 to create" in done.err, "The zone is full" in done.out) == (True, cause != "Queue"), done.out
+    assert ("refused" in done.err, "The zone is full" in done.out) == (False, cause != "Queue"), done.out
 
 
 def test_wait_asks_for_room_in_a_full_zone(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -2,19 +2,22 @@
 
 import json
 import shlex
-from collections.abc import Callable
-from contextlib import closing, suppress
+import tempfile
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
 from email.utils import format_datetime
 from html.parser import HTMLParser
 from http.client import HTTPConnection, HTTPResponse
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
-from socketserver import ThreadingUnixStreamServer
+from socketserver import BaseServer, ThreadingUnixStreamServer
 from urllib.parse import urlencode
 from xml.etree.ElementTree import Element, TreeBuilder
 
 from kubectl_dns.client.cluster import ClusterAnswer, Document
 from kubectl_dns.commands.ui.server import Console
+from kubectl_dns.commands.ui.session import Session
 from kubectl_dns.terminal.errors import RequestError
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.memory_cluster import MemoryCluster
@@ -145,3 +148,22 @@ class Client:
 
 
 Start = Callable[..., Client]
+
+
+@contextmanager
+def run_consoles() -> Iterator[Start]:
+    """Yield a function that starts a console for a cluster in memory, and signs in."""
+
+    def serve(server: BaseServer) -> None:
+        stack.enter_context(server)
+        threading.Thread(target=server.serve_forever, args=[0.01]).start()
+        stack.callback(server.shutdown)
+
+    def started(cluster: MemoryCluster, home: str = "team-a", **options: object) -> Client:
+        socket = Path(stack.enter_context(tempfile.TemporaryDirectory())) / "api"
+        serve(api := Api(socket, cluster))
+        serve(console := Console(Session(socket, "test", "me", home, **options), 0))
+        return Client(console, api)
+
+    with ExitStack() as stack:
+        yield started

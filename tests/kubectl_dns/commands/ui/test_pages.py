@@ -324,7 +324,8 @@ def test_a_preview_has_the_manifest_of_create_and_the_verdict_of_plan(
     assert yaml.safe_load(seen.manifest) == yaml.safe_load(seen.run().out)
     (change,) = json.loads(called("plan", "-f", file, "-n", "team-a", "-o", "json").out)["changes"]
     pasted = client.submit("preview", yaml="\ufeff" + seen.manifest.replace("\n", "\r\n"))
-    assert seen.table("Changes")[0][:2] == pasted.table("Changes")[0][:2] == [change["verdict"], "create"]
+    verdict = change["verdict"] if change.get("nameChecked", True) else "accepted with notes"
+    assert seen.table("Changes")[0][:2] == pasted.table("Changes")[0][:2] == [verdict, "create"]
 
 
 @pytest.mark.parametrize(

@@ -41,6 +41,7 @@ from libdnsapi.engine.zone.plan.sending.pacing import (
 )
 from libdnsapi.engine.zone.plan.sending.replaced import store_replaced, with_old_contents
 from libdnsapi.engine.zone.plan.sending.unanswered_deletions import before_call
+from libdnsapi.engine.zone.plan.sending.written import says_drifted
 from libdnsapi.ledger.restores import is_in_review
 
 DRIFTED = "ExternalResourceDrifted"
@@ -62,6 +63,9 @@ def send(snapshot: ZoneSnapshot, observation: Observation, plan: RecordPlan, wor
             apply_deletion_guard(snapshot, plan, work, records, exempt=exempt)
         cause = WaitCause.RESUME if is_paused_by_owner(snapshot) else WaitCause.ROLE
         report_waiting(plan.groups, snapshot, work, cause)
+        if cause is WaitCause.RESUME:
+            for item in (*drifted, *filter(says_drifted, items_of(plan.groups, snapshot))):
+                work.items[item.key] = outcomes.waiting(item, WaitCause.PAUSED_REPAIR)
         return
 
     # Each of these steps sets the status of the changes that it holds back.

@@ -72,16 +72,19 @@ def cause_of(change: SetChange, snapshot: ZoneSnapshot, drifted: Container[Objec
     if change.writer.overwrites or change.key.set_key in change.writer.removes:
         return WriteCause.ADOPTED
     item = snapshot.items[change.writer.key]
-    if item.key in drifted or _says_drifted(item):
+    if item.key in drifted or says_drifted(item):
         return WriteCause.RESTORED
     if change.old is None:
         return WriteCause.RESTORED if item.facts.mark == item.mark_in(snapshot.state.zone_id) else WriteCause.CREATED
     return WriteCause.EDITED
 
 
-def _says_drifted(item: Item) -> bool:
+def says_drifted(item: Item) -> bool:
+    """Return True if an item's stored result says that its record was changed at the provider."""
     programmed = item.facts.programmed
-    return programmed is not None and (programmed.cause, programmed.generation) == (WaitCause.REPAIR, item.generation)
+    if programmed is None or programmed.generation != item.generation or item.leaving:
+        return False
+    return programmed.cause in {WaitCause.REPAIR, WaitCause.PAUSED_REPAIR}
 
 
 def event_sentences(group: ChangeGroup, items: Mapping[ObjectKey, Item], dialect: Dialect) -> dict[ObjectKey, str]:
