@@ -21,7 +21,7 @@ demo-switch: stack-programs ## all names move to a second cluster and back, and 
 	$(call say,demo: one cluster replaces another)
 	@$(PY) -m e2e.active_passive.demo --directory "$(STACKS)/$@" $(if $(KEEP),--keep)
 
-demo-ui: kubectl ## the console, on a stack with two teams, a conflict and a waiting deletion; Ctrl-C stops both
+demo-ui: kubectl ## the console, on a stack with two teams, their Ingresses, a conflict and a waiting deletion; Ctrl-C stops both
 	$(call say,demo: the console)
 	@$(PY) -m e2e.browser.demo --directory "$(STACKS)/$@"
 

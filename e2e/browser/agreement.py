@@ -26,8 +26,12 @@ def records(person: Person, items: list[Document]) -> None:
 
 def problems(person: Person, options: str = "") -> None:
     """Compare the problems of the start page."""
-    items = person.json(f"records --problems {options}")["items"]
-    expected = [(one["name"], one["owner"]["namespace"], _state(one)) for one in items]
+    found = person.json(f"records --problems {options}")
+    expected = [(one["name"], one["owner"]["namespace"], _state(one)) for one in found["items"]]
+    for problem in found["problems"]:
+        about = problem["object"]
+        if about["kind"] != "RecordSet":
+            expected.append((problem["name"], f"{about['kind']} {_key(about)}", problem["reason"]))
     assert sorted(person.table("Problems", "Name", "Owner", "State")) == sorted(expected)
 
 
@@ -87,7 +91,7 @@ def plan(person: Person, manifests: str) -> None:
     changes = person.json("plan --filename -", manifests)["changes"]
     expected = []
     for change in changes:
-        has_notes = change["verdict"] == "accepted" and change["notes"]
+        has_notes = change["verdict"] == "accepted" and (change["notes"] or not change.get("nameChecked", True))
         expected.append(("accepted with notes" if has_notes else change["verdict"], change["action"]))
     assert person.table("Changes", "Verdict", "Action") == expected
     for note in (note for one in changes for note in one["notes"]):

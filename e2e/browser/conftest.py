@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, expect
 
 from e2e.browser import console
 from e2e.browser.person import Person
-from e2e.browser.scene import Scene, prepare
+from e2e.browser.scene import Scene, prepare, with_ingresses
 from e2e.browser.session import launched, session
 from e2e.guard.fixtures import only_loopback  # noqa: F401 — a fixture; make starts the guard
 from e2e.kube import Kube
@@ -40,9 +40,10 @@ def stack_directory() -> Path:
 
 
 @pytest.fixture(scope="session")
-def scene(stack_directory: Path) -> Scene:
-    """Return the scene. Tests may add records, but leave those of the scene as they are."""
-    return prepare(Stack.open(stack_directory))
+def scene(stack_directory: Path) -> Iterator[Scene]:
+    """Yield the scene. Tests may add records, but leave those of the scene as they are."""
+    with with_ingresses(prepare(Stack.open(stack_directory))) as prepared:
+        yield prepared
 
 
 @pytest.fixture(scope="session")

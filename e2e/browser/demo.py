@@ -1,4 +1,4 @@
-"""`make demo-ui`: the console on a fresh stack with two teams, a conflict and a waiting deletion."""
+"""`make demo-ui`: the console on a fresh stack with two teams, their Ingresses, a conflict and a deletion."""
 
 import shlex
 import sys
@@ -7,7 +7,7 @@ from pathlib import Path
 import typer
 
 from e2e.browser import console
-from e2e.browser.scene import DOMAIN, OWNER, TEAMS, Scene, prepare
+from e2e.browser.scene import DOMAIN, OWNER, TEAMS, Scene, prepare, with_ingresses
 from e2e.stack import Stack, up
 from e2e.stack.__main__ import EXPECTED_ERRORS
 from e2e.stack.layout import ROOT
@@ -34,7 +34,8 @@ def main(directory: Path = ROOT / ".local" / "demo-ui") -> None:
     try:
         stack = up(directory, print, chosen=None)
         print(f"publishing the records of {DOMAIN} and its teams")
-        show(prepare(stack))
+        with with_ingresses(prepare(stack)) as scene:
+            show(scene)
     except KeyboardInterrupt:
         print("\nstopping the stack")
     except EXPECTED_ERRORS as error:

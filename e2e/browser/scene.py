@@ -1,17 +1,20 @@
 """What the console's demo and tests look at: a shared Zone, its owner, two teams, and some things that went wrong."""
 
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
 import yaml
 
-from e2e.claims import DNS, verdict
+from e2e.claims import DNS, is_true, verdict
 from e2e.kube import Document, Kube
 from e2e.polling import eventually
 from e2e.stack import Stack, demo
+from e2e.stack.sources import sources
 from e2e.suite.manifests import PROVIDER
+from e2e.suite.sources import Implementer
 
 DOMAIN, PLATFORM = "example.com", "dns-platform"
 OWNER, SHOP, PAYMENTS, VISITOR = "owner", "shop", "payments", "visitor"
@@ -23,6 +26,10 @@ NEW_ADDRESS = "198.51.100.21"
 _REFUSALS = {"shop/blog": "False/NotAllowedByZone", "shop/checkout": "False/RecordSetConflict"}
 _EDIT = {"a": {"addresses": [NEW_ADDRESS]}}
 _RBAC = "rbac.authorization.k8s.io"
+_NETWORKING = "networking.k8s.io/v1"
+_PIPELINES = "externaldns.k8s.io/v1alpha1"
+_SOURCE_ROLES = {"console-sources-view": ["get", "list"], "console-sources-edit": ["get", "list", "create", "patch"]}
+"""They stand in for the roles `view` and `edit`, which people have in a real cluster."""
 
 
 @dataclass(frozen=True)
@@ -40,6 +47,11 @@ def prepare(stack: Stack) -> Scene:
     """Fill a fresh stack, and wait until it has settled. Raises DeadlineError, DemoError, KubeError."""
     scene = Scene(stack)
     with closing(stack.kube()) as kube:
+        for role, verbs in _SOURCE_ROLES.items():
+            rule = {"apiGroups": ["", "networking.k8s.io"], "resources": ["services", "ingresses"], "verbs": verbs}
+            kube.apply(
+                {"apiVersion": f"{_RBAC}/v1", "kind": "ClusterRole", "metadata": {"name": role}, "rules": [rule]}
+            )
         for user in NAMESPACES:
             _add_user(kube, scene, user)
         _publish(kube)
@@ -48,6 +60,47 @@ def prepare(stack: Stack) -> Scene:
         await_text(kube, "ZoneHistory", PLATFORM, NEW_ADDRESS)
         await_text(kube, "RecordSet", PAYMENTS, "HiddenByDelegation")
     return scene
+
+
+@contextmanager
+def with_ingresses(scene: Scene) -> Iterator[Scene]:
+    """Run the sources with a pipeline for both Zones, and publish the teams' Ingresses. Then take these away."""
+    folder = scene.stack.layout.directory / "sources"
+    folder.mkdir(exist_ok=True)
+    zones = [dict(zip(("namespace", "name"), key.split("/"), strict=True)) for key in _specs("zones")]
+    pipeline = {"apiVersion": _PIPELINES, "kind": "ClusterDNSProvider", "metadata": {"name": DOMAIN}}
+    with closing(scene.stack.kube()) as kube, sources(scene.stack, folder):
+        kube.apply(pipeline | {"spec": {"type": "dns-api", "zones": {"refs": zones}}})
+        for key, spec in _specs("ingresses").items():
+            publish_ingress(kube, key, **spec)
+        yield scene
+        for team in TEAMS:
+            for stored in kube.list(_NETWORKING, "Ingress", team):
+                kube.delete(_NETWORKING, "Ingress", team, stored["metadata"]["name"])
+        kube.delete(_PIPELINES, "ClusterDNSProvider", "", DOMAIN)
+
+
+def ingress(key: str, host: str) -> Document:
+    """Return the Ingress NAMESPACE/NAME."""
+    namespace, name = key.split("/")
+    backend = {"service": {"name": name, "port": {"number": 80}}}
+    rule = {"host": host, "http": {"paths": [{"path": "/", "pathType": "Prefix", "backend": backend}]}}
+    metadata = {"namespace": namespace, "name": name}
+    return {"apiVersion": _NETWORKING, "kind": "Ingress", "metadata": metadata, "spec": {"rules": [rule]}}
+
+
+def publish_ingress(kube: Kube, key: str, host: str, address: str = "") -> None:
+    """Apply an Ingress. With an address, play its controller, and return when its record is live."""
+    manifest = ingress(key, host)
+    kube.apply(manifest)
+    if address:
+        Implementer(kube, (address,)).implement(manifest)
+        eventually(partial(_is_live, kube, manifest["metadata"]["namespace"], address), what=f"a live {host}")
+
+
+def _is_live(kube: Kube, namespace: str, address: str) -> bool:
+    found = (stored for stored in kube.list(DNS, "RecordSet", namespace) if address in str(stored["spec"]))
+    return any(is_true(stored, "Programmed") for stored in found)
 
 
 def record_set(key: str, spec: Document) -> Document:
@@ -108,9 +161,12 @@ def _add_user(kube: Kube, scene: Scene, user: str) -> None:
     kube.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
     kube.apply({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"namespace": namespace, "name": user}})
     if user == OWNER:
-        kube.apply(_binding("ClusterRoleBinding", "dnsapi-platform", user))
+        kube.apply_all(
+            _binding("ClusterRoleBinding", role, user) for role in ("dnsapi-platform", "console-sources-view")
+        )
     elif user in TEAMS:
-        kube.apply_all(_binding("RoleBinding", role, user) for role in ("dnsapi-tenant-view", "dnsapi-tenant-edit"))
+        roles = "dnsapi-tenant-view", "dnsapi-tenant-edit", "console-sources-edit"
+        kube.apply_all(_binding("RoleBinding", role, user) for role in roles)
     path = scene.stack.control_plane.kubeconfig_for(namespace, user, scene.kubeconfig(user))
     config = yaml.safe_load(path.read_text())
     config["users"][0]["name"] = user

@@ -41,3 +41,8 @@ records:
   payments/portal: {zoneRef: {name: pay.example.com}, name: "@", type: A, a: {addresses: [203.0.113.20]}}
   payments/api: {zoneRef: {name: pay.example.com}, name: api, type: A, a: {addresses: [203.0.113.21]}}
   payments/hooks: {zoneRef: {name: pay.example.com}, name: hooks, type: CNAME, cname: {target: api.pay.example.com}}
+# The host of each Ingress, and the address of its load balancer. The last one has none yet.
+ingresses:
+  shop/web: {host: web.shop.example.com, address: 198.51.100.90}
+  payments/invoices: {host: invoices.pay.example.com, address: 203.0.113.30}
+  shop/beta: {host: beta.shop.example.com}

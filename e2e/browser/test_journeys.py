@@ -5,6 +5,8 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
+import dns.message
+import dns.query
 import pytest
 import yaml
 from playwright.sync_api import expect
@@ -22,11 +24,14 @@ from e2e.browser.scene import (
     Scene,
     await_text,
     delete,
+    ingress,
+    publish_ingress,
     record_set,
 )
 from e2e.claims import DNS
 from e2e.emulators.route53.edits import RecordDocument, RecordEdits
 from e2e.kube import Kube
+from e2e.nameservers.server import HOST
 from e2e.polling import eventually
 from e2e.stack.demo import apply_and_wait
 from e2e.toolchain.relay import Passage, Relay
@@ -43,9 +48,9 @@ def hosted_zone(scene: Scene) -> str:
 
 
 def published(scene: Scene, name: str) -> list[str]:
-    """Return the values that the provider has for a name."""
-    records = scene.stack.emulator.records(hosted_zone(scene))
-    return [value for one in records if one.name == f"{name}." for value in one.values]
+    """Return the addresses that the provider's name server gives for a name."""
+    response = dns.query.udp(dns.message.make_query(name, "A"), HOST, timeout=5, port=scene.stack.emulator.dns_port)
+    return sorted(str(value) for answer in response.answer for value in answer)
 
 
 @pytest.mark.nightly("A journey in the browser takes half a minute.")
@@ -122,7 +127,7 @@ def test_a_team_learns_why_its_record_is_refused_and_publishes_another(
     team.preview(name, "A", "198.51.100.60")
     manifest = team.copy_manifest()
     agreement.plan(team, manifest)
-    assert team.table("Changes", "Verdict") == [("accepted",)]
+    assert team.table("Changes", "Verdict") == [("accepted with notes",)]  # a team cannot see whether it is free
     assert "198.51.100.60" not in str(kube.list(DNS, "RecordSet", SHOP))
     team.inspect("team-preview")
 
@@ -149,6 +154,9 @@ def bring_back(team: Person, name: str) -> None:
     team.click("Bring back", row=name)
     team.inspect("team-undo")
     team.apply(team.copy_manifest())
+    team.click("Refresh")
+    assert "This record is back." in team.text
+    team.page.go_back()
     team.search(name)
     team.refresh_until(lambda: name in team.text and team.table("Records", "State") == [("Live",)])
 
@@ -189,6 +197,7 @@ def test_the_owner_confirms_a_deletion_undoes_it_and_pauses_the_zone(sign_in: Si
     owner.refresh_until(lambda: "Paused: nothing is changed" in owner.text)
     owner.click("Resume…")
     owner.inspect("owner-resume")
+    assert (name, "create", "now") in owner.table("Changes", "Name", "Action", "When")
     assert published(scene, name) == []
     owner.click("Resume the Zone")
     owner.run("wait --filename -", manifest)
@@ -250,6 +259,46 @@ def test_each_action_is_in_sight_and_true_after_a_double_click_and_back(
     owner.click("Refresh")
     assert owner.table("Changes", "Action") == [("create",)]
     assert owner.page.get_by_label("Values").input_value() == "192.0.2.81"
+
+
+def test_a_team_previews_an_ingress_and_the_owner_keeps_an_emergency_edit_in_sight(
+    sign_in: SignIn, scene: Scene, kube: Kube
+) -> None:
+    name, address, emergency = "docs.shop.example.com", "198.51.100.91", "192.0.2.67"
+    team = sign_in(SHOP, "--no-dns")
+    manifest = yaml.safe_dump(ingress("shop/docs", name))
+    team.click("Preview")
+    team.paste(manifest.replace("pathType", "pathtype"))
+    assert (team.table("Changes", "Verdict"), "pathtype" in team.text) == ([("refused",)], True)
+    team.paste(manifest)
+    assert team.table("Changes", "Verdict", "Action") == [("accepted with notes", "create")]
+    team.search("beta")
+    assert team.table("Hosts without a record", "Name") == [("beta.shop.example.com",)]
+    team.inspect("team-hosts")
+    publish_ingress(kube, "shop/docs", name, address)
+    team.search("ingress/docs")
+    team.click("Refresh", "Explain ingress/shop/docs")
+    assert (f"{name} A is live" in team.text, published(scene, name)) == (True, [address])
+
+    owner = sign_in(OWNER, "--allow-changes", "--no-dns")
+    owner.click(DOMAIN, "Pause…", "Pause the Zone")
+    owner.refresh_until(lambda: "Paused: nothing is changed" in owner.text)
+    changed = RecordDocument(name=f"{name}.", type="A", ttl=300, values=(emergency,))
+    scene.stack.emulator.edit(RecordEdits(hosted_zone_id=hosted_zone(scene), put=(changed,)))
+    owner.click("Reconcile…", "Compare now", "Resume…")
+    owner.refresh_until(lambda: "resuming overwrites that" in owner.text)
+    assert (name, "overwrite", "now") in owner.table("Changes", "Name", "Action", "When")
+    assert ("sale.shop.example.com", "delete") in owner.table("Changes", "Name", "Action")
+    owner.inspect("owner-overwrite")
+    team.click("Preview")
+    team.paste(yaml.safe_dump(ingress("shop/news", "news.shop.example.com")))
+    assert ("is paused" in team.text, published(scene, name)) == (True, [emergency])
+
+    owner.click("Resume the Zone")
+    eventually(lambda: published(scene, name) == [address], what="the Ingress's address")
+    assert published(scene, "sale.shop.example.com") == ["198.51.100.40"]
+    owner.page.go_back()
+    assert "The Zone is not paused" in owner.text
 
 
 def repair(owner: Person, scene: Scene, name: str) -> None:
@@ -330,7 +379,7 @@ def test_a_team_needs_only_the_keyboard_and_news_leave_the_focus_alone(sign_in: 
     keyboard.press("ArrowDown")
     expect(team.page.get_by_label("Type")).to_have_value("AAAA")
     team.press("Preview the record")
-    assert team.table("Changes", "Verdict", "Action") == [("accepted", "create")]
+    assert team.table("Changes", "Verdict", "Action") == [("accepted with notes", "create")]
 
 
 def test_markup_stays_text_and_every_page_fits_a_dark_phone(sign_in: SignIn, kube: Kube) -> None:
