@@ -30,6 +30,8 @@ class KindReader:
         self._lists: dict[tuple[str, str], list[Document] | RequestError] = {}
         """The answers, by namespace and label selector."""
         self._objects: dict[ObjectKey, Document | RequestError] = {}
+        self._listed_by_key: dict[str, dict[ObjectKey, Document]] = {}
+        """The objects of each namespace that was listed alone."""
 
     def list_all(self, *, exact: bool = True) -> list[Document]:
         """Return the objects of all namespaces. `Cluster.list` explains `exact`."""
@@ -42,7 +44,10 @@ class KindReader:
             return self.list_all()
         if (namespace, "") not in self._lists and self._has_all():
             return self._by_namespace.get(namespace, [])
-        return self._request_list(namespace)
+        listed = self._request_list(namespace)
+        if namespace not in self._listed_by_key:
+            self._listed_by_key[namespace] = {read_key(document): document for document in listed}
+        return listed
 
     def list_labelled(self, namespace: str, label: str, value: str) -> list[Document]:
         """Return the objects of a namespace whose label has this value."""
@@ -53,6 +58,8 @@ class KindReader:
 
     def find(self, key: ObjectKey) -> Document | None:
         """Return one object, or None if it does not exist."""
+        if key not in self._objects and key.namespace in self._listed_by_key:
+            return self._listed_by_key[key.namespace].get(key)
         if key not in self._objects and self._has_all():
             return self._by_key.get(key)
         if key not in self._objects:

@@ -43,7 +43,7 @@ def check_manifests(
         if problems:
             results[key] = problems
         elif reader is not None:
-            # The forecast lists the namespace anyway.
+            # The forecast lists the namespace anyway, which saves a request for each object.
             reader.listed(kind.group, kind.resource, key.namespace)
             live = reader.named_object(kind.group, kind.resource, key.object_key)
             if not (live and _is_applied(manifest, live[0])):

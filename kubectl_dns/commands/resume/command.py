@@ -8,7 +8,7 @@ import click
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.objects.zone_actions import RESUME, annotate
-from kubectl_dns.shared.deletions.resuming import WaitingChange, read_resumption
+from kubectl_dns.shared.deletions.resuming import NOW, WaitingChange, Write, read_resumption
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
@@ -24,7 +24,8 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
     """Resume a paused Zone: waiting changes are sent to the DNS provider.
 
     It first lists what is created, changed and deleted, and when. It warns if that overwrites a change that somebody
-    made at the provider, or deletes a record in spite of its `deletion-policy`. On a terminal, it then asks.
+    made at the provider, or deletes a record in spite of its `deletion-policy`. On a terminal, it asks after a
+    warning, and before any record is deleted at once.
 
     Exit status: 0 resumed; 1 you declined; 2 an error.
     """
@@ -34,7 +35,9 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
         _list_changes(found.changes)
         for line in (*found.notes, *found.warning):
             output.say(line)
-        if found.warning and not yes and sys.stdin.isatty() and not click.confirm("Resume anyway?", err=True):
+        deletes_now = any((change.write, change.when) == (Write.DELETE, NOW) for change in found.changes)
+        must_ask = (deletes_now or bool(found.warning)) and not yes and sys.stdin.isatty()
+        if must_ask and not click.confirm("Resume anyway?", err=True):
             output.say("The Zone stays paused.")
             return ExitCode.NO
         annotate(cluster, "zones", key, RESUME)

@@ -29,8 +29,8 @@ def command(connection: ConnectionOptions, *, name: str, zone: str, start: str, 
     as `plan`.
 
     NAME is a full name such as www.example.com, or a RecordSet: rset/OBJECT or NAMESPACE/OBJECT. For a whole Zone, give
-    --zone and --since. --since alone undoes the deletions of the namespace. A change that is not published yet, as in a
-    paused or protected Zone, counts too.
+    --zone and --since. --since alone undoes the deletions of the namespace, and NAME with --deleted-from only those at
+    that name. A change that is not published yet, as in a paused or protected Zone, counts too.
 
     If you may not read a Zone's history, you can undo your deletions that still wait, and the last edit of each
     RecordSet.

@@ -15,7 +15,6 @@ from kubectl_dns.shared.plans.changes import DELETIONS_AT_ONCE
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.conditions import ConditionType
-from libdnsapi.api.dns.zoneunit import has_mark
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.status.states import State, summarise
@@ -65,14 +64,12 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
         return Resumption(["It is not paused, so nothing waits."])
 
     listed = keeping.list_record_sets(cluster, key)
-    ledger = ledgers.find_readable(cluster, key)
+    ledger = ledgers.find_readable(cluster, key) if zone_facts.waiting_deletions(zone) else None
     delayed = waiting.drop_shown(listed, waiting.list_waiting_records(ledger)) if ledger else []
-    marked = {row.item.key for row in ledger.rows() if has_mark(row.entry)} if ledger else None
     changes = []
     deleted_now = []
     for claim in (*listed, *delayed):
-        has_record = claim.key in marked if marked is not None else claim.metadata.generation > 1
-        if change := _find_change(claim, zone, cluster.now(), has_record=has_record or bool(claim.due_at)):
+        if change := _find_change(claim, zone, cluster.now()):
             changes.append(change)
             if (change.write, change.when) == (Write.DELETE, NOW):
                 deleted_now.append(claim)
@@ -87,11 +84,12 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     return Resumption([*notes, _UNCOMPARED], warning, changes)
 
 
-def _find_change(claim: RecordSet, zone: Zone, now: datetime, *, has_record: bool) -> WaitingChange | None:
+def _find_change(claim: RecordSet, zone: Zone, now: datetime) -> WaitingChange | None:
     record = claims.describe_record(claim, claims.index_domains([zone]), {zone.key: zone})
     summary = summarise(claim.document, [ConditionType.PROGRAMMED])
     if claim.metadata.deleting:
-        if not has_record or (claims.deletion_policy(claim) == "Retain" and keeping.may_retain(claim, zone)):
+        is_retained = claims.deletion_policy(claim) == "Retain" and keeping.may_retain(claim, zone)
+        if is_retained or not claims.has_finalizer(claim):
             return None
         return WaitingChange(record, Write.DELETE, _find_deletion_time(claim, zone, summary.waits_for, now))
     if summary.waits_for == WaitCause.PAUSED_REPAIR:
@@ -99,8 +97,16 @@ def _find_change(claim: RecordSet, zone: Zone, now: datetime, *, has_record: boo
 
     # The controllers may not have seen an edit of the last seconds.
     if summary.waits_for == WaitCause.RESUME or record.summary.state is State.PENDING:
-        return WaitingChange(record, Write.CHANGE if has_record else Write.CREATE, NOW)
+        return WaitingChange(record, Write.CHANGE if _has_record(claim, zone) else Write.CREATE, NOW)
     return None
+
+
+def _has_record(claim: RecordSet, zone: Zone) -> bool:
+    """Return True for an edited RecordSet from before the pause."""
+    created = claim.metadata.creation_timestamp
+    paused = zone.status.paused
+    is_new = created is not None and paused is not None and created > paused.since
+    return claim.metadata.generation > 1 and not is_new
 
 
 def _find_deletion_time(claim: RecordSet, zone: Zone, cause: str, now: datetime) -> str:

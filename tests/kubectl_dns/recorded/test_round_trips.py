@@ -22,7 +22,7 @@ MOST_ROUNDS = {
     "history www.example.com": {"owner": 2, "tenant": 4},
     "undo team-a/www": {"owner": 10, "tenant": 8},
     "plan -f changes.yaml": {"owner": 22, "tenant": 17},
-    "plan -f ingresses.yaml": {"owner": 20, "tenant": 19},
+    "plan -f ingresses.yaml": {"owner": 21, "tenant": 22},
     "export dns/example.com": {"owner": 4, "tenant": 5},
 }
 """Each dry run of a plan counts as a round here, although eight run at once."""

@@ -319,7 +319,8 @@ def test_confirm_warns_of_retain_in_the_wrong_place(monkeypatch: pytest.MonkeyPa
         (ASKING, (), True, True, True),
         (ASKING, ("--yes",), True, False, True),
         (ASKING, (), False, False, True),
-        ({}, (), True, False, True),
+        ({}, (), True, False, False),
+        ({}, (), True, True, True),
     ],
 )
 def test_resume_warns_of_a_policy_that_does_not_save_a_record_and_asks_on_a_terminal(
@@ -332,7 +333,7 @@ def test_resume_warns_of_a_policy_that_does_not_save_a_record_and_asks_on_a_term
     ended = called("resume", "dns/public", *flags)
 
     assert (ended.status, PAUSED_ANNOTATION in annotations(cluster)) == ((0, False) if resumes else (1, True))
-    assert ("  team-a/a\n" in ended.err) == bool(asking)
+    assert ("\n  team-a/a\n" in ended.err) == bool(asking)
     assert ("resuming may delete" in ended.err) == bool(asking)
 
 

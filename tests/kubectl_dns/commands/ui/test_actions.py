@@ -34,7 +34,8 @@ def test_an_action_leaves_the_zone_as_its_command_does(
     client = start(ours := MemoryCluster(monkeypatch, zone, ledger()), allow_changes=True)
     seen = client.get(action, zone=ZONE, name=name)
     assert ours.writes == []
-    assert [row[0] for row in seen.table("Records")] == ["www.example.com"] * (action != "pause")
+    rows = seen.table("Changes" if action == "resume" else "Records")
+    assert [row[0] for row in rows] == ["www.example.com"] * (action != "pause")
 
     after = client.get(client.post(action, **seen.form).headers["Location"])
 
@@ -96,12 +97,12 @@ def test_the_next_page_of_a_confirmation_belongs_to_the_same_list(
     assert "aaa.example.com" in client.get(second.link("Review the present list")).text
 
 
-def test_resuming_does_not_list_held_deletions(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_resuming_says_that_held_deletions_need_a_confirmation(start: Start, monkeypatch: pytest.MonkeyPatch) -> None:
     zone = changed(HOLDING, metadata__annotations={PAUSED_ANNOTATION: "true"})
 
     seen = start(MemoryCluster(monkeypatch, zone, ledger(held=True))).get("resume", zone=ZONE)
 
-    assert (seen.table("Records"), "held ones still need a confirmation" in seen.text) == ([], True)
+    assert [row[-2:] for row in seen.table("Changes")] == [["delete", "after a confirmation"]]
 
 
 def list_buttons(seen: Seen) -> list[str]:

@@ -192,8 +192,8 @@ CASES = {
         {Step.DELETE},
         WINDOW,
     ),
-    "a held deletion": Case([write(1, None, a(1))], [LEAVING], {}, {Step.HELD}, zone=HOLDING),
-    "a held deletion of an adopted record": Case([], [LEAVING], {}, {Step.HELD}, DELETIONS, HOLDING),
+    "a held deletion": Case([write(1, None, a(1))], [LEAVING], {}, {Step.HELD, Step.KEEP}, zone=HOLDING),
+    "a held deletion of an adopted record": Case([], [LEAVING], {}, {Step.HELD, Step.KEEP}, DELETIONS, HOLDING),
     "a deletion that waits for a successor": Case(
         [],
         [LEAVING, live(CNAME, "alias", "CNAME", status__conditions=[])],

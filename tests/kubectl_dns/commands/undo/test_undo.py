@@ -240,7 +240,7 @@ def test_a_name_that_changed_in_two_zones_needs_a_choice(monkeypatch: pytest.Mon
     [
         ("", (), 2, "give NAME or --since"),
         ("--zone dns/public", (), 2, "give NAME or --since"),
-        ("www.example.com --deleted-from team-a", (), 2, "either"),
+        ("www.example.com --deleted-from team-a", (), 2, "--deleted-from needs --since"),
         ("typo.example.com", (), 1, "the history has no change of typo.example.com"),
         ("www.example.com", ("/zones", "/zonehistories"), 2, "you may not read the history of Zone dns/public"),
         (WINDOW, ("v1alpha1/recordsets", "team-a/recordsets"), 1, Step.UNSEEN.value),
