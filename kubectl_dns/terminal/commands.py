@@ -84,7 +84,7 @@ def notice_commands(text: str) -> None:
     """
     flags = shlex.join(list_flags())
     if flags and len(_COMMAND.findall(text)) > text.count(flags):
-        has_identity = any(flag.startswith(_IDENTITY_FLAGS) for flag in list_flags())
+        has_identity = any(flag.startswith((*_IDENTITY_FLAGS, "--kubeconfig=")) for flag in list_flags())
         condition = "is for you and lacks your options" if has_identity else "lacks your options"
         _caller.get().reminder = (f"Where a command above {condition}, add: {flags}",)
 

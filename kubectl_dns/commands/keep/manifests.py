@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import followers, sharing, zone_facts
 from kubectl_dns.objects.models import RecordSet, Zone
-from kubectl_dns.objects.origins import is_made_by_source
+from kubectl_dns.objects.origins import is_made_by_source, is_named_by_a_source
 from kubectl_dns.objects.zone_facts import allows
 from kubectl_dns.shared.deletions.keeping import Hold, find_current
 from kubectl_dns.shared.exports import manifests
@@ -27,8 +27,8 @@ def write(hold: Hold) -> None:
     """
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
     listed = (claim for claim in hold.listed if not _is_left_to_core(claim, hold.zone))
-    yaml_output.write([*zone, *(_adopting(claim) for claim in listed if not is_made_by_source(claim))])
-    for claim in filter(is_made_by_source, hold.record_sets):
+    yaml_output.write([*zone, *(_adopting(claim) for claim in listed if not _is_left_to_sources(claim))])
+    for claim in filter(_is_left_to_sources, hold.listed):
         lines = ["---", *yaml_output.text(_adopting(claim)).splitlines()]
         sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
     sys.stdout.flush()
@@ -78,7 +78,7 @@ def _remarks_on_kept(hold: Hold) -> Iterator[str]:
     if hold.gone.record_sets:
         yield (
             "The manifests of RecordSets that are gone come from the ledger, without labels, annotations and fromZone. "
-            "Prefer your own. If a source made a record, restore its Service, Ingress or route instead."
+            "Prefer your own. Those that a source made are comments: restore the Service, Ingress or route instead."
         )
     if hold.gone.count and not hold.reserves:
         yield "The Zone is being deleted, so the kept records become unmanaged."
@@ -118,6 +118,11 @@ def _remarks_on(claim: RecordSet) -> Iterator[str]:
 
 def _is_left_to_core(claim: RecordSet, zone: Zone) -> bool:
     return followers.has_copy_key(claim, zone) and not _goes_too(zone)
+
+
+def _is_left_to_sources(claim: RecordSet) -> bool:
+    # The ledger has no labels, so only the name of a RecordSet that is gone tells who made it.
+    return is_made_by_source(claim) if claim.item is None else is_named_by_a_source(claim)
 
 
 def _goes_too(zone: Zone) -> bool:

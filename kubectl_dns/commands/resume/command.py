@@ -8,10 +8,10 @@ import click
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected
 from kubectl_dns.objects.zone_actions import RESUME, annotate
-from kubectl_dns.shared.deletions.resuming import NOW, WaitingChange, Write, read_resumption
+from kubectl_dns.shared.deletions.resuming import WaitingChange, read_resumption
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
-from kubectl_dns.terminal.errors import ExitCode
+from kubectl_dns.terminal.errors import CommandError, ExitCode
 
 SHOWN = 50
 
@@ -35,11 +35,12 @@ def command(connection: ConnectionOptions, *, zone: str, yes: bool) -> int:
         _list_changes(found.changes)
         for line in (*found.notes, *found.warning):
             output.say(line)
-        deletes_now = any((change.write, change.when) == (Write.DELETE, NOW) for change in found.changes)
-        must_ask = (deletes_now or bool(found.warning)) and not yes and sys.stdin.isatty()
+        must_ask = bool(found.token or found.warning) and not yes and sys.stdin.isatty()
         if must_ask and not click.confirm("Resume anyway?", err=True):
             output.say("The Zone stays paused.")
             return ExitCode.NO
+        if must_ask and read_resumption(cluster, key).token != found.token:
+            raise CommandError("the waiting changes are no longer those that you saw", "Run the command again.")
         annotate(cluster, "zones", key, RESUME)
     output.say(f"Zone {key} is resumed.")
     return ExitCode.DONE

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+from hashlib import sha256
 from typing import NamedTuple
 
 from kubectl_dns.client.cluster import Cluster
@@ -21,8 +22,8 @@ from libdnsapi.api.status.states import State, summarise
 from libdnsapi.api.status.waits import HELD_CAUSES, WaitCause
 
 NOW = "now"
-_UNREAD = "You may not read the Zone, so its waiting changes cannot be listed. They are sent now."
-_UNCOMPARED = "A record that was changed at the provider since the last comparison is overwritten too."
+_UNREAD = "You may not read the Zone, so its waiting changes cannot be listed."
+_UNCOMPARED = "Changes at the provider since the last comparison are overwritten too. To list them, first run: {}"
 
 
 class Write(StrEnum):
@@ -54,6 +55,15 @@ class Resumption:
     changes: Sequence[WaitingChange] = ()
     """Those that take something away come first."""
 
+    @property
+    def token(self) -> str:
+        """Identifies the records that are deleted or overwritten at once. Empty if there are none."""
+        losses = []
+        for record, write, when in self.changes:
+            if write in {Write.DELETE, Write.OVERWRITE} and when == NOW:
+                losses.append((record.name, record.title, write.value))
+        return sha256(repr(losses).encode()).hexdigest()[:12] if losses else ""
+
 
 def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     """Read what waits in a paused Zone. The right to read the Zone is not needed."""
@@ -81,7 +91,7 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     notes = [_sum_up(changes), *heirs.describe_takeovers(cluster, zone, deleted_now)]
     if len(deleted_now) > DELETIONS_AT_ONCE:
         notes.append("So many deletions may be held until you confirm them.")
-    return Resumption([*notes, _UNCOMPARED], warning, changes)
+    return Resumption([*notes, _UNCOMPARED.format(spell_dns("reconcile", str(key)))], warning, changes)
 
 
 def _find_change(claim: RecordSet, zone: Zone, now: datetime) -> WaitingChange | None:

@@ -206,6 +206,9 @@ class Explanation:
 
     def _while_it_waits(self) -> Iterator[Action]:
         record = self.record
+        if record.is_being_deleted:
+            yield from self._remedies()
+            return
         if self.webhook_unreachable:
             yield Action(OPERATOR, _REPAIR_WEBHOOK)
         again = f"To keep the record, apply its manifest again in namespace {record.owner.namespace}."

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange
+from kubectl_dns.shared.plans.changes import PlannedAction, PlannedChange, values_of
 from kubectl_dns.shared.plans.contests import Claim, Contest
 from libdnsapi.api.advice.admission_warnings import BELONGS_TO, RECORD_STAYS
 from libdnsapi.api.conditions import ConditionType, find_condition
@@ -25,6 +25,8 @@ def outcome(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedCha
     elif claim in contest.admitted:
         waits_for = tuple(old.record_set for old in contest.predecessors(claim) if old.is_delayed)
         change = _add_move_note(contest, claim, replace(change, waits_for=waits_for))
+        if change.action is PlannedAction.NONE and contest.pruned:
+            change = change.warned("It has waited for this name, and gets it.")
         evicted = [old.key for old, new in contest.evicted.items() if new is claim]
         change = change.with_notes(*(f"RecordSet {key} only waits for this name, and loses it." for key in evicted))
     elif change.action is PlannedAction.CHANGE:
@@ -40,9 +42,14 @@ def _judge_deletion(contest: Contest, claim: Claim, change: PlannedChange) -> Pl
     if claim in contest.leaving and (awaited := contest.awaited(claim)):
         return change.with_notes(f"The record stays until RecordSet {awaited.key} can replace it.")
     if claim in contest.leaving or claim in contest.gone:
-        notes = [f"RecordSet {heir.key} waits for this name, and gets it." for heir in contest.list_heirs(claim)]
+        notes = map(_describe_heir, contest.list_heirs())
         return replace(change, is_replaced=claim in contest.replaced).warned(*notes)
     return replace(change, is_unpublished=True, notes=tuple(note for note in change.notes if RECORD_STAYS not in note))
+
+
+def _describe_heir(heir: Claim) -> str:
+    values = ", ".join(values_of(heir.spec, heir.key.namespace))
+    return f"RecordSet {heir.key} waits for this name, and gets it: {heir.type} {values}."
 
 
 def _judge_without_name(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedChange:

@@ -20,6 +20,8 @@ _UNKNOWN_REASON = "The webhook is of another release, so this plugin cannot tell
 
 def reasons(message: str) -> list[str]:
     """Return the problems in a server's refusal. The webhook writes several as a list, one in each line."""
+    # For a patch, the server quotes the whole object before it names the unknown fields.
+    message = message.rpartition("strict decoding error: ")[2]
     preamble = _PREAMBLE.match(message)
     text = _RULES_SKIPPED.sub("", message[preamble.end() :] if preamble else message).strip()
     if text.startswith("[") and text.endswith("]"):

@@ -171,3 +171,8 @@ def test_no_command_bypasses_the_builder() -> None:
                 if not is_run_by_us and not text.startswith(NOT_BUILT.get(name, ())):
                     found.append(f"{name}: {text}")
     assert not found, "\n".join(["Build these with kubectl_dns.terminal.commands:", *found])
+
+
+def test_a_command_for_the_owner_lacks_the_kubeconfig_that_is_the_teams_identity() -> None:
+    with repeat_connection(["--kubeconfig=shop.yaml", "--context=shop"], ""), omit_identity(when=True):
+        assert spell_dns("resume", "dns/public") == "kubectl dns resume dns/public"

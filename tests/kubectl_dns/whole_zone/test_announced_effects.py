@@ -15,11 +15,13 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import PAUSED_ANNOTATION
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.commands.ui.clients import Client, Start, run_consoles
+from tests.kubectl_dns.commands.ui.clients import Client, Start, run_consoles, text_of
+from tests.kubectl_dns.connection.rights import Right
 from tests.kubectl_dns.whole_zone.planned_records import read_records
 from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
 from tests.kubectl_dns.whole_zone.running import NEW, OLD, ZONE, record_set, stranger
 from tests.kubectl_dns.whole_zone.source_edits import EditedSources
+from tests.sources_controller.world import INGRESSES
 
 Publish = Callable[..., Publishing]
 PROTECTED = {"protection": {"deletionDelay": "24h"}}
@@ -48,6 +50,11 @@ def delete(running: Publishing, *names: str) -> None:
 def read_addresses(running: Publishing) -> dict[str, str]:
     records = read_records(running, running.zone_id)
     return {name.partition(".")[0]: values[0] for (name, _), (_, values) in records.items()}
+
+
+def drop_log(printed: str) -> str:
+    """The controllers work, and write their log, while a command waits."""
+    return re.sub(r"(?m)^\d{4}-.*\n", "", printed)
 
 
 def open_console(start: Start, running: Publishing) -> Client:
@@ -147,8 +154,7 @@ def test_bring_back_in_a_hold_prints_a_keep_that_runs(publish: Publish, start_co
     said = console.get(console.get("deletions").link("Bring back")).text
     (command,) = re.findall(r"kubectl dns (keep .*?) >> kept.yaml", said)
     kept = called(*shlex.split(command), "--yes")
-    without_log = re.sub(r"(?m)^\d{4}-.*\n", "", kept.out)  # the controllers work while the command waits
-    running.put(*yaml.safe_load_all(without_log))
+    running.put(*yaml.safe_load_all(drop_log(kept.out)))
     running.run(seconds=3600)
 
     assert (kept.status, read_addresses(running).keys()) == (0, set(NAMES))
@@ -198,3 +204,54 @@ def test_a_record_that_a_narrower_rule_refuses_is_not_called_dead(publish: Publi
 
     assert ("keeps its answer, but follows no edit" in explained, read_addresses(running)) == (True, {"web": OLD})
     assert "ask the zone's owner" not in (explained + console.get("").text).lower()
+
+
+def test_a_search_by_type_alone_finds_unmanaged_records_and_an_export_can_have_them(
+    publish: Publish, start_console: Start
+) -> None:
+    console = open_console(start_console, publish(stranger("mail", "MX", "10 mx.example.net.")))
+
+    export = console.get(console.get("export", zone=str(ZONE)).link("Add the unmanaged records"))
+
+    assert [row[0] for row in console.get("names", type="MX").table("Unmanaged records")] == ["mail.example.com"]
+    assert "mx.example.net" in console.get(export.link("Download")).body
+
+
+def test_a_team_is_offered_only_what_it_can_use(publish: Publish, start_console: Start) -> None:
+    running = publish()
+    running.start_sources()
+    running.put(ingress("team-a", "web", OLD))
+    running.rights = [Right("team-a", but=["ingresses", "namespaces"])]
+    console = start_console(running, "team-a")
+
+    found = console.get("names", q="ingress/web")
+    refused = console.submit("preview", name="www.example.org", type="A", values=OLD)
+
+    assert (len(found.table("Records")), "Explain ingress" in found.text) == (1, False)
+    assert "--" not in text_of(refused.root.find(".//*[@role='alert']"))
+
+
+def test_resume_deletes_no_record_that_its_page_has_not_shown(publish: Publish, start_console: Start) -> None:
+    running = publish_names(publish)
+    running.annotate(PAUSED_ANNOTATION, "true")
+    console = open_console(start_console, running)
+    seen = console.get("resume", zone=str(ZONE))
+    delete(running, "deleted")
+
+    answer = console.submit("resume", **seen.form)
+    running.run(seconds=300)
+
+    assert ("The Zone is still paused." in answer.text, "deleted" in read_addresses(running)) == (True, True)
+    assert console.get(answer.link("Review the present list")).table("Changes")[0][-2:] == ["delete", "now"]
+
+
+def test_the_file_of_keep_leaves_the_name_of_an_ingress_to_it(publish: Publish) -> None:
+    running = publish_names(publish, **PROTECTED)
+    running.start_sources()
+    running.put(ingress("team-a", "web", OLD))
+    running.run(running.api.delete(INGRESSES, ObjectKey("team-a", "web")), seconds=120)
+
+    kept = called("keep", str(ZONE), "--yes")
+    running.put(*filter(None, yaml.safe_load_all(drop_log(kept.out))), ingress("team-a", "web", NEW))
+
+    assert read_addresses(running)["web"] == NEW

@@ -140,7 +140,7 @@ def list_differing_names(first: Records, second: Records) -> set[str]:
 
 
 def list_inherited_names(plan: Document) -> set[str]:
-    """A plan names the RecordSet that gets a freed name, but not its values. A team cannot see it."""
+    """A note names the RecordSet that gets a freed name. A team cannot see that of another namespace."""
     return {line["name"] for line in plan["changes"] if "waits for this name, and gets it" in str(line["notes"])}
 
 

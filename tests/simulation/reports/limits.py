@@ -159,6 +159,7 @@ class Limits:
         self._misread |= {name for name in gone if names is None or name in names}
         if not self._network.worked(self.now, self.now):
             return
+        lagging = {record.key.name for record in set(records.values()) ^ set(zone.records.values())}
         for place in self._changed_at:
-            if place[0] == zone.domain and (names is None or place[1] in names):
+            if place[0] == zone.domain and (names is None or place[1] in names) and place[1] not in lagging:
                 self._read_at.setdefault(place, self.now)

@@ -30,7 +30,7 @@ class Effect:
     warning: Sequence[str] = ()
     records: Sequence[ClaimedRecord] = ()
     token: str = ""
-    """What the page has shown: the deletions, or the last request for a drift check. A form must still match it."""
+    """What the page has shown: the lost records, or the last request for a drift check. A form must still match it."""
     deletions: int = 0
     changes: Sequence[resuming.WaitingChange] = ()
 
@@ -62,7 +62,9 @@ def _resume(visit: Visit, zone: Zone | None) -> Effect:
     if zone is not None and not zone_facts.asks_for_pause(zone):
         return Effect(["The Zone is not paused, so there is nothing to resume."])
     found = resuming.read_resumption(visit.live, visit.zone)
-    return Effect(found.notes, "Resume the Zone", zone_actions.RESUME, found.warning, changes=found.changes)
+    return Effect(
+        found.notes, "Resume the Zone", zone_actions.RESUME, found.warning, token=found.token, changes=found.changes
+    )
 
 
 def _reconcile(visit: Visit, zone: Zone | None) -> Effect:
@@ -115,7 +117,8 @@ def review(visit: Visit) -> Page:
     effect = _read_effect(visit)
     name = visit.text("name") if action == "confirm" else ""
     # All pages of a list have one token. Another list gets no button, which a hasty second click could hit.
-    is_outdated = bool(effect.deletions) and visit.text("token") not in ("", effect.token)
+    has_losses = bool(effect.deletions or effect.changes)
+    is_outdated = has_losses and (visit.text("token") not in ("", effect.token) or bool(visit.text("outdated")))
     rows = replace(visit, fields={**visit.fields, "token": effect.token}).rows(effect.records)
     values = {
         "action": action,
@@ -146,6 +149,8 @@ def perform(visit: Visit) -> Response:
     has_missed_deletions = visit.path == "confirm" and not is_as_shown
     if has_missed_deletions and not visit.memory.has_confirmed(visit.zone, token):
         return redirect(link("confirm", zone=visit.chosen_zone, name=visit.text("name"), token=token))
+    if visit.path == "resume" and effect.button and not is_as_shown:
+        return redirect(link("resume", zone=visit.chosen_zone, outdated="1"))
     return redirect(link("zone", zone=visit.chosen_zone))
 
 
