@@ -18,6 +18,8 @@ from libdnsapi.api.status.waits import UNREAD_CAUSES, WaitCause
 
 PUBLIC = "Public"
 PRIVATE = "Private"
+DELETIONS_AT_ONCE = 100
+"""With default settings, the provider controller may hold deletions in one Zone from this number on."""
 
 
 @dataclass(frozen=True, slots=True)

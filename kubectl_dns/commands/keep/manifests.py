@@ -26,9 +26,12 @@ def write(hold: Hold) -> None:
     A source's RecordSets are commented out, because applying them would take the name from the source.
     """
     zone = [manifests.of_zone(hold.zone)] if _goes_too(hold.zone) else []
+    # The ledger has no labels, so only the name of a RecordSet that is gone tells who made it.
+    of_sources = [*filter(is_made_by_source, hold.record_sets), *filter(is_named_by_a_source, hold.gone.record_sets)]
+    source_keys = {claim.key for claim in of_sources}
     listed = (claim for claim in hold.listed if not _is_left_to_core(claim, hold.zone))
-    yaml_output.write([*zone, *(_adopting(claim) for claim in listed if not _is_left_to_sources(claim))])
-    for claim in filter(_is_left_to_sources, hold.listed):
+    yaml_output.write([*zone, *(_adopting(claim) for claim in listed if claim.key not in source_keys)])
+    for claim in of_sources:
         lines = ["---", *yaml_output.text(_adopting(claim)).splitlines()]
         sys.stdout.write("\n".join([SOURCE_COMMENT, *(f"# {line}" for line in lines), ""]))
     sys.stdout.flush()
@@ -118,11 +121,6 @@ def _remarks_on(claim: RecordSet) -> Iterator[str]:
 
 def _is_left_to_core(claim: RecordSet, zone: Zone) -> bool:
     return followers.has_copy_key(claim, zone) and not _goes_too(zone)
-
-
-def _is_left_to_sources(claim: RecordSet) -> bool:
-    # The ledger has no labels, so only the name of a RecordSet that is gone tells who made it.
-    return is_made_by_source(claim) if claim.item is None else is_named_by_a_source(claim)
 
 
 def _goes_too(zone: Zone) -> bool:

@@ -12,7 +12,6 @@ from kubectl_dns.objects import claims, ledgers, problems, reading, waiting, zon
 from kubectl_dns.objects.claimed_record import ClaimedRecord
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.deletions import heirs, keeping, unsaved
-from kubectl_dns.shared.plans.changes import DELETIONS_AT_ONCE
 from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.output import count
 from libdnsapi.api.conditions import ConditionType
@@ -89,7 +88,7 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
         return Resumption([f"Changes still wait for a restore. To finish it: {spell_dns('restore')}"], warning)
     notes = [_sum_up(changes), *heirs.describe_takeovers(cluster, zone, deleted_now)]
-    if len(deleted_now) > DELETIONS_AT_ONCE:
+    if len(deleted_now) > zone_facts.DELETIONS_AT_ONCE:
         notes.append("So many deletions may be held until you confirm them.")
     return Resumption([*notes, _UNCOMPARED.format(spell_dns("reconcile", str(key)))], warning, changes)
 

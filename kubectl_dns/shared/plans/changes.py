@@ -13,13 +13,12 @@ from kubectl_dns.objects import claims, members
 from kubectl_dns.objects.claimed_record import ClaimedRecord, as_reference
 from kubectl_dns.objects.models import RecordSet, Stored, Zone
 from kubectl_dns.objects.rivals import RecordPlace
+from kubectl_dns.objects.zone_facts import DELETIONS_AT_ONCE
 from kubectl_dns.readers.found import seconds
 from kubectl_dns.shared.plans.manifests import ManifestKey
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.dns import shown_values
 
-DELETIONS_AT_ONCE = 100
-"""With default settings, the provider controller may hold deletions in one Zone from this number on."""
 ADOPT = "adopt"
 _ANY_PROVIDER = {"name": "any.example", "version": "v1"}
 """A spec that has all required fields is read many times faster."""
