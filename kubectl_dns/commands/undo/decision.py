@@ -25,7 +25,7 @@ _UNREPAIRED = (
     "this name only after you resume, when they are live."
 )
 _UNSTOPPABLE = (
-    "Without protection, that does not stop the deletion. The record is deleted, and created again a moment later."
+    "That does not stop the deletion. When the Zone is resumed, the record is deleted, and then created again."
 )
 _FORCE = "If its next server-side apply reports a conflict, repeat that with --force-conflicts."
 _FORCING_MANAGERS = ("argocd", "kustomize-controller", "helm-controller")
@@ -120,7 +120,8 @@ def _undo_unfinished_deletion(
         yield Note(Step.KEEP, f"{spell_dns('keep', str(history.key), only=claim.metadata.namespace)} >> kept.yaml")
     elif origins.pipeline(claim):
         yield source_objects.advise_reverting(title, claim, content)
-        yield Note(Step.CARE, f"{title}: {_UNSTOPPABLE}")
+        if claims.describe_record(claim, {}).summary.waits_for == WaitCause.RESUME:
+            yield Note(Step.CARE, f"{title}: {_UNSTOPPABLE}")
     elif claim.metadata.namespace in terminating:
         yield Note(Step.LEAVING, f"{title}: {claim.key}")
     elif goal := _find_goal_before_deletion(history, reversal, claim):

@@ -255,3 +255,15 @@ def test_the_file_of_keep_leaves_the_name_of_an_ingress_to_it(publish: Publish) 
     running.put(*filter(None, yaml.safe_load_all(drop_log(kept.out))), ingress("team-a", "web", NEW))
 
     assert read_addresses(running)["web"] == NEW
+
+
+def test_bring_back_says_that_an_ingress_cannot_stop_a_paused_deletion(publish: Publish, start_console: Start) -> None:
+    running = publish()
+    running.start_sources()
+    running.put(ingress("team-a", "web", OLD))
+    running.annotate(PAUSED_ANNOTATION, "true")
+    running.run(running.api.delete(INGRESSES, ObjectKey("team-a", "web")), seconds=120)
+    running.tenant = "team-a"
+    console = open_console(start_console, running)
+
+    assert "deleted, and then created again" in console.get(console.get("deletions").link("Bring back")).text
