@@ -57,6 +57,7 @@ class Draft:
             is_passive=judged.is_passive,
             adoption=judged.adoption,
             lacks_name=judged.lacks_name,
+            gets_name=judged.gets_name,
             may_lack_name=judged.may_lack_name,
             rule_effect=judged.rule_effect,
             stored=judged.stored,

@@ -140,6 +140,8 @@ class PlannedChange:
     """True if only its adoption is refused."""
     lacks_name: bool = False
     """True if it is refused only because another RecordSet has its name."""
+    gets_name: bool = False
+    """True if it is unchanged, and gets a name that the plan frees."""
     waits_for: tuple[KeyedSpec, ...] = ()
     """The keys and specs of the waiting and reserved records that keep it from its name."""
     is_unpublished: bool = False

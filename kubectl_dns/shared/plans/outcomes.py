@@ -26,7 +26,7 @@ def outcome(contest: Contest, claim: Claim, change: PlannedChange) -> PlannedCha
         waits_for = tuple(old.record_set for old in contest.predecessors(claim) if old.is_delayed)
         change = _add_move_note(contest, claim, replace(change, waits_for=waits_for))
         if change.action is PlannedAction.NONE and contest.pruned:
-            change = change.warned("It has waited for this name, and gets it.")
+            change = replace(change, gets_name=True).with_notes("It has waited for this name, and gets it.")
         evicted = [old.key for old, new in contest.evicted.items() if new is claim]
         change = change.with_notes(*(f"RecordSet {key} only waits for this name, and loses it." for key in evicted))
     elif change.action is PlannedAction.CHANGE:
@@ -43,7 +43,7 @@ def _judge_deletion(contest: Contest, claim: Claim, change: PlannedChange) -> Pl
         return change.with_notes(f"The record stays until RecordSet {awaited.key} can replace it.")
     if claim in contest.leaving or claim in contest.gone:
         notes = map(_describe_heir, contest.list_heirs())
-        return replace(change, is_replaced=claim in contest.replaced).warned(*notes)
+        return replace(change, is_replaced=claim in contest.replaced).with_notes(*notes)
     return replace(change, is_unpublished=True, notes=tuple(note for note in change.notes if RECORD_STAYS not in note))
 
 

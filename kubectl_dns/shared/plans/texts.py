@@ -101,7 +101,8 @@ def select_reportable(changes: Sequence[PlannedChange]) -> list[PlannedChange]:
 
 
 def _is_reportable(change: PlannedChange) -> bool:
-    return change.action is not PlannedAction.NONE or change.verdict is not PlanVerdict.ACCEPTED or change.needs_care
+    changes_dns = change.action is not PlannedAction.NONE or change.gets_name
+    return changes_dns or change.verdict is not PlanVerdict.ACCEPTED or change.needs_care
 
 
 def _rank_change(change: PlannedChange) -> tuple[bool, Place, ManifestKey]:
