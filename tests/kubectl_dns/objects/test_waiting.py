@@ -43,7 +43,7 @@ def test_a_waiting_record_is_shown_with_its_time_and_without_its_key(
         ([DELAYING, ledger({"replacedBy": "next"})], "Held", "until RecordSet next can replace it"),
         ([changed(DELAYING, status__warnings=[OUTAGE]), ledger()], "Leaving", "cannot call the webhook"),
         ([DELAYING, ledger(OLD)], "Held", "kubectl dns restore"),
-        ([DELAYING, ledger(MOVED | {"deletionRequested": True})], "Leaving", "apply its manifest again"),
+        ([DELAYING, ledger(MOVED | {"deletionRequested": True})], "Leaving", "kubectl dns undo www.example.com"),
     ],
 )
 def test_only_a_wait_for_a_person_is_a_problem(
@@ -54,7 +54,8 @@ def test_only_a_wait_for_a_person_is_a_problem(
 
     assert (row["unclaimed"], row["state"], bool(row["problem"])) == ("waiting", state, state == "Held")
     assert (next(findings.records(cluster, "a")).result == "ok") == (state == "Leaving")
-    assert advice in called(*EXPLAIN.split()).out
+    explained = called(*EXPLAIN.split())
+    assert advice in explained.out + explained.err
 
 
 @pytest.mark.parametrize("others", [[], [claim("other")]])

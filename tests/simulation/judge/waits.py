@@ -22,6 +22,9 @@ def _agrees(wait: Document | None, said: Document) -> bool:
     if wait is None:
         return said["reason"] != "ProviderChangeDeferred"
     text = WAITS[wait["cause"]]
-    has_reason = said["status"] == "False" if wait["cause"] == "Zone" else said["reason"] == text.reason
+    if wait["needsPerson"] != text.needs_person:
+        return False
+    if wait["cause"] == "Zone":  # the reason and the explanation are the Zone's
+        return said["status"] == "False" and "The zone: " in said["message"]
     beginning = text.message.partition("{}")[0].partition(":")[0]
-    return has_reason and said["message"].startswith(beginning) and wait["needsPerson"] == text.needs_person
+    return said["reason"] == text.reason and said["message"].startswith(beginning)
