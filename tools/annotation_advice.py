@@ -10,7 +10,12 @@ from libdnsapi.api.names import (
     LIST_UNMANAGED_ANNOTATION,
     REMOVE_TOKENS_ANNOTATION,
 )
-from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, ORPHANED_LABEL, PIPELINE_LABEL
+from libdnsapi.api.source_metadata.names import (
+    CONTRIBUTORS_ANNOTATION,
+    ORPHANED_LABEL,
+    PIPELINE_LABEL,
+    ZONE_CLASS_ANNOTATION,
+)
 from libdnsapi.api.status.followers import ALIAS_TYPE_ANNOTATION, COPY_LABEL, ORIGINAL_ANNOTATION, REPLACES_ANNOTATION
 
 
@@ -70,7 +75,8 @@ ANNOTATIONS: dict[str, Marking] = {
         "With Retain, the record stays at the provider after a deletion "
         "([keep records](../how-to/deletions.md#keep-a-record)). "
         "With Delete, the default, it is deleted. Immediate also skips the delay of a protected Zone. "
-        "Any other value holds a deletion that is not sent yet.",
+        "Any other value holds a deletion that is not sent yet. Admission refuses the annotation on our other kinds, "
+        "and an Ingress or other source object gets a Warning.",
     ),
     REPLACES_ANNOTATION: Marking(
         "RecordSet",
@@ -183,6 +189,11 @@ LABELS: dict[str, Marking] = {
     names.ZONE_UNIT_LABEL: Marking("ZoneUnitSlice", "a name", "The ZoneUnit that the slice belongs to."),
     PIPELINE_LABEL: Marking("RecordSet", "a hash", "The pipeline that made it."),
     ORPHANED_LABEL: Marking("RecordSet", "`true`", "Its pipeline was deleted; no other has inherited it."),
+    ZONE_CLASS_ANNOTATION: Marking(
+        "ClusterDNSProvider",
+        "a ZoneClass",
+        "An annotation from `init`. It can change only to the class of the pipeline's stored Zone.",
+    ),
     CONTRIBUTORS_ANNOTATION: Marking(
         "RecordSet", "a list", "An annotation: the routes, Services and Ingresses that ask for it."
     ),

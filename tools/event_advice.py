@@ -182,7 +182,8 @@ WARNINGS: dict[str, Advice] = {
     WarningReason.REPEATED_DRIFT: Advice(
         "The record was repaired twice from the same content within an hour. The warning ends about an hour after the "
         "last such repair, or when the provider's controller restarts.",
-        "Stop the other writer. For two clusters, pause the spare one's Zone, and set `spec.activePassive` in both.",
+        "Stop the other writer. Of two clusters, one [retains the record](../how-to/deletions.md#keep-a-record) and "
+        "deletes its RecordSet. If it is a spare cluster, pause its Zone, and set `spec.activePassive` in both.",
     ),
     WarningReason.TTL_ADJUSTED: Advice(
         "The provider has stored another TTL than the RecordSet asks for.",

@@ -78,11 +78,16 @@ Objects that the files lack are read from the cluster. With a cluster, the comma
 dnsapi has finished, and lets the API server check the pipeline. With `--offline` or without a cluster, it says what it
 could not check.
 
-## Names with an underscore
+## Which names teams get
 
-Names such as `_acme-challenge.shop`, `_dmarc` and `k1._domainkey` decide about certificates and mail. So the pattern in
-the pipeline's `allowedRecords` admits hosts, wildcards and the apex, but no name with a label that begins with `_`. It
-spells out the exceptions: those that the selected objects ask for today, in the cluster or in your files. A pipeline
+A team can also write RecordSets, which the pipeline's filters do not see. So the rule of each Zone that the pipeline
+creates excepts the domains in `domainFilter.exclude`. No rule can follow a regular expression, or a domain filter below
+the zone's domain. For these, the command warns and exits with 1. Then write the Zones with `kubectl dns init`, and add
+`--zone`.
+
+The apex, wildcards and names such as `_dmarc` decide about certificates and mail. So the pattern in the pipeline's
+`allowedRecords` admits only ordinary host names, as `init --all-namespaces` does. It spells out the others that the
+selected objects ask for today, in the cluster or in your files. A pipeline
 has one rule, so every admitted namespace may ask for these, in each of its Zones. Add new ones to the pattern.
 
 `migrate status` lists a name that the pattern lacks as blocked. Its record stays, and gets no updates. The report warns
@@ -142,7 +147,7 @@ A value that an older official chart does not read, such as `annotationFilter` b
 | policy | `sync`; from Helm values `upsert-only` |
 | types | A, AAAA and CNAME |
 | TTL | Auto at Cloudflare, otherwise 300. On DNS servers ExternalDNS writes 0, which becomes 300. |
-| namespaces and names | all, with the apex and wildcards |
+| namespaces and names | all namespaces, with [ordinary host names](#which-names-teams-get) |
 """  # noqa: S608 — prose, not SQL
 BRIDGED = f"""
 ## Other providers

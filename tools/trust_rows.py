@@ -298,6 +298,13 @@ _OF_THE_PLATFORM = (
         f"{_BY_RBAC_OF_ZONES} On a team's other objects, these annotations have no effect.",
     ),
     TrustRow(
+        ("ClusterDNSProvider",),
+        Form.ANNOTATION,
+        _prefix(SOURCES, "zone-class"),
+        Writer.OWNER,
+        "RBAC. It only lets admission refuse an edit of this pipeline.",
+    ),
+    TrustRow(
         ("Zone", *IDENTITIES),
         Form.ANNOTATION,
         _prefix(SOURCES, "discovered-id former-pipelines skips-odd-zones"),

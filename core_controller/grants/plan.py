@@ -33,6 +33,7 @@ class ZoneFacts:
     record_set_limit: Limit | None = None
     passive: ActivePassive | None = None
     displaced: Displacement | None = None
+    is_marked_public: bool = False
 
 
 @dataclass(frozen=True)
@@ -81,6 +82,7 @@ def offer_of(zone: Zone | None) -> Offer | None:
     follows = GrantFollows(name=asked.name, aliases=asked.aliases) if asked else None
     servers = None if zone.status.visibility else zone.status.name_servers
     facts = ZoneFacts(zone.key, zone.spec.domain_name, zone.spec.provider, _visibility(zone.status), follows, servers)
+    facts = replace(facts, is_marked_public=zone.status.is_marked_public)
     if (status := zone.status.active_passive) and status.role == Role.PASSIVE:
         facts = replace(facts, passive=zone.spec.active_passive, displaced=status.displaced)
     return Offer(facts, zone.spec.allowed_record_sets, zone.spec.quotas)
@@ -108,6 +110,7 @@ def grant_of(
         domain_name=zone.domain,
         provider=zone.provider,
         visibility=zone.visibility,
+        marked_public=zone.is_marked_public or None,
         name_servers=zone.name_servers,
         follows=zone.follows,
         records=tuple(records),

@@ -87,7 +87,7 @@ def _open_bind(pair: Pair, domain: str) -> Account:
         rfc2136.platform(server, name),
         server.port,
         lambda: {"serial": server.serial(domain)},
-        f"--provider {BIND} --rfc2136-host {HOST} --rfc2136-port {server.port} "
+        f"--provider {BIND} --public --rfc2136-host {HOST} --rfc2136-port {server.port} "
         f"--rfc2136-tsig-keyname {server.key.name}",
         partial(_put_at_bind, server),
     )

@@ -98,7 +98,7 @@ def test_azure_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster, 
 @pytest.mark.nightly("It starts a further provider.")
 def test_a_dns_server_gets_a_record(cluster: Cluster, stack: Stack, tmp_path: Path) -> None:
     with running(Bind(tmp_path / "bind", zones=[OLD])) as server, rfc2136.controller(stack):
-        options = f"--provider rfc2136 --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
+        options = f"--provider rfc2136 --public --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
         with user_of(cluster, rfc2136.NAMESPACE, f"{options} --rfc2136-tsig-keyname {server.key.name}") as user:
             user.init(OLD)
             user.follow("kubectl create secret", server.key.secret)

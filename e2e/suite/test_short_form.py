@@ -119,7 +119,7 @@ def test_one_manifest_serves_two_providers(cluster: Cluster, stack: Stack, tenan
     cluster.emulator.delete_zone(*cluster.zone_ids(DOMAIN))
 
     with running(Bind(tmp_path / "bind", zones=[DOMAIN])) as server, rfc2136.controller(stack):
-        options = f"--provider rfc2136 --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
+        options = f"--provider rfc2136 --public --rfc2136-host {HOST} --rfc2136-port {server.port} --secret init"
         with user_of(cluster, rfc2136.NAMESPACE, f"{options} --rfc2136-tsig-keyname {server.key.name}") as user:
             zone = user.init(setup)
             user.follow("kubectl create secret", server.key.secret)

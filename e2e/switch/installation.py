@@ -75,8 +75,8 @@ class Installation:
 
 
 def marker_text(owner: str) -> str:
-    """Return the text of a marker."""
-    return f"heritage=external-dns,external-dns/owner={owner},external-dns/resource=ingress/team/web"
+    """Return the text of a marker. It names no object, because each test has namespaces of its own."""
+    return f"heritage=external-dns,external-dns/owner={owner}"
 
 
 def at_route53(zone: Route53Zone) -> Installation:

@@ -27,6 +27,7 @@ class Place(NamedTuple):
     grant: ZoneGrantSpec | None = None
     leader: ObjectKey | None = None
     name_servers: Sequence[str] = ()
+    is_marked_public: bool = False
 
     def __str__(self) -> str:
         """Return the Zone's name for messages."""
@@ -60,6 +61,7 @@ def _describe_zone(zone: Zone, grant: ZoneGrantSpec | None) -> Place:
         grant=grant,
         leader=zone.leader_key,
         name_servers=zone_facts.name_servers(zone),
+        is_marked_public=zone.status.is_marked_public,
     )
 
 
@@ -72,6 +74,7 @@ def _describe_grant(grant: ZoneGrantSpec) -> Place:
         grant=grant,
         leader=grants.leader_of(grant),
         name_servers=grant.name_servers or (),
+        is_marked_public=bool(grant.marked_public),
     )
 
 

@@ -72,7 +72,7 @@ EXAMPLES = {
             "kubectl dns init example.com --provider cloudflare --all-namespaces \\\n  > zone.yaml"
         ),
         "Use a zone on your own DNS server": (
-            "kubectl dns init example.com --provider rfc2136 \\\n"
+            "kubectl dns init example.com --provider rfc2136 --public \\\n"
             "  --rfc2136-host ns1.example.net --rfc2136-tsig-keyname dnsapi > zone.yaml"
         ),
     },

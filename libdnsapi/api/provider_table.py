@@ -53,6 +53,8 @@ class ProviderRow:
     """The options with which a member of a routing group gets clients only if no other member can."""
     has_visibility_in_class: bool = True
     """False if only its identities say whether zones are private. Otherwise a class without `zoneType` is public."""
+    is_cloud: bool = False
+    """True if the internet asks each of its zones that is not private. Other servers may be inside a company."""
     can_serve_together: bool = True
     """False if its controller cannot add name servers to the apex NS."""
     wildcards_cover_empty_names: bool = False
@@ -125,6 +127,7 @@ BUILT_IN = (
         adopts_by_name=True,
         has_identity_rules=True,
         parent_folder="",
+        is_cloud=True,
         standby_options=(("weight", 0), ("failover", "Secondary")),
     ),
     ProviderRow(
@@ -134,6 +137,7 @@ BUILT_IN = (
         pipeline_type="cloudflare",
         adopts_by_name=True,
         has_identity_rules=True,
+        is_cloud=True,
         wildcards_cover_empty_names=True,  # on its standard name servers
     ),
     ProviderRow(
@@ -152,6 +156,7 @@ BUILT_IN = (
         adopts_by_name=True,
         has_identity_rules=True,
         import_format="gcloud",
+        is_cloud=True,
         describes_pipelines=True,
         has_visibility_in_class=False,
     ),
@@ -164,6 +169,7 @@ BUILT_IN = (
         adopts_by_name=True,
         has_identity_rules=True,
         import_format="azure",
+        is_cloud=True,
         describes_pipelines=True,
         reports_signing=False,
     ),

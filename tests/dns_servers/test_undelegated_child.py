@@ -129,3 +129,28 @@ async def test_a_name_answers_before_and_after_its_new_zone_is_delegated(cluster
     await cluster.until("the end of the warning", lambda: not cluster.warnings())
 
     assert (cluster.resolve(), cluster.misses, cluster.warnings()) == (["192.0.2.8"], 0, [])
+
+
+async def test_a_server_that_is_marked_private_later_gives_the_parent_no_new_name(cluster: Cluster) -> None:
+    async def mark(name: str, zone_type: str) -> None:
+        edit = {"spec": {"parameters": {"zoneType": zone_type}}}
+        await cluster.api.merge_patch(ZONE_CLASSES, ObjectKey("apps", name), edit)
+
+    def read_status(name: str) -> dict:
+        return cluster.api.read(ZONES, ObjectKey("apps", name)).get("status", {})
+
+    await cluster.add_zone("parent")
+    await cluster.add_zone("child")
+    await cluster.until("the warning", lambda: cluster.warnings() == ["NotDelegated"])
+    assert "set zoneType: Private in its class" in read_status("child")["warnings"][0]["message"]
+
+    await mark("child", "Private")
+    await mark("parent", "Public")
+    await cluster.until("the private Zone", lambda: read_status("child").get("visibility") == "Private")
+    await cluster.until(
+        "the public one", lambda: read_status("parent").get("provider") == {"data": {"zoneType": "Public"}}
+    )
+    cluster.put(SERVICES, load_balancer(NAME, ip="10.0.0.8"))
+    await cluster.until("the child's record", lambda: bool(cluster.resolve("child")))
+
+    assert (cluster.resolve(), cluster.warnings(), len(cluster.record_sets())) == ([], [], 1)

@@ -65,7 +65,7 @@ async def test_a_deleted_pipeline_withdraws_nothing_and_its_records_are_marked(w
 @pytest.mark.spec("ROUTE-ST-015")
 async def test_names_outside_every_zone_are_told(world: World) -> None:
     world.put(GATEWAYS, gateway())
-    world.put(HTTP_ROUTES, http_route(hosts=("www.example.org",), annotations={"ttl": "60"}))
+    world.put(HTTP_ROUTES, http_route(hosts=("www.example.org",), annotations={"hostname": "www.example.org"}))
     await world.start()
 
     assert world.records() == {}
@@ -87,7 +87,7 @@ def _annotated(resource: ResourceType, annotations: dict[str, str]) -> dict[str,
         (INGRESSES, {}, False),
         (INGRESSES, {"other.example.net/ttl": "60"}, False),
         (INGRESSES, {"external-dns.kubernetes.io/controller": "dns-controller"}, False),
-        (INGRESSES, {"external-dns.kubernetes.io/ttl": "60"}, True),
+        (INGRESSES, {"external-dns.kubernetes.io/ttl": "60"}, False),
         (INGRESSES, {"external-dns.alpha.kubernetes.io/hostname": "www.example.org"}, True),
         (DNS_ENDPOINTS, {}, True),
     ],
@@ -267,3 +267,20 @@ async def test_an_object_that_is_created_again_is_told_that_its_record_set_is_st
     await recreate(world, route, pause=pause)
 
     assert count_told_objects(world, "NotAllowedByZone") == 2
+
+
+@pytest.mark.parametrize(
+    ("key", "is_told"),
+    [
+        ("dns.appthrust.io/deletion-policy", True),
+        ("dns.appthrust.io/deletionPolicy", True),
+        ("other.example.net/deletion-policy", False),
+    ],
+)
+async def test_a_deletion_policy_on_an_ingress_gets_a_warning(world: World, key: str, is_told: bool) -> None:
+    world.put(INGRESSES, _annotated(INGRESSES, {key: "Retain"}) | {"spec": {"rules": [{"host": "www.example.com"}]}})
+    await world.start()
+
+    assert world.records() == {"apps/www A": ["192.0.2.1"]}
+    assert (("Ingress/web", "PolicyWithoutEffect") in world.events()) is is_told
+    assert ("deletion-policy=Retain on its RecordSet" in world.notes()) is is_told

@@ -16,7 +16,7 @@ from libdnsapi.api.dns.zonehistory import ZoneHistory
 from libdnsapi.api.dns.zoneunit import ZoneUnit
 from libdnsapi.api.dns.zoneunitslice import ZoneUnitSlice
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider, DNSProvider
-from libdnsapi.api.meta import JsonObject, KubernetesObject
+from libdnsapi.api.meta import JsonObject, KubernetesObject, Namespace
 from libdnsapi.api.providers.azure.identity import AzureIdentity
 from libdnsapi.api.providers.bridge.identity import BridgeIdentity
 from libdnsapi.api.providers.cloudflare.identity import CloudflareIdentity
@@ -36,6 +36,7 @@ MODELS: Mapping[str, type[KubernetesObject]] = {
         ZoneUnitSlice,
         ZoneGrant,
         Order,
+        Namespace,
         ZoneHistory,
         AzureIdentity,
         BridgeIdentity,

@@ -21,6 +21,7 @@ BUILDERS: dict[str, Callable[[], JsonObject]] = {
     "RecordSet": objects.record_set,
     "ZoneUnit": objects.zone_unit,
     "ZoneUnitSlice": objects.zone_unit_slice,
+    "Namespace": lambda: {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app"}},
     "Order": lambda: order("example.com"),
     "ZoneGrant": objects.zone_grant,
     "ZoneHistory": objects.zone_history,

@@ -41,6 +41,7 @@ def test_every_kind_has_one_entry_and_deletions_their_own() -> None:
         "delete-zone.warn.dns.appthrust.io",
         "recordset.warn.dns.appthrust.io",
         "delete-recordset.warn.dns.appthrust.io",
+        "delete-namespace.warn.dns.appthrust.io",
         "dnsprovider.warn.externaldns.k8s.io",
         "clusterdnsprovider.warn.externaldns.k8s.io",
         "zoneclass.warn.dns.appthrust.io",

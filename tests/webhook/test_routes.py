@@ -39,6 +39,7 @@ def test_the_paths_are_those_of_the_wire_reference() -> None:
         "/validate-externaldns-k8s-io-v1alpha1-clusterdnsprovider",
         "/warn-dns-appthrust-io-v1alpha1-zone",
         "/warn-dns-appthrust-io-v1alpha1-recordset",
+        "/warn-core-v1-namespace",
         "/warn-externaldns-k8s-io-v1alpha1-dnsprovider",
         "/warn-externaldns-k8s-io-v1alpha1-clusterdnsprovider",
         "/warn-dns-appthrust-io-v1alpha1-zoneclass",

@@ -23,17 +23,15 @@ def preview_annotations(kind: str, rule: Rule | None = None) -> Rule:
     """
 
     def preview(review: Review, snapshot: Snapshot) -> AdmissionAnswer:
-        if kind == "RecordSet" and (problems := tuple(misplaced_policy_problems(review.object, review.old))):
+        if problems := tuple(misplaced_policy_problems(kind, review.object, review.old)):
             return AdmissionAnswer(problems)
         if review.is_leaving:
             answer = AdmissionAnswer(warnings=tuple(terminating_warnings(kind, review)))
         else:
             answer = rule(review, snapshot) if rule is not None else ALLOWED
-        return (
-            AdmissionAnswer(warnings=(*answer.warnings, *_warnings(kind, review)))
-            if review.changes_annotations
-            else answer
-        )
+        if not review.changes_annotations:
+            return answer
+        return AdmissionAnswer(answer.problems, (*answer.warnings, *_warnings(kind, review)))
 
     return preview
 

@@ -96,6 +96,11 @@ spec:
                 - Private
                 type: string
                 description: Where the zone answers; absent until the provider has it.
+              markedPublic:
+                type: boolean
+                description: Present if the class of a DNS server's Zone says that the internet asks it.
+                enum:
+                - true
               nameServers:
                 items:
                   maxLength: 253

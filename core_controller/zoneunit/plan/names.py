@@ -26,6 +26,7 @@ from core_controller.zoneunit.plan.ownership.decisions import ClaimDecision, ear
 from core_controller.zoneunit.plan.ownership.follower_overrides import annotate_displaced_copies
 from core_controller.zoneunit.plan.ownership.items import newest_place
 from core_controller.zoneunit.plan.ownership.live_claims import decide_evicted, decide_live, kept_verdict
+from core_controller.zoneunit.plan.ownership.marked_namespaces import evict_unproven, offer_marked_names
 from core_controller.zoneunit.plan.ownership.members import refused_members
 from core_controller.zoneunit.plan.ownership.moves import find_moves
 from core_controller.zoneunit.plan.ownership.name_state import NameState
@@ -133,6 +134,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     reserve_delayed_items,
     offer_due_records,
     offer_names_of_waiting_teams,
+    offer_marked_names,
     # What happens to each RecordSet?
     _decide_claims_without_item,
     tell_who_is_next,
@@ -140,6 +142,7 @@ STEPS: tuple[Callable[[NameState], None], ...] = (
     _decide_claims_with_item,
     annotate_displaced_copies,
     evict_waiting_teams,
+    evict_unproven,
     # What happens to the records that wait?
     decide_delayed_items,
     # Which records do the guard and the quotas count from now on?

@@ -31,7 +31,7 @@ def start_with_zone(stack: Stack, _kube: Kube, domain: str) -> ExistingZone:
     port, key = _start_server(stack, domain)
     if not processes.has_controller(stack, NAME):
         start(stack)
-    options = ["--provider", NAME, "--rfc2136-host", HOST, "--rfc2136-port", str(port)]
+    options = ["--provider", NAME, "--public", "--rfc2136-host", HOST, "--rfc2136-port", str(port)]
     options += ["--rfc2136-tsig-keyname", key.name]
     return ExistingZone(domain, NAMESPACE, options, port, {"secret": key.secret})
 

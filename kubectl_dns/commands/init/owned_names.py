@@ -28,6 +28,13 @@ def spell_pattern(name: str) -> str:
     return re.sub(r"\*+", ".*", name.replace(".", r"\."))
 
 
+def spell_exception(name: str) -> str:
+    """Return a reserved name as a regular expression. The wildcard beside a challenge would answer for it."""
+    if name.partition(".")[0] == CHALLENGE:
+        return spell_pattern(name).replace(CHALLENGE, rf"({CHALLENGE}|\*)", count=1)
+    return spell_pattern(name)
+
+
 def spell_names_below(parent: str) -> str:
     """Return the glob for the teams' names under --subdomains."""
     return ALL_NAMES if parent == APEX else f"*.{parent}"

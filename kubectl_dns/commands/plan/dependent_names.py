@@ -62,8 +62,9 @@ def _read_wait(change: PlannedChange) -> str:
 def _judge_zone(today: ZoneToday, new: Sequence[PlannedChange]) -> dict[ManifestKey, PlannedChange]:
     """Return the changes of one Zone that get another verdict or other notes."""
     has_delegation = any(change.place and change.place.type == "NS" for change in new)
+    has_team = any(change.key.namespace != today.key.namespace for change in new)
     judged = {}
-    if has_delegation or today.has_unmanaged_records:
+    if has_delegation or today.has_unmanaged_records or (has_team and today.knows_all):
         judged = _Forecast(today, new).judge()
     waiting_today = [change for change in new if _read_wait(change) and change.key not in judged]
     if waiting_today and not today.knows_all:
@@ -130,7 +131,7 @@ class _Forecast:
         lost = {}
         for key, placed in self._placed.items():
             for harm in find_harms(placed.record, self._names, patterns=()):
-                if harm.kind is HarmKind.ENDS_WILDCARD:
+                if harm.kind is HarmKind.ENDS_WILDCARD and not harm.records[0].namespace:
                     lost[key] = harm.lost_name
         return lost
 

@@ -121,12 +121,12 @@ def list_managed_edits(cluster: Cluster, new: Manifests, pipelines: Sequence[Pip
 
 
 def _edit_managed_zones(cluster: Cluster, pipeline: ClusterDNSProvider) -> Iterator[PlannedChange]:
-    fields = spell_team_rules(pipeline)
     for zone in reading.list_readable(cluster, Zone, [""]):
         # The namespace of managed Zones is a flag of the sources, so the pipeline's label must do.
         if not chooses_zone(pipeline, zone, home=zone.key.namespace):
             continue
         before = spec_of(zone.document)
+        fields = spell_team_rules(pipeline, zone.spec.domain_name)
         after = {name: value for name, value in (before | fields).items() if value is not None}
         if after != before:
             key = ManifestKey("Zone", *zone.key)

@@ -77,14 +77,14 @@ def find_admission_problems(
     declared = served_version(reference, Target(kind), contract) if contract else Declared()
     stored: Document = {} if before is None else {"spec": before}
     plain = {"metadata": {name: document["metadata"][name] for name in ("namespace", "name")}, "spec": document["spec"]}
+    # The stored metadata is unknown, and may have the mistake already.
+    misplaced = tuple(misplaced_policy_problems(kind, document, {})) if before is None else ()
     if kind == "Zone":
-        return zone_problems(Zone.model_validate(plain), document, declared, old=stored)
+        return (*zone_problems(Zone.model_validate(plain), document, declared, old=stored), *misplaced)
     if kind == "ZoneClass":
-        return zone_class_problems(ZoneClass.model_validate(plain), document, stored, declared)
+        return (*zone_class_problems(ZoneClass.model_validate(plain), document, stored, declared), *misplaced)
     claim = RecordSet.model_validate(plain)
-    found = record_set_problems(claim, document, stored, declared)
-    if before is None:  # the stored metadata is unknown, and may have the mistake already
-        found += tuple(misplaced_policy_problems(document, {}))
+    found = record_set_problems(claim, document, stored, declared) + misplaced
     if not found and contract is None and claim.spec.options is None:  # only options can replace a TTL or a body
         ignored = frozenset({RecordSetValidation.FORBID_CNAME_APEX})
         return all_at("spec", content_problems(claim.spec.name, claim.spec.type, claim.spec, ignored))

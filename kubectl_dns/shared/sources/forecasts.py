@@ -180,4 +180,6 @@ def _is_understood(claim: RecordSet) -> bool:
 def _as_target(place: Place) -> TargetZone:
     visibility = Visibility.PRIVATE if place.private else Visibility.PUBLIC
     # A team cannot see the hosted zone's id. An alias to a name of the Zone needs one in the right form.
-    return TargetZone(place.zone, place.domain, place.provider, "ZUNKNOWN", visibility)
+    return TargetZone(
+        place.zone, place.domain, place.provider, "ZUNKNOWN", visibility, is_marked_public=place.is_marked_public
+    )

@@ -34,6 +34,7 @@ class Difference(StrEnum):
     UNEVEN_FAMILIES = "uneven-families"
     ACME_SOLVERS = "acme-solvers"
     UNUSABLE_TARGETS = "unusable-targets"
+    PRIVATE_TARGETS = "private-targets"
     INVALID_VALUES = "invalid-values"
     FINAL_DOTS = "final-dots"
     LISTENER_SETS = "listener-sets"
@@ -239,6 +240,13 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         "publishes them",
         "Set the annotation `target`",
         Effect.OMITS,
+        ("A", "AAAA", "CNAME"),
+    ),
+    Difference.PRIVATE_TARGETS: Explanation(
+        "leaves the private targets of a status out of a public Zone, if the name has a public target",
+        "publishes them",
+        "Name all targets in the annotation `target`",
+        _ANY,
         ("A", "AAAA", "CNAME"),
     ),
     Difference.INVALID_VALUES: Explanation(

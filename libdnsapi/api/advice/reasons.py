@@ -185,8 +185,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
         "A record exists at this name, and no TXT marker proves that it belongs to the ExternalDNS owner id that you "
-        "take over from.",
-        "If the record is yours, check the owner id, prefix and suffix of the markers. If it has none, ask the Zone's "
+        "take over from, and to this namespace.",
+        "If the record is yours, check the owner id, prefix and suffix of the markers. Otherwise ask the Zone's "
         "owner to take it over with `kubectl dns restore`. If it is somebody else's, stop publishing the name here.",
     ),
     _R.WOULD_ADOPT: Advice(

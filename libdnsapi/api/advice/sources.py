@@ -35,7 +35,7 @@ REMARKS = frozenset(
     {
         *("AnnotationNotSupported", "AnnotationsDisagree", "InvalidHostnameSource", "InvalidOption", "InvalidTTL"),
         *("OptionAdjusted", "PropertyNotSupported", "SeveralHostnameTargets", "TagsRefused", "TTLWithoutEffect"),
-        *("RecordSetDeleted", "RecordSetMutated", "TargetOfAnotherObject", "PrivateName"),
+        *("RecordSetDeleted", "RecordSetMutated", "TargetOfAnotherObject", "PrivateName", "PolicyWithoutEffect"),
     }
 )
 """The reasons that keep no name from being published."""
@@ -180,6 +180,10 @@ SOURCES: dict[str, Advice] = {
     "AnnotationNotSupported": Advice(
         "dnsapi does not support some annotations of ExternalDNS.", "Remove them, or see the page on sources."
     ),
+    "PolicyWithoutEffect": Advice(
+        "The object has a deletion policy, which only RecordSets read. Its records go when it is deleted.",
+        "To keep a record, annotate its RecordSet with `dns.appthrust.io/deletion-policy=Retain`.",
+    ),
     "PodsNotRead": Advice(
         f"The pods of a headless Service cannot be read or found. {_KEPT}", "Allow the sources to list and watch pods."
     ),
@@ -266,8 +270,8 @@ SOURCES: dict[str, Advice] = {
         "Correct the filters and templates in the chart value `sources.settings`.",
     ),
     "TargetOfAnotherObject": Advice(
-        "Another object sets the target of this name by annotation. That target is published.",
-        "If that is not intended, remove the annotation `target` from the object that the message names.",
+        "Another object's target is published: it is set by annotation, or it is public while this one is private.",
+        "If that is not intended, use another name, or remove the other object's annotation `target`.",
     ),
     "RouteNotAccepted": Advice(
         "A Gateway does not accept the route.",

@@ -69,6 +69,8 @@ class ZoneGrantSpec(WireModel):
     """The Zone's Provider and version."""
     visibility: Literal["Public", "Private"] | None = None
     """Where the zone answers; absent until the provider has it."""
+    marked_public: Literal[True] | None = None
+    """Present if the class of a DNS server's Zone says that the internet asks it."""
     name_servers: tuple[ServerName, ...] | None = Field(default=None, max_length=32)
     """The name servers of a public zone, which the namespace's tools ask."""
     follows: GrantFollows | None = None

@@ -137,6 +137,7 @@ WARNINGS: Mapping[str, WarningRow] = {
     WarningReason.DS_MISMATCH: WarningRow(Effect.MISLEADS),
     WarningReason.SHARED_NAME: WarningRow(Effect.MISLEADS),
     WarningReason.OUTDATED: WarningRow(Effect.MISLEADS),
+    WarningReason.REPEATED_DRIFT: WarningRow(Effect.MISLEADS),
     WarningReason.DANGLING_TARGET: WarningRow(Effect.MISLEADS, may_pass=True),
     WarningReason.ENDS_WILDCARD: WarningRow(Effect.MISLEADS, may_pass=True),
     WarningReason.KEPT_WITHOUT_ADDRESS: WarningRow(Effect.MISLEADS, may_pass=True),
@@ -165,7 +166,6 @@ WARNINGS: Mapping[str, WarningRow] = {
     WarningReason.ALIAS_LEFT_BEHIND: _REMARK,
     WarningReason.NOT_COPIED: _REMARK,
     WarningReason.TTL_ADJUSTED: _REMARK,
-    WarningReason.REPEATED_DRIFT: _REMARK,
 }
 
 

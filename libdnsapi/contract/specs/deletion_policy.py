@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from difflib import get_close_matches
+from functools import lru_cache
 
 from libdnsapi.api.dns.annotations import KNOWN
 from libdnsapi.api.meta import JsonObject
@@ -14,25 +15,32 @@ _NEARLY_EQUAL = 0.9
 """The similarity for whole keys. It is high, because all of our keys share a prefix."""
 
 
-def misplaced_policy_problems(document: JsonObject, stored: JsonObject) -> Iterator[Problem]:
-    """Yield a problem for each near miss of the policy's key that a write adds to a RecordSet.
+def misplaced_policy_problems(kind: str, document: JsonObject, stored: JsonObject) -> Iterator[Problem]:
+    """Yield a problem for each near miss of the policy's key that a write adds, and for the key on another kind.
 
     Those that `stored` has already pass, so that they block no edit.
     """
+    is_record_set = kind == "RecordSet"
+    where = "" if is_record_set else " on each RecordSet"
     for key, value in _list_added("annotations", document, stored):
-        if key not in KNOWN and (_resembles_policy(key) or _asks_to_retain(key, value)):
-            yield Problem(
-                f"metadata.annotations[{key}]",
-                f"is no deletion policy, so it would not keep the record; write {DELETION_POLICY_ANNOTATION}",
-            )
+        path = f"metadata.annotations[{key}]"
+        if key == DELETION_POLICY_ANNOTATION and not is_record_set:
+            yield Problem(path, f"has no effect on a {kind}, so it would not keep a record; write it{where}")
+        elif key not in KNOWN and looks_like_policy(key, value):
+            step = f"write {DELETION_POLICY_ANNOTATION}{where}"
+            yield Problem(path, f"is no deletion policy, so it would not keep the record; {step}")
     for key, _ in _list_added("labels", document, stored):
         if _resembles_policy(key):
-            yield Problem(
-                f"metadata.labels[{key}]",
-                f"is a label, so it would not keep the record; write the annotation {DELETION_POLICY_ANNOTATION}",
-            )
+            step = f"write the annotation {DELETION_POLICY_ANNOTATION}{where}"
+            yield Problem(f"metadata.labels[{key}]", f"is a label, so it would not keep the record; {step}")
 
 
+def looks_like_policy(key: str, value: str) -> bool:
+    """Return True if an annotation is our deletion policy, or seems meant to be."""
+    return _resembles_policy(key) or _asks_to_retain(key, value)
+
+
+@lru_cache(maxsize=1024)  # the sources ask for each annotation of each object
 def _resembles_policy(key: str) -> bool:
     """Return True for a key such as `dns.appthrust.io/deletionPolicy`. Other tools have deletion policies too."""
     prefix, _, name = key.lower().rpartition("/")

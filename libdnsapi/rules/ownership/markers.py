@@ -1,21 +1,20 @@
 """ExternalDNS's TXT markers: where the markers of a record are, and which owner they name."""
 
+import re
 from collections.abc import Iterable
 
 from libdnsapi.api.dns.fields.adoption import MarkerSettings
 
 TYPE_TEMPLATE = "%{record_type}"
 _HERITAGE, _OWNER = "heritage=external-dns", "external-dns/owner="
+_RESOURCE = re.compile(r"external-dns/resource=[^/]+/(?P<namespace>[^/]+)/[^/]+")
 MARKED_TYPES = ("A", "AAAA", "CNAME", "NS", "MX", "PTR", "SRV", "NAPTR", "TXT", "DNAME")
 _TYPE_PREFIXES = tuple(f"{type_.lower()}-" for type_ in MARKED_TYPES)
 
 
 def owner_of(value: str) -> str | None:
-    """Return the owner id in one TXT value, "" for a marker without one, or None if the value is no marker.
-
-    Providers show the value with or without quotes, some twice, and a long one as several strings.
-    """
-    labels = value.replace('" "', "").replace('""', "").strip('\\"').split(",")
+    """Return the owner id in one TXT value, "" for a marker without one, or None if the value is no marker."""
+    labels = _read_labels(value)
     if _HERITAGE not in labels:
         return None
     return next((label.removeprefix(_OWNER) for label in reversed(labels) if label.startswith(_OWNER)), "")
@@ -24,6 +23,20 @@ def owner_of(value: str) -> str | None:
 def owners_in(values: Iterable[str]) -> frozenset[str]:
     """Return the owner ids that the markers among these TXT values name."""
     return frozenset(owner for owner in map(owner_of, values) if owner is not None)
+
+
+def namespaces_in(values: Iterable[str]) -> frozenset[str]:
+    """Return the namespaces of the objects that these markers were written for. Old markers and a Node's name none."""
+    namespaces: set[str] = set()
+    for labels in map(_read_labels, values):
+        if _HERITAGE in labels:
+            namespaces.update(found["namespace"] for found in map(_RESOURCE.fullmatch, labels) if found)
+    return frozenset(namespaces)
+
+
+def _read_labels(value: str) -> list[str]:
+    """Split a marker. Providers show it with or without quotes, some twice, and a long one as several strings."""
+    return value.replace('" "', "").replace('""', "").strip('\\"').split(",")
 
 
 def marker_names(name: str, type_: str, settings: MarkerSettings, *, alias: bool = False) -> tuple[str, ...]:

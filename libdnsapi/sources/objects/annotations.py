@@ -8,7 +8,9 @@ from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.advice.sources import REMARKS
 from libdnsapi.api.durations import read_seconds
 from libdnsapi.api.externaldns.open_endpoints import CONTROLLER
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
+from libdnsapi.contract.specs.deletion_policy import looks_like_policy
 from libdnsapi.sources.objects.routing_options import ANNOTATION, SETTINGS
 
 UNSUPPORTED = "AnnotationNotSupported"
@@ -164,6 +166,18 @@ class Annotations:
         unknown = sorted(key for key in keys if key.partition("/")[2] not in KNOWN)
         note = f"not supported, ignored: {', '.join(unknown)}"
         return (SourceFinding(UNSUPPORTED, note[:NOTE_MAX_LENGTH]),) if unknown else ()
+
+    def misplaced_policies(self) -> tuple[SourceFinding, ...]:
+        """Report a deletion policy. Somebody relies on it to keep a record."""
+        keys = sorted(key for key, value in self._annotations.items() if looks_like_policy(key, value))
+        if not keys:
+            return ()
+        step = (
+            f"To keep one, put {DELETION_POLICY_ANNOTATION}=Retain on its RecordSet, which needs the permission of the "
+            "Zone's owner"
+        )
+        note = f"{keys[0][:100]} has no effect on this object, so its records go when it is deleted. {step}"
+        return (SourceFinding("PolicyWithoutEffect", note, step=step),)
 
     def meaningless(self) -> tuple[SourceFinding, ...]:
         """Report the options that have invalid values."""

@@ -320,6 +320,7 @@ def interchangeable(type_: RecordType) -> tuple[RecordType, ...]:
 def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
     """Return the options from the annotations, and their problems."""
     findings = [*annotations.disagreements(), *annotations.unsupported(), *annotations.meaningless()]
+    findings += annotations.misplaced_policies()
     text = annotations.get("ttl")
     ttl = ttl_seconds(text) if text is not None else None
     if text not in (None, "0") and ttl is None:

@@ -64,8 +64,8 @@ def pipeline_of(
         skipped_followers=tuple(sorted(skipped_followers)),
         of_other_providers=_find_zones_of_other_providers(source, all_zones, namespaces),
         closed_domains=_find_closed_domains(source, all_zones, zone_ids, namespaces, home),
-        include=_normalize_suffixes(filters.include),
-        exclude=_normalize_suffixes(filters.exclude),
+        include=normalize_suffixes(filters.include),
+        exclude=normalize_suffixes(filters.exclude),
         policy=spec.policy or "sync",
         ttl=defaults.ttl or DEFAULT_TTL,
         default_targets=default_targets,
@@ -185,6 +185,7 @@ def _target(source: PipelineObject, zone: Zone, shared: Mapping[ObjectKey, list[
         is_protected=protection is not None,
         leader=zone.leader_key,
         has_left_overs=has_left_overs(zone),
+        is_marked_public=zone.status.is_marked_public,
     )
 
 
@@ -198,5 +199,6 @@ def _sorted(zones: Iterable[Zone]) -> list[Zone]:
     return sorted(zones, key=lambda zone: zone.key)
 
 
-def _normalize_suffixes(domains: Iterable[str] | None) -> tuple[str, ...]:
+def normalize_suffixes(domains: Iterable[str] | None) -> tuple[str, ...]:
+    """Return the domains of a filter in canonical form, without a wildcard or a dot at the start."""
     return tuple(canonical(domain).removeprefix(WILDCARD).removeprefix(".") for domain in domains or ())

@@ -23,6 +23,7 @@ from libdnsapi.sources.records.parents import Parents, choose_parents, head_star
 from libdnsapi.sources.records.pins import outside_of_pins
 from libdnsapi.sources.records.precedence import rejoined
 from libdnsapi.sources.records.private_names import PrivateName
+from libdnsapi.sources.records.private_targets import drop_private_targets
 from libdnsapi.sources.records.published import standing_in
 from libdnsapi.sources.records.recordsets import Desired, build_record_sets, without_refused_tags
 
@@ -62,7 +63,8 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         zone = placement.zone
         relative = relative_name(host.hostname, zone.domain)
         live = standing_in(pipeline.key, zone.key, existing)
-        asked, over_limit = limit_members(drop_local_addresses(result, zone, requests, live), live)
+        usable = drop_private_targets(result, zone, drop_local_addresses(result, zone, requests, live), live)
+        asked, over_limit = limit_members(usable, live)
         result.findings += over_limit
         merged = merge_members(relative, note_flattening(placement, relative, asked), rejoined(asked), live)
         answering = live + standing_in(pipeline.key, zone.key, deleted_members)

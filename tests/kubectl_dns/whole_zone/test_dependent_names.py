@@ -94,6 +94,8 @@ def test_a_plan_accepts_exactly_the_records_that_the_engine_publishes(seed: int,
             namespace = chance.choice((TEAM, TEAM, TEAM, OTHER, ZONE.namespace))
             manifests.append(ask(namespace, name, chance.choice(("A", "A", "AAAA", "TXT", "NS"))))
     running = publish(*existing, **allow(".*", r"(.+[.])?a[.]n[01]"))
+    if seed % 2:
+        running.apply(*yaml.safe_load_all(called("import", "--zone", str(ZONE)).out))
     running.apply(*earlier)
 
     verdicts = read_verdicts(running.plan(*manifests, options=("-ojson",)))
@@ -324,7 +326,24 @@ def test_activate_lists_a_new_record_and_publishes_it_with_its_own_code(publish:
     assert (activated.status, set(running.answers("mx.apps"))) == (0, {"A", "AAAA"}), activated
 
 
-def test_the_plan_of_an_import_lists_the_waiting_records_that_it_lets_pass(publish: Publish) -> None:
+@pytest.mark.parametrize("form", ["hand-made", "imported", "the owner's own"])
+def test_a_team_changes_no_answer_of_a_record_however_that_was_made(form: str, publish: Publish) -> None:
+    running = publish(WILDCARD, MAIL, **allow(".*"))
+    if form != "hand-made":
+        imported = list(yaml.safe_load_all(called("import", "--zone", str(ZONE)).out))
+        running.apply(*imported)
+    if form == "the owner's own":
+        running.put(*(one | {"spec": one["spec"] | {"adoption": None}} for one in imported))
+    asked = [ask(TEAM, name) for name in ("mx.apps", "api.shop.apps", "blog.apps")]
+
+    verdicts = read_verdicts(running.plan(*asked, options=("-ojson",)))
+    running.apply(*asked)
+
+    assert [verdicts[TEAM, one["metadata"]["name"]] == "accepted" for one in asked] == [False, False, True]
+    assert [bool(running.answers(one["spec"]["name"])) for one in asked] == [False, False, True]
+
+
+def test_an_import_ends_no_wait(publish: Publish) -> None:
     running = publish(WILDCARD, MAIL, **allow(".*"))
     running.apply(ask(TEAM, "mx.apps"), ask(TEAM, "api.shop.apps"))
     imported = list(yaml.safe_load_all(called("import", "--zone", str(ZONE)).out))
@@ -332,7 +351,5 @@ def test_the_plan_of_an_import_lists_the_waiting_records_that_it_lets_pass(publi
     planned = running.plan(*imported)
     running.apply(*imported)
 
-    assert re.findall(r"^  \+ (\S+)", planned.out, re.MULTILINE) == ["api.shop.apps.example.com"]
-    assert "2 to adopt, 0 unchanged. Outside these files: 1 to create" in planned.err
-    states = {record["name"]: record["state"] for record in read_json("records", "-n", TEAM)["items"]}
-    assert states == {"api.shop.apps.example.com": "Live", "mx.apps.example.com": "Conflict"}
+    assert "Outside these files" not in planned.err
+    assert {record["state"] for record in read_json("records", "-n", TEAM)["items"]} == {"Conflict"}

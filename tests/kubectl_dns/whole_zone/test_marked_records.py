@@ -9,6 +9,7 @@ import yaml
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.dns.zone import ZONES
+from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import (
     ALLOW_ADOPTION_ANNOTATION,
@@ -17,12 +18,12 @@ from libdnsapi.api.names import (
     REMOVE_MARKERS_ANNOTATION,
 )
 from tests.kubectl_dns.calls import called
-from tests.kubectl_dns.whole_zone.publishing import Publishing
-from tests.kubectl_dns.whole_zone.running import ADOPTS, NEW, OLD, OVERWRITES, ZONE, record_set, states, stranger
+from tests.kubectl_dns.whole_zone.publishing import Publishing, ingress
+from tests.kubectl_dns.whole_zone.running import ADOPTS, NEW, OLD, OVERWRITES, TEAMS, ZONE, record_set, states, stranger
 
 Publish = Callable[..., Publishing]
 OWNER = ZONE.namespace
-MARKER = '"heritage=external-dns,external-dns/owner=prod,external-dns/resource=service/alder/app"'
+MARKER = '"heritage=external-dns,external-dns/owner=prod,external-dns/resource=service/team-a/app"'
 APP = stranger("app", "A", OLD)
 
 
@@ -153,3 +154,66 @@ def test_the_zone_lists_the_records_of_a_migration_that_have_no_marker(publish: 
 
     report = running.api.read(ZONES, ZONE)["status"]["markers"]
     assert (report["unmarked"], report["unmarkedCount"]) == ([{"name": "new.example.com", "type": "A"}], 1)
+
+
+def start_migration(publish: Publish, resource: str, **pipeline: object) -> Publishing:
+    marker = f'"heritage=external-dns,external-dns/owner=prod,external-dns/resource={resource}"'
+    running = publish(APP, stranger("a-app", "TXT", marker))
+    running.annotate(ALLOW_MARKER_ADOPTION_ANNOTATION, '{"txtOwnerId":"prod"}')
+    running.start_sources(takeOver={"txtOwnerId": "prod"}, **pipeline)
+    return running
+
+
+def list_reasons(running: Publishing) -> dict[str, str]:
+    reasons = {}
+    for key in running.api.keys(RECORD_SETS):
+        conditions = running.api.read(RECORD_SETS, key)["status"]["conditions"]
+        failed = [one["reason"] for one in conditions if one["status"] != "True" and one["type"] != "Reconciling"]
+        reasons[key.namespace] = next(iter(failed), "")
+    return reasons
+
+
+@pytest.mark.parametrize("with_preview", [False, True])
+@pytest.mark.parametrize("rivals_target", [OLD, NEW, "lb.example.net"])
+@pytest.mark.parametrize("order", [TEAMS, TEAMS[::-1]])
+def test_only_the_namespace_in_the_marker_gets_the_record(
+    publish: Publish, order: tuple[str, str], rivals_target: str, with_preview: bool
+) -> None:
+    live, rival = TEAMS
+    running = start_migration(publish, f"ingress/{live}/app", preview=with_preview)
+    for namespace in order:
+        running.put(ingress(namespace, "app", OLD if namespace == live else rivals_target))
+        assert running.answers("app") == {"A": (OLD,)}
+    if with_preview:
+        # A preview of another type meets no marker, so it keeps the name until the switch.
+        is_blocked = order[0] == rival and rivals_target == "lb.example.net"
+        assert list_reasons(running)[live] == ("RecordSetConflict" if is_blocked else "WouldAdopt")
+        running.run(running.api.merge_patch(CLUSTER_DNS_PROVIDERS, ObjectKey("", "main"), {"spec": {"preview": None}}))
+        running.run(seconds=120)
+        assert running.answers("app") == {"A": (OLD,)}
+
+    running.put(ingress(live, "app", "192.0.2.77"))
+
+    assert running.answers("app") == {"A": ("192.0.2.77",)}
+    assert list_reasons(running) == {live: "", rival: "RecordSetConflict"}
+
+
+def test_the_owner_can_give_a_record_to_another_namespace_than_the_markers(publish: Publish) -> None:
+    running = start_migration(publish, "ingressroute/former/app")
+    running.put(ingress(TEAMS[0], "app", NEW))
+
+    listed = called("restore", "--dry-run", f"--namespace={OWNER}")
+    assert running.answers("app") == {"A": (OLD,)}
+    assert "Needs its own confirmation: a marker of ExternalDNS names the namespace 'former'." in listed.out
+
+    (code,) = re.findall(r"(\w{12})  differs", listed.out)
+    called("restore", f"--namespace={OWNER}", "--confirm", code).expect(0)
+    assert running.answers("app") == {"A": (NEW,)}
+
+
+@pytest.mark.parametrize("resource", ["node/worker", "node//worker", ""])
+def test_a_marker_without_a_namespace_proves_ownership_for_any(publish: Publish, resource: str) -> None:
+    running = start_migration(publish, resource)
+    running.put(ingress(TEAMS[0], "app", NEW))
+
+    assert running.answers("app") == {"A": (NEW,)}

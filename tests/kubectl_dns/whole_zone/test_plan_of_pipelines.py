@@ -195,7 +195,7 @@ def test_a_plan_says_what_it_cannot_know(published: Publishing, tmp_path: Path) 
 
 def test_the_zone_of_a_dns_server_may_have_records_without_an_adoption(published: Publishing) -> None:
     published.put(ingress("team-a", "far", OLD) | {"spec": {"rules": [{"host": "far.example.net"}]}})
-    server = ("--provider=rfc2136", "--rfc2136-host=127.0.0.1", "--rfc2136-tsig-keyname=dnsapi")
+    server = ("--provider=rfc2136", "--public", "--rfc2136-host=127.0.0.1", "--rfc2136-tsig-keyname=dnsapi")
     printed = called("init", "example.net", *server, "--owner=team-a=far")
 
     ended = published.plan(*yaml.safe_load_all(printed.out))

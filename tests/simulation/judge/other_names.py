@@ -18,7 +18,7 @@ from tests.simulation.judge.writes import Finding, KeyWrite
 from tests.simulation.judge.zone_lists import ZoneLists
 from tests.simulation.judge.zone_namespace import ZONE_NAMESPACE
 from tests.simulation.world.providers import SimulatedProvider
-from tests.simulation.world.records import DOMAIN, Key, Record, Records, at, without
+from tests.simulation.world.records import DOMAIN, Key, at, without
 
 PROMISE = "An unmanaged name keeps its answers"
 
@@ -56,10 +56,9 @@ class OtherNameJudge:
                 yield "The status is true", f"{claim} waits, although it would change no other name's answer"
 
     def _select_risky(self, new: Sequence[KeyWrite]) -> Sequence[KeyWrite]:
-        """Unless a stranger has a wildcard or points into the zone, only a delegation reaches other names."""
+        """Unless somebody has a wildcard or points into the zone, only a delegation reaches other names."""
         for record in self._ownership.records.values() if new else ():
-            depends_on_others = record.key.name.startswith("*.") or DOMAIN in record.value
-            if depends_on_others and record.id not in self._ownership.ours:
+            if record.key.name.startswith("*.") or DOMAIN in record.value:
                 return new
         return [part for part in new if part.key.type == "NS"]
 
@@ -93,15 +92,12 @@ class OtherNameJudge:
             predecessors=predecessors,
         )
 
-        def compare(records: Records) -> set[Change]:
-            return record.find_changes(records, without(records, managed).values())
-
         # The same write may have edits, deletions and the owner's records. A change counts if no order avoids it.
-        changes = compare(write.before)
+        changes = record.find_changes(write.before)
         if changes:
-            changes &= compare(without(write.after, [other.key for other in new]))
+            changes &= record.find_changes(without(write.after, [other.key for other in new]))
         if changes:
-            known = changes.intersection(*map(compare, self.lists.list_believable(write.sent_at)))
+            known = changes.intersection(*map(record.find_changes, self.lists.list_believable(write.sent_at)))
             changes = known if Excuse.OTHER_NAME_AFTER_LIST.covers(known != changes) else changes
 
         of_others = [other for other in additions if other.writers[0].namespace != claim.namespace]
@@ -138,16 +134,7 @@ class OtherNameJudge:
 
         rules = [rule.pattern for rule in objects.policies[-1][1]]
         record = NewRecord(claim, self._provider, own=self._list_own(claim), asked_for=[claim.key.name], rules=rules)
-        unmanaged = [found for found in records.values() if found.id not in self._ownership.ours]
-        return bool(record.find_changes(records, [*unmanaged, *self._list_imported_pointers(records)]))
-
-    def _list_imported_pointers(self, records: Records) -> list[Record]:
-        """Return what the Zone's namespace has adopted. Its targets stay protected."""
-        imported = []
-        for key, owners in self._ownership.owners.items():
-            if any(owner.namespace == ZONE_NAMESPACE and owner.adopts for owner in owners):
-                imported += at(records, key)
-        return imported
+        return bool(record.find_changes(records))
 
     def _list_own(self, claim: Claim) -> set[Key]:
         owned = self._ownership.owners.items()

@@ -35,7 +35,7 @@ class NewRecord:
     predecessors: Collection[Claim] = ()
     """The published RecordSets of its namespace at its name."""
 
-    def find_changes(self, records: Records, unmanaged: Iterable[Record]) -> set[Change]:
+    def find_changes(self, records: Records) -> set[Change]:
         """Resolve the names of others in these records, first without the new record and then with it."""
         key = self.claim.key
         # While a type changes in two steps, the name is empty for a moment.
@@ -48,10 +48,10 @@ class NewRecord:
         replaced = [record.key for record in records.values() if self.provider.excludes(record.key, key)]
         kept = without(records, [key, *replaced])
         before, after = self._serve(records), self._serve(add_both_families(kept | _list_wanted(self.claim), key))
-        theirs = [record for record in unmanaged if record.id in kept]
+        theirs = [record for record in kept.values() if record.key not in self.own]
 
-        # Where a stranger's record leads to a team's published one, the team decides the rest of the way.
-        # Where it leads to another stranger's, the rest of the way is resolved for that one.
+        # Where somebody else's record leads to a team's published one, the team decides the rest of the way.
+        # Where it leads to a third party's, the rest of the way is resolved for that one.
         moved = find_moved_targets(theirs, before, after, until={*self.own, *(record.key for record in theirs)})
         targets = {change for change in moved if not self._answers_already(before, change.name)}
         hosts = set(find_lost_hosts(theirs, before, after, key.name))

@@ -282,8 +282,8 @@ PARTS: list[tuple[dict[str, Any], dict[str, Any], ResourceType, Document, dict[s
         TEMPLATE,
         {**TEMPLATE, "ignore_hostname_annotation": True},
         SERVICES,
-        service(named(hostname="svc.example.com", internal_hostname="svc.example.com")),
-        {"apps/svc A": ["192.0.2.7"]},
+        service(named(hostname="svc.example.com", internal_hostname="svc.example.com"), {"ip": "10.1.0.7"}),
+        {"apps/svc A": ["10.1.0.7"]},
     ),
     ({}, NO_PRIVATE, DNS_ENDPOINTS, endpoint("A", "10.0.0.7", "192.0.2.7"), {"apps/a A": ["192.0.2.7"]}),
 ]

@@ -82,6 +82,7 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("endpoint-annotations", crd(annotations={"ttl": "60"}), "a A", Result.CORRECTED),
     ("endpoint-controller", crd(annotations={"controller": "other"}), "a A", LEFT),
     ("own-annotations", svc(target=ELB, alias="AAAA"), "a A", LEFT),
+    ("private-targets", [(SERVICES, service(named(), {"ip": "10.0.0.1"}, {"ip": "192.0.2.1"}))], "a A", CHANGED),
     ("unusable-targets", svc(target="a.example.com"), "a CNAME", LEFT),
     ("unusable-targets", [(SERVICES, service(named(), {"hostname": "x.svc.cluster.local"}))], "a CNAME", LEFT),
     ("invalid-values", svc(HEADLESS, endpoints_type="Node"), "a A", LEFT),

@@ -21,6 +21,7 @@ from tests.webhook.objects import NOW, changed, condition, creation, deletion, e
 from webhook.dispatch import Dispatcher
 from webhook.documents import text_at
 from webhook.metrics import Measures
+from webhook.routes import BY_PATH
 from webhook.validators.deletions import check_zone_delete
 from webhook.validators.snapshot import Snapshot
 from webhook.validators.zone import validate_spec
@@ -192,3 +193,23 @@ async def test_a_replacement_hears_of_another_teams_record_before_its_own() -> N
     theirs = changed(USER, metadata__namespace="other", spec__zoneRef__namespace="app", spec__type="TXT")
     new = record_set(metadata__name="new", spec__type="CNAME", spec__a=None, spec__cname={"target": "lb.example.net"})
     assert "RecordSet other/www" in "".join(await warnings(cluster(USER, theirs, zones=(zone(),)), creation(new)))
+
+
+@pytest.mark.parametrize(
+    ("stored", "is_refused"),
+    [
+        pytest.param(PROTECTED, True, id="protected"),
+        pytest.param(changed(PROTECTED, spec__protection=None), False, id="not protected"),
+        pytest.param(changed(PROTECTED, metadata__finalizers=None), False, id="released"),
+        pytest.param(ENDING, False, id="being deleted"),
+        pytest.param(changed(PROTECTED, metadata__namespace="other"), False, id="in another namespace"),
+    ],
+)
+async def test_a_namespace_stays_while_it_has_a_protected_zone(stored: JsonObject, is_refused: bool) -> None:
+    namespace: JsonObject = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "app"}}
+    entry = BY_PATH["/warn-core-v1-namespace"]
+    review = deletion(namespace)
+    async with lookup(cluster(zones=(stored,))) as asked:
+        found = entry.delete(review, await asked.gather(entry, review))
+
+    assert ("Namespace app stays, because it has the protected Zone example-com." in str(found)) is is_refused

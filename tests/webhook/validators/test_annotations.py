@@ -107,3 +107,19 @@ def test_a_near_miss_of_the_deletion_policy_is_refused_when_it_is_added(
     assert refusals(update(plain, marked)) == expected
     assert refusals(update(changed(plain, **leaving), changed(marked, **leaving))) == expected
     assert not refusals(update(marked, changed(marked, spec__ttl=5)))
+
+
+@pytest.mark.parametrize("key", ["dns.appthrust.io/deletion-policy", "dns.appthrust.io/deletionPolicy"])
+@pytest.mark.parametrize("document", OBJECTS, ids=lambda document: str(document["kind"]))
+def test_a_deletion_policy_that_would_keep_nothing_is_refused_only_when_it_is_added(
+    document: JsonObject, key: str
+) -> None:
+    [entry] = [one for one in ENTRIES if one.warns and one.resource.kind == document["kind"]]
+    annotated = changed(document, metadata__annotations={key: "Retain"})
+    edited = changed(annotated, metadata__labels={"team": "a"})
+    is_right = document["kind"] == "RecordSet" and key.endswith("-policy")
+
+    added = entry.update(update(document, annotated), Snapshot())
+
+    assert [problem.path for problem in added.problems] == ([] if is_right else [f"metadata.annotations[{key}]"])
+    assert not entry.update(update(annotated, edited), Snapshot()).problems

@@ -43,6 +43,11 @@ class ClaimDecision:
         """True if the claim enters the ledger as soon as it has its finalizer."""
         return self.finalizers is not None and self.verdict is None and not self.facts.claim.metadata.deleting
 
+    @property
+    def has_entered(self) -> bool:
+        """True if the claim is accepted, and has its item."""
+        return self.place is not None and self.verdict is not None and self.verdict.is_true
+
 
 def with_finalizer(facts: ClaimFacts) -> SetFinalizers | None:
     """Return the change that adds core's finalizer to a claim, None if it is there."""

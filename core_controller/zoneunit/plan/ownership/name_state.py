@@ -57,6 +57,8 @@ class NameState:
     """In a follower: the copies that have to go, each with the namespace of the RecordSet that replaces it."""
     overruled: dict[ObjectKey, list[ObjectKey]] = field(default_factory=dict)
     """The items of teams that only wait, each with the RecordSets of the Zone's namespace that want its place."""
+    unproven: dict[ObjectKey, list[ObjectKey]] = field(default_factory=dict)
+    """The items at a record that is marked for another namespace, each with the RecordSets of that one."""
     decisions: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     entering: dict[ObjectKey, ClaimDecision] = field(default_factory=dict)
     """The part of `decisions` about claims that had no item, whether they are admitted or not."""

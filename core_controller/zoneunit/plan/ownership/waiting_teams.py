@@ -71,8 +71,7 @@ def evict_waiting_teams(name: NameState) -> None:
         place = places[key]
         for new_key in new_keys:
             decision = name.decisions[new_key]
-            has_entered = decision.place is not None and decision.verdict is not None and decision.verdict.is_true
-            if has_entered and place.item is not None:
+            if decision.has_entered and place.item is not None:
                 name.placement.update(place, transitions.hand_over(place.item, new_key.namespace))
             elif decision.owner == key:
                 message = (

@@ -23,6 +23,11 @@ ing-solver:
   external-dns: $ A 192.0.2.1
   dnsapi: ""
   difference: acme-solvers
+ing-private:
+  Ingress: {at: 192.0.2.1 10.0.0.1}
+  external-dns: $ A 10.0.0.1 192.0.2.1
+  dnsapi: $ A 192.0.2.1
+  difference: private-targets
 ing-cluster-name:
   Ingress: {at: web.apps.svc.cluster.local}
   external-dns: $ CNAME web.apps.svc.cluster.local

@@ -13,7 +13,9 @@ lb-internal:
   both: $ A 192.0.2.1; in.$ A 10.255.255.2
 lb-internal-same:
   LoadBalancer: {internal-hostname: $, spec: {clusterIP: 10.255.255.3}}
-  both: $ A 10.255.255.3 192.0.2.1
+  external-dns: $ A 10.255.255.3 192.0.2.1
+  dnsapi: $ A 192.0.2.1
+  difference: private-targets
 lb-internal-target:
   LoadBalancer: {internal-hostname: in.$, target: 203.0.113.9}
   both: $ A 203.0.113.9; in.$ A 203.0.113.9

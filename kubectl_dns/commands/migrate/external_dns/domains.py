@@ -12,6 +12,7 @@ _LISTS = ("domain-filter", "exclude-domains")
 
 def translate(draft: Draft, *, may_have_parent: bool) -> None:
     """Set `spec.domainFilter`. `may_have_parent`: ExternalDNS also used zones above its domains."""
+    draft.may_have_parent = may_have_parent
     patterns = draft.get_value("regex-domain-filter"), draft.get_value("regex-domain-exclusion")
     include, exclude = (listed(draft, flag) for flag in _LISTS)
     # A list has no form for "only below", finds no zone above its domains, and cannot stand beside an expression.

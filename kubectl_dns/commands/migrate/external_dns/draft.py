@@ -41,6 +41,8 @@ class Draft:
     rights: list[Step] = field(default_factory=list)
     steps: list[Step] = field(default_factory=list)
     """What must be done before the pipeline is applied."""
+    may_have_parent: bool = False
+    """True if an id or a name chooses the zones, so that they may lie above the domain filter."""
     needs_cluster_name: bool = False
     """True if its Zones are rebuildable, and the cluster is not known to have a name."""
 

@@ -7,7 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from kubectl_dns.client.cluster import Cluster, Document, collection
-from kubectl_dns.commands.migrate.external_dns import chart_values, next_call, report, target, underscore_names
+from kubectl_dns.commands.migrate.external_dns import chart_values, next_call, report, special_names, target
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.drafting import drafted, printed
 from kubectl_dns.commands.migrate.external_dns.notes import Option, SettingOutcome
@@ -16,6 +16,7 @@ from kubectl_dns.commands.migrate.external_dns.reading.source_objects import Sou
 from kubectl_dns.commands.migrate.external_dns.request import Request
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import API_VERSION, manifest
+from kubectl_dns.commands.migrate.external_dns.unfollowed_filters import warn_of_unfollowed_filters
 from kubectl_dns.inputs.options import ConnectionOptions, namespace_of
 from kubectl_dns.start.program import called
 from kubectl_dns.terminal import manual, output, yaml_output
@@ -64,7 +65,8 @@ def _read_and_translate(connection: ConnectionOptions, request: Request) -> tupl
             found = search.find_in_files(documents, cluster, request, [path for path, _ in placed])
 
         drafts = drafted(found, request, installed)
-        underscore_names.admit_published(printed(drafts), installed, SourceFinder(cluster, documents).find_requests)
+        special_names.admit_published(printed(drafts), installed, SourceFinder(cluster, documents).find_requests)
+        warn_of_unfollowed_filters(printed(drafts), installed)
         if cluster is not None and installed.is_installed:
             for draft in drafts:
                 _try(draft, cluster, installed)

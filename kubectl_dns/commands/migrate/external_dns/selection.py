@@ -6,10 +6,9 @@ from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.kubernetes.selector_text import parse_selector, selector_problem
+from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
 
-WITHOUT_UNDERSCORE_LABELS = r"[^_.][^.]*(\.[^_.][^.]*)*"
-"""Matches each record name in which no label begins with an underscore, also the apex and wildcards."""
 _GATEWAYS = ("gateway-name", "gateway-namespace", "gateway-label-filter")
 _NETWORKS = {"target-net-filter": "include", "exclude-target-net": "exclude"}
 
@@ -26,7 +25,7 @@ def translate(draft: Draft) -> None:
     chosen = {"operator": "In", "values": [*namespaces]} if namespaces else {"operator": "Exists"}
     types = _types(draft)
     draft.put("spec.allowedNamespaces.selector.matchExpressions", [{"key": "kubernetes.io/metadata.name", **chosen}])
-    draft.put("spec.allowedRecords", {"name": {"pattern": WITHOUT_UNDERSCORE_LABELS}, "types": types})
+    draft.put("spec.allowedRecords", {"name": {"pattern": ORDINARY_NAMES}, "types": types})
     delegating = [type_ for type_ in types if type_ in ("NS", "DS")]
     if delegating and not draft.request.zones:
         words = (

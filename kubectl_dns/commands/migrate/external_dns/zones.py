@@ -158,6 +158,13 @@ def list_named_domains(draft: Draft) -> list[str]:
     return zones_of(config) or [zone.domain for zone in bridged_zones(config)]
 
 
+def list_known_domains(draft: Draft, target: Target) -> list[str]:
+    """Return the domains of the zones that a managed pipeline names, or that its preview has found."""
+    label = label_of(draft)
+    found = [zone.spec.domain_name for zone in target.zones if zone.metadata.labels.get(PIPELINE_LABEL) == label]
+    return list_named_domains(draft) or found
+
+
 def finds_parents(draft: Draft) -> bool:
     """Return True if a managed pipeline also has the zones above its domains."""
     return MATCH_PARENT in draft.spec.get("config", {})

@@ -127,7 +127,7 @@ def rows(
 
 def with_unmarked(found: Iterable[Row], takeovers: Iterable[Takeover]) -> list[Row]:
     """Tell the records without any marker from those of another owner. ExternalDNS often has none for the apex."""
-    unmarked = {takeover.owner: takeover for takeover in takeovers if takeover.owner and not takeover.marker_owners}
+    unmarked = {takeover.owner: takeover for takeover in takeovers if takeover.owner and not takeover.is_marked}
     changed = []
     for row in found:
         if row.result is Result.LEFT and row.owner in unmarked:

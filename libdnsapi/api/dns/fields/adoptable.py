@@ -12,6 +12,7 @@ from libdnsapi.api.meta import WireModel
 
 MOST_OWNERS, OWNER_LENGTH = 4, 64
 FOUND_LENGTH = 1024
+NAMESPACE_LENGTH = 63
 TOKEN_DIGITS = 20
 _Owner = Annotated[str, Field(max_length=OWNER_LENGTH)]
 
@@ -40,6 +41,8 @@ class Adoptable(WireModel):
     """What would replace it, for people. Absent if both are equal."""
     marker_owners: tuple[_Owner, ...] | None = Field(default=None, max_length=MOST_OWNERS)
     """The owner ids in ExternalDNS's markers for this name, except the one that the RecordSet takes over from."""
+    marker_namespace: str | None = Field(default=None, max_length=NAMESPACE_LENGTH)
+    """The other namespace that ExternalDNS's marker names. A RecordSet of that one gets the name first."""
     other_types: tuple[OtherType, ...] | None = None
     """The record sets of other types that can be removed in the same change."""
     values_digest: str | None = Field(default=None, max_length=64)
@@ -47,7 +50,7 @@ class Adoptable(WireModel):
     harm: str | None = Field(default=None, max_length=FOUND_LENGTH)
     """Present if nothing is taken over: what the new record would do to other people's names, for people."""
     lost_name: str | None = Field(default=None, max_length=253)
-    """The name above that record which would lose an unmanaged wildcard's answers."""
+    """The name above that record which would lose a wildcard's answers."""
 
 
 def adoption_token(ledger_uid: str, *facts: object) -> str:

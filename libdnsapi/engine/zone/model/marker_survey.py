@@ -29,6 +29,8 @@ class Marker:
 
     key: RecordKey
     owners: frozenset[str]
+    namespaces: frozenset[str] = frozenset()
+    """Those of the objects that it was written for."""
 
 
 @dataclass(frozen=True)

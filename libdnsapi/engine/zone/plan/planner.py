@@ -8,8 +8,9 @@ from collections.abc import Iterable
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.fields.child_report import ChildReport
+from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.reasons import Reason
-from libdnsapi.engine.adapter import NetworkAction, ProviderZone
+from libdnsapi.engine.adapter import NetworkAction, ProviderZone, ZonePolicy
 from libdnsapi.engine.failures import consequence_of, failure_message
 from libdnsapi.engine.zone.model.actions import ChangeTags, CreateProviderZone, Notice, Plan, ZoneOutcome
 from libdnsapi.engine.zone.model.dnssec import Chain
@@ -218,7 +219,7 @@ def _plan_in_zone(
         accepted=zone_fact(snapshot, acceptance.accepted),
         programmed=shown,
         name_servers=own_servers(snapshot, zone) or None,
-        data=snapshot.dialect.zone_data(zone),
+        data=_describe_zone(snapshot, zone),
         expires=zone.expires,
         children=children,
         answers=report_answers(snapshot, observation, work, zone),
@@ -329,3 +330,13 @@ def _is_there(change: PendingZoneChange, snapshot: ZoneSnapshot, observation: Ob
     if snapshot.now < over_at:
         work.wake_at = earliest(over_at, work.wake_at)
     return snapshot.now >= over_at
+
+
+def _describe_zone(snapshot: ZoneSnapshot, zone: ProviderZone) -> JsonObject | None:
+    """Return the Zone's public data. None keeps the stored data."""
+    data = snapshot.dialect.zone_data(zone)
+    if not snapshot.dialect.traits.hides_visibility:
+        return data
+    if not isinstance(snapshot.parameters, ZonePolicy):
+        return None
+    return data | {"zoneType": "Public"} if snapshot.parameters.marked_public else data

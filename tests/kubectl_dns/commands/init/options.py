@@ -14,7 +14,7 @@ AZURE_ZONE = f"/subscriptions/{GUID}/resourceGroups/dns/providers/Microsoft.Netw
 AWS, CLOUDFLARE, SERVER, GOOGLE, AZURE, BRIDGE = ALL = (
     "--provider route53 --aws-account-id 012345678989",
     "--provider cloudflare",
-    "--provider rfc2136 --rfc2136-host ns1.example.com --rfc2136-tsig-keyname dnsapi",
+    "--provider rfc2136 --public --rfc2136-host ns1.example.com --rfc2136-tsig-keyname dnsapi",
     "--provider google --google-project acme-dns",
     f"{GROUP} --azure-tenant-id {GUID} --azure-client-id {GUID}",
     "--provider bridge --webhook-instance home --witness _dnsapi/TXT",

@@ -157,7 +157,7 @@ def test_a_namespace_that_others_manage_is_not_printed(option: str) -> None:
         ("--provider azure", "--azure-subscription-id --azure-resource-group --azure-tenant-id --azure-client-id"),
         (
             "--provider rfc2136 --zone-id x --rfc2136-port 0",
-            "--zone-id --rfc2136-host --rfc2136-port --rfc2136-tsig-keyname",
+            "--private --zone-id --rfc2136-host --rfc2136-port --rfc2136-tsig-keyname",
         ),
         ("--provider bridge --secret x", "--secret --webhook-instance --witness"),
         ("--provider bridge --webhook-instance home --witness example.net=a/TXT", "--witness"),

@@ -100,3 +100,25 @@ def test_import_and_init_refuse_a_wrong_owner_in_the_same_words(tmp_path: Path, 
 
     assert imported.status == 2
     assert imported.err == init(f"{AWS} --owner={owner}", status=2).err
+
+
+@pytest.mark.parametrize(
+    ("owners", "wildcard"),
+    [
+        ("--owner bay --owner fig=www.bay", "*.www.bay"),
+        ("--owner bay=*.apps --owner fig=apps", "*.apps"),
+        ("--owner bay=** --owner fig=@", "*"),
+    ],
+)
+def test_no_wildcard_answers_for_the_challenge_of_another_owner(owners: str, wildcard: str) -> None:
+    assert list_allowed_types(owners, "bay", wildcard) == set()
+    assert "TXT" in list_allowed_types(owners, "bay", wildcard.replace("*", "*.other"))
+
+
+@pytest.mark.parametrize(("option", "zone_type"), [("--private", "Private"), ("--public", "Public")])
+def test_only_the_user_knows_who_asks_a_dns_server(option: str, zone_type: str) -> None:
+    server = "--provider rfc2136 --rfc2136-host ns1.example.com --rfc2136-tsig-keyname dnsapi"
+
+    assert printed(f"{server} {option}")["ZoneClass"]["spec"]["parameters"] == {"zoneType": zone_type}
+    assert "--private or --public is required" in init(server, status=2).err
+    assert "--private and --public are for DNS servers" in init(f"{AWS} {option}", status=2).err

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from e2e.bulk_objects import zone_of
 from kubectl_dns.client.cluster import Document
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import ObjectKey, ResourceType
 from libdnsapi.testing.faults import Fault, Verb, refused
@@ -73,7 +74,7 @@ def end_refusals(cluster: Installation) -> None:
 
 def delete_named_record_set(cluster: Installation) -> None:
     reasons = {"KeptByPolicy", "LeftInFormerZone", "PrivateZoneNotUsable", "RecordSetExists"}
-    (note,) = {event.note for event in cluster.events if event.reason in reasons}
+    (note,) = {event.note for event in cluster.events if event.reason in reasons and "RecordSet " in event.note}
     name = re.findall(r"RecordSet ([\w.-]+)", note)[0]
     cluster.run(cluster.api.delete(RECORD_SETS, ObjectKey(TEAM, name)), seconds=300)
 
@@ -141,6 +142,13 @@ def add_private_zone(cluster: Installation) -> None:
     private_class = changed(stored, "spec.parameters", parameters)
     cluster.api.seed(ZONE_CLASSES, private_class | {"metadata": {"namespace": ZONE.namespace, "name": "private"}})
     cluster.put(changed(zone("second", HOST), "spec.zoneClassRef", {"name": "private"}))
+
+
+def lose_private_zone(cluster: Installation) -> None:
+    """Delete it without its finalizer. As long as it exists, it keeps its names private."""
+    key = ObjectKey(ZONE.namespace, "second")
+    cluster.run(cluster.api.delete(ZONES, key), cluster.api.merge_patch(ZONES, key, {"metadata": {"finalizers": None}}))
+    cluster.run(seconds=120)
 
 
 def pod(**annotations: str) -> Act:
@@ -239,7 +247,7 @@ OF_PIPELINES = {
     ),
     "the pipeline leaves a private Zone": Story(
         "PrivateZoneNotUsable",
-        [add_private_zone, zones("zone", "second"), APP, MAIN],
+        [add_private_zone, zones("zone", "second"), APP, MAIN, lose_private_zone],
         "If the name may become public, delete RecordSet",
         [delete_named_record_set],
     ),

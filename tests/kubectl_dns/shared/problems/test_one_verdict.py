@@ -33,6 +33,7 @@ OF_RECORD_SETS = {
     "HiddenByCNAME": NEEDS_PERSON,
     "HiddenByDelegation": NEEDS_PERSON,
     "Outdated": NEEDS_PERSON,
+    "RepeatedDrift": NEEDS_PERSON,
     "SharedName": NEEDS_PERSON,
 }
 OF_ZONES = {"NotDelegated": MAY_PASS, "DSMismatch": NEEDS_PERSON}

@@ -152,7 +152,7 @@ async def test_of_two_host_names_a_public_zone_gets_the_public_one(kind: str, vi
     put(world, kind, INTERNAL, EXTERNAL)
     await world.start()
     assert list_values(world) == [used]
-    assert f"{used} is used. Name the right one in the annotation `target`" in world.notes()
+    assert (f"{used} is used. Name the right one in the annotation `target`" in world.notes()) is (used == INTERNAL)
     assert "all objects" not in world.notes()
 
     put(world, kind, INTERNAL, EXTERNAL, target=INTERNAL)

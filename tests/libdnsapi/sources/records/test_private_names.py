@@ -313,3 +313,30 @@ async def test_a_probe_that_may_own_a_record_outlasts_the_migration(world: World
     await world.settle(11)
     assert PUBLIC in used(world)
     assert "whenMissing" not in list_public(world)[0]["spec"]["adoption"]
+
+
+@pytest.mark.parametrize(
+    ("status", "namespace", "zones"),
+    [
+        ({"visibility": "Private"}, "dns", set()),
+        ({}, "dns", set()),
+        ({"nameServers": ["ns.example.net"]}, "dns", {PUBLIC}),
+        ({"visibility": "Private"}, "apps", {PUBLIC}),
+    ],
+    ids=["private", "no status yet", "not marked", "a team's Zone"],
+)
+async def test_the_owners_private_zone_needs_no_pipeline_to_keep_new_names_private(
+    status: Document, namespace: str, zones: set[str]
+) -> None:
+    world = World(source=("service",))
+    put_zone(world, PUBLIC)
+    world.cluster_provider("main", PUBLIC)
+    world.zone("in.example.com", PRIVATE, namespace, provider="rfc2136.dns.appthrust.io")
+    world.put(ZONES, {"metadata": {"name": PRIVATE, "namespace": namespace}, "status": status})
+    put_service(world)
+    await world.start()
+    await world.settle(120)
+    await world.stop()
+
+    assert used(world) == zones
+    assert ("has a pipeline, and admits this namespace" in world.notes()) is not bool(zones)

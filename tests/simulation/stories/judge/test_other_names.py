@@ -19,8 +19,8 @@ NOTICED = {
     "the host of an MX": ("mx.apps", "A", "the target of example.com MX"),
     "a text at the host of an MX": ("mx.apps", "TXT", "the target of example.com MX"),
     "the target of an alias": ("lb.apps", "A", "the target of cdn.example.com A"),
-    "the end of a chain through another team's CNAME": ("end", "A", "the target of portal.example.com CNAME"),
-    "a wildcard over a dangling target": ("any", "A", "the target of portal.example.com CNAME"),
+    "the end of a chain through another team's CNAME": ("end", "A", "the target of middle.example.com CNAME"),
+    "a wildcard over a dangling target": ("any", "A", "the target of middle.example.com CNAME"),
     "a name two labels below a wildcard": ("api.blog.apps", "A", r"blog.apps.example.com, the host of \*.apps"),
 }
 
@@ -105,3 +105,18 @@ def test_a_wait_that_outlives_its_cause_is_noticed() -> None:
         s.time.wait(1)
         with pytest.raises(BrokenPromiseError, match="would change no other name's answer"):
             compare(s)
+
+
+@pytest.mark.parametrize("namespace", ["dns", "team-b"])
+@pytest.mark.parametrize(("name", "finding"), [("mx.apps", "the target of"), ("api.blog.apps", "the host of")])
+def test_a_managed_record_is_protected_like_a_strangers(namespace: str, name: str, finding: str) -> None:
+    s = Simulation("route53")
+    with closing(s.time):
+        s.tenants.create(namespace, "any.apps", "A")
+        s.tenants.point(namespace, "portal", "mx.apps")
+        s.time.wait(30)
+        with (
+            patch.object(dependent_names, "find_harms", return_value=()),
+            pytest.raises(BrokenPromiseError, match=finding),
+        ):
+            publish(s, name)

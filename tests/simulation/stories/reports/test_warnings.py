@@ -117,7 +117,7 @@ def test_the_event_of_a_missing_target_waits_for_the_rest_of_an_apply(is_coming:
         s.reports.watch(5)
         assert (run(s, "wait", "ingress/web", "--timeout=0s")[0], s.reports.readers.list_reasons("Ingress")) == (4, [])
         if is_coming:
-            s.teams.apply("Ingress/team-b/target", hosts="nowhere")
+            s.teams.apply("Ingress/team-a/target", hosts="nowhere")
         s.time.wait(30)
         assert s.reports.readers.list_reasons("Ingress") == reasons
 

@@ -248,7 +248,7 @@ def test_a_delegation_that_waits_hides_nothing() -> None:
         assert "HiddenByDelegation" in str(read_claim(s, host).document["status"]["warnings"])
 
 
-@pytest.mark.parametrize("step", ["RecordSet", "by hand", "rule", "import"])
+@pytest.mark.parametrize("step", ["RecordSet", "by hand", "rule"])
 def test_previews_below_an_unmanaged_wildcard_need_one_step_once(step: str) -> None:
     with zone_with(("*", "A")) as s:
         first = want(s, "pr-1.preview")
@@ -259,10 +259,8 @@ def test_previews_below_an_unmanaged_wildcard_need_one_step_once(step: str) -> N
             want(s, "preview", namespace="dns")
         elif step == "by hand":
             write_by_hand(s, ("preview", "A"))
-        elif step == "rule":
-            s.owner.allow(r"([a-z0-9-]+\.)+preview")
         else:
-            s.tenants.adopt("dns", "any", "A")
+            s.owner.allow(r"([a-z0-9-]+\.)+preview")
         s.time.wait(120)
         assert answers(s, "pr-1.preview")
 

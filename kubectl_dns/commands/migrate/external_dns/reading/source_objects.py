@@ -6,7 +6,7 @@ from itertools import chain
 from kubectl_dns.client.cluster import Cluster, Document
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import text
-from kubectl_dns.commands.migrate.external_dns.underscore_names import SourceRequests
+from kubectl_dns.commands.migrate.external_dns.special_names import SourceRequests
 from kubectl_dns.objects.source_kinds import KINDS
 from kubectl_dns.shared.sources.reading import SourceReader
 from libdnsapi.api.meta import JsonObject, ObjectKey

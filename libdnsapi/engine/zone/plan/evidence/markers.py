@@ -14,6 +14,7 @@ and a marker is only about the record set with its own identifier.
 from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass
 
+from libdnsapi.api.dns.fields.adoptable import NAMESPACE_LENGTH
 from libdnsapi.api.dns.fields.adoption import MarkerSettings
 from libdnsapi.engine.adapter import Dialect, RecordKey, RecordSet
 from libdnsapi.engine.zone.model.items import Item
@@ -26,7 +27,7 @@ from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.state import UnitState, name_hash
 from libdnsapi.engine.zone.model.work import ZoneWork
 from libdnsapi.rules.ownership.marked_records import read_plain_marker
-from libdnsapi.rules.ownership.markers import marker_names, owners_in
+from libdnsapi.rules.ownership.markers import marker_names, namespaces_in, owners_in
 
 Records = Mapping[str, tuple[RecordSet, ...]]
 MOST_OWN_MARKERS = 10_000
@@ -128,7 +129,7 @@ def marker_at(key: RecordKey, records: Records) -> Marker:
     for record_set in records.get(key.name, ()):
         if record_set.key == key:
             values += record_set.values
-    return Marker(key, owners_in(values))
+    return Marker(key, owners_in(values), namespaces_in(values))
 
 
 def first_marker(markers: Iterable[Marker]) -> Marker | None:
@@ -139,6 +140,16 @@ def first_marker(markers: Iterable[Marker]) -> Marker | None:
 def of_another_owner(markers: Iterable[Marker], owner: str) -> Marker | None:
     """Return the first marker that names somebody else, or None."""
     return next((marker for marker in markers if marker.owners - {owner}), None)
+
+
+def find_other_namespace(item: Item, record_set: RecordSet, records: Records, dialect: Dialect) -> str:
+    """Return the namespace for which ExternalDNS has published a record set, or "" if it may be the item's."""
+    if item.marker is None:
+        return ""
+    marker = first_marker(markers_of(record_set, item.marker, records, dialect))
+    if marker is None or item.key.namespace in marker.namespaces:
+        return ""
+    return min(marker.namespaces, default="")[:NAMESPACE_LENGTH]
 
 
 def needed_markers(item: Item, records: Records, dialect: Dialect) -> tuple[str, ...]:

@@ -23,7 +23,13 @@ from libdnsapi.engine.zone.plan.evidence.markers import (
 from libdnsapi.engine.zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
 from libdnsapi.engine.zone.plan.names import restores
-from libdnsapi.engine.zone.plan.names.confirmations import may_adopt_if_shared, offered, spell_command, unless_confirmed
+from libdnsapi.engine.zone.plan.names.confirmations import (
+    find_marked_namespace,
+    may_adopt_if_shared,
+    offered,
+    spell_command,
+    unless_confirmed,
+)
 from libdnsapi.engine.zone.plan.names.refusals import leave_to_other_cluster
 from libdnsapi.ledger.zone_size import short_hash
 from libdnsapi.rules.ownership.adoption import (
@@ -258,6 +264,8 @@ def _unproven(state: RecordState, observed: RecordSet, context: ZoneContext) -> 
         why = f"Its marker {other.key.name} names the owner {min(other.owners - {owner})[:OWNER_SHOWN]!r}"
     elif first.key in context.adoption.own_markers:
         why = f"Its marker {first.key.name} proves nothing, because a RecordSet may have written it"
+    elif namespace := find_marked_namespace(state.item, observed, context):
+        why = f"Its marker {first.key.name} is for an object of the namespace {namespace!r}"
     else:
         return None
     message = f"{dialect.words.subject} has {state.shown(observed)}. {why}, so it is left alone."

@@ -15,7 +15,7 @@ from libdnsapi.engine.zone.model.descriptions import difference, in_full
 from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.record_sets import is_empty
 from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
-from libdnsapi.engine.zone.plan.evidence.markers import find_other_owners, possible_markers
+from libdnsapi.engine.zone.plan.evidence.markers import find_other_namespace, find_other_owners, possible_markers
 from libdnsapi.engine.zone.plan.evidence.ownership import is_marked
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
 
@@ -40,11 +40,19 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
         found=found,
         wanted=None if same else wanted,
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
+        marker_namespace=find_marked_namespace(item, observed, context) or None,
         values_digest=_digest_values(observed, desired, dialect, same=same),
     )
     who = "After the preview, the Zone's owner" if item.preview else "The Zone's owner"
     advice = f"{who} can take it over for this RecordSet with `{spell_command('restore', context)}`."
     return replace(refusal, message=f"{refusal.message} {advice}", adoptable=adoptable)
+
+
+def find_marked_namespace(item: Item, observed: RecordSet, context: ZoneContext) -> str:
+    """Return the other namespace that the marker names, or "". The Zone's own namespace may take any record over."""
+    if not context.adoption.tenancy.hides_from(item):
+        return ""
+    return find_other_namespace(item, observed, context.records, context.dialect)
 
 
 def _digest_values(observed: RecordSet, desired: RecordSet, dialect: Dialect, *, same: bool) -> str | None:

@@ -30,6 +30,7 @@ from libdnsapi.engine.zone.plan.evidence.record import RecordState
 from libdnsapi.engine.zone.plan.names.adoptions import nothing_to_adopt
 from libdnsapi.engine.zone.plan.names.confirmations import (
     describe_scope,
+    find_marked_namespace,
     has_receipt,
     may_adopt_if_shared,
     spell_command,
@@ -175,7 +176,8 @@ def _update_offer(
     if takeover is None and not _would_answer(state, programmed, others, context):
         return replace(result, adoptable=None)
 
-    offer = takeover or Adoptable(token="-", found="")  # noqa: S106 — no secret
+    namespace = find_marked_namespace(state.item, next(iter(others)), context)
+    offer = takeover or Adoptable(token="-", found="", marker_namespace=namespace or None)  # noqa: S106 — no secret
     offer = offer.model_copy(update={"other_types": tuple(others.values())})
     advice = ""
     if programmed.reason not in _ON_COURSE:

@@ -10,6 +10,7 @@ from functools import cache
 
 from libdnsapi.api.dns.fields.notices import StatusWarning
 from libdnsapi.api.meta import ObjectKey
+from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.reasons import COMPARED_REASONS, Reason, WarningReason
 from libdnsapi.api.status.reason_table import find_reason, is_under_way
 from libdnsapi.dns.wildcards import ancestors
@@ -36,7 +37,8 @@ _SAME_VALUES = StatusWarning(
 _REPAIRED_TWICE = StatusWarning(
     reason=WarningReason.REPEATED_DRIFT,
     message="The same change at the provider was undone twice within an hour, so answers alternate. Stop the other "
-    "writer. If it is a second cluster, pause its Zone, and then set spec.activePassive in both Zones.",
+    "writer. If it is a second cluster, one side gives the record up: annotate its RecordSet with "
+    f"{DELETION_POLICY_ANNOTATION}=Retain, and then delete it. The record stays.",
 )
 
 

@@ -66,7 +66,8 @@ def test_a_flag_is_named_and_does_what_its_row_says(flag: str) -> None:
     after = translated(base, options=f"{WITNESS} --set {flag}={value}")
 
     assert f"--{flag} (from --set)" in after.report
-    assert after.status == (1 if row.outcome in {SettingOutcome.WIDER, SettingOutcome.REFUSED} else 0)
+    needs_attention = row.outcome in {SettingOutcome.WIDER, SettingOutcome.REFUSED} or flag.startswith("regex-domain")
+    assert after.status == int(needs_attention)
     if row.outcome is SettingOutcome.REFUSED:
         assert after.out == ""
     elif row.outcome is not SettingOutcome.TRANSLATED or row.is_secret:

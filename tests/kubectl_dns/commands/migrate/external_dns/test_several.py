@@ -117,7 +117,8 @@ def test_a_deployment_that_only_its_token_restricts_does_not_get_the_zones_of_an
 def test_two_parts_of_one_zone_on_a_dns_server_share_its_zone() -> None:
     done = translated(*(deployment(*BIND, f"--domain-filter={name}.example.com", name=name) for name in "ab"))
 
-    assert (done.status, ["zones" in one["spec"] for one in done.pipelines]) == (0, [False, True])
+    assert (done.status, ["zones" in one["spec"] for one in done.pipelines]) == (1, [False, True])
+    assert "a.example.com may lie below its zone's domain" in done.report
 
 
 def test_each_deployment_keeps_its_own_gateway() -> None:

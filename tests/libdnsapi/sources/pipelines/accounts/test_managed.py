@@ -255,4 +255,5 @@ async def test_a_managed_zone_follows_the_exceptions_of_its_pipeline(managed: Wo
         await managed.settle()
 
         (zone,) = [managed.api.read(ZONES, one) for one in managed.api.keys(ZONES) if one.namespace == "infra"]
-        assert zone["spec"]["allowedRecordSets"][0]["records"][0]["name"] == names
+        exceptions = [*names.get("except", ()), r"(.+\.)?internal"]
+        assert zone["spec"]["allowedRecordSets"][0]["records"][0]["name"] == names | {"except": exceptions}

@@ -1,4 +1,4 @@
-"""Of the names with an underscore label, a translated pipeline admits only those that are published today."""
+"""A translated pipeline admits ordinary host names, and only those others that are published today."""
 
 from pathlib import Path
 
@@ -25,7 +25,8 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import (
 from tests.kubectl_dns.memory_cluster import MemoryCluster, zone
 
 CRD = ("--source=crd", "--domain-filter=example.com")
-HOSTS = ["@", "*", "*.apps", "www", "a.b.c", "a_b.shop", "0/26"]
+HOSTS = ["www", "a.b.c"]
+SPECIAL = ["@", "*", "*.apps", "a_b.shop"]
 OTHERS = ["_acme-challenge", "_acme-challenge.shop", "_acme-challenge.www", "_dmarc", "k1._domainkey", "*._tcp"]
 UNKNOWN = "objects in the cluster are not known here"
 
@@ -51,10 +52,10 @@ def translate_in_cluster(folder: Path, *flags: str) -> Translated:
 
 
 @pytest.mark.parametrize("provider", BASES)
-def test_hosts_the_apex_and_wildcards_are_admitted_and_no_underscore_label(provider: str) -> None:
+def test_only_ordinary_host_names_are_admitted(provider: str) -> None:
     done = translated(deployment(*BASES[provider]), options=WITNESS)
 
-    assert select_admitted(done.spec, HOSTS + OTHERS) == HOSTS
+    assert select_admitted(done.spec, HOSTS + SPECIAL + OTHERS) == HOSTS
     assert done.spec["protection"] == {}
     assert list(warn_of_open_pipeline(ClusterDNSProviderSpec.model_validate(done.spec))) == []
 
@@ -140,17 +141,13 @@ def test_objects_that_may_not_be_listed_give_a_warning(tmp_path: Path, monkeypat
 
     assert select_admitted(done.spec, OTHERS) == []
     assert f"DNSEndpoint, Ingress {UNKNOWN}" in done.report
-    assert "could publish less than ExternalDNS: see names with a label that begins with _" in done.report
+    assert "could publish less than ExternalDNS: see the apex, wildcards and names with an underscore" in done.report
 
 
-@pytest.mark.parametrize(
-    ("flags", "warns"), [((), False), (("--source=crd",), True), (("--managed-record-types=SRV",), True)]
-)
-def test_without_a_cluster_the_report_warns_where_such_names_are_likely(flags: tuple[str, ...], warns: bool) -> None:
-    done = translated(deployment(*AWS, *flags))
+def test_without_a_cluster_the_report_warns() -> None:
+    done = translated(deployment(*AWS))
 
-    assert (done.status, UNKNOWN in done.report) == (0, True)
-    assert ("could publish less" in done.report) is warns
+    assert (done.status, UNKNOWN in done.report, "could publish less" in done.report) == (0, True, True)
 
 
 def test_shared_zones_admit_the_names_of_both_deployments() -> None:
@@ -184,3 +181,34 @@ def test_the_report_says_that_a_delegating_type_is_open_to_all(type_: str) -> No
     done = translated(deployment(*AWS, f"--managed-record-types={type_}"))
 
     assert f"every admitted namespace may write {type_} at any unused name" in done.report
+
+
+def test_the_apex_and_the_wildcards_of_today_are_spelled_out() -> None:
+    names = ("example.com", "*.apps.example.com", "*.eu.example.com", "a_b.shop.example.com")
+    done = translated(deployment(*AWS, *CRD), endpoint(*names, type_="A"))
+
+    assert select_admitted(done.spec, [*SPECIAL, "*.eu", "*.intranet", "*.www.apps"]) == ["@", *SPECIAL[2:], "*.eu"]
+
+
+@pytest.mark.parametrize(
+    ("flags", "status"),
+    [
+        ((*AWS, "--domain-filter=example.com", "--exclude-domains=pci.example.com"), 0),
+        ((*AWS, "--domain-filter=apps.example.com"), 0),
+        ((*AWS, "--domain-filter=example.com", "--aws-zone-match-parent"), 0),
+        ((*AWS, "--domain-filter=apps.example.com", "--aws-zone-match-parent"), 1),
+        ((*AWS, r"--regex-domain-filter=example\.com$"), 1),
+        ((*AWS, "--regex-domain-filter=com$", "--regex-domain-exclusion=^pay"), 1),
+        ((*AWS, "--domain-filter=example.com", "--exclude-domains=.pci.example.com"), 1),
+        ((*BIND, "--domain-filter=example.com"), 0),
+        ((*BIND, "--domain-filter=example.com", "--domain-filter=apps.example.com"), 0),
+        ((*BIND, "--domain-filter=apps.example.com"), 1),
+        ((*BASES["cloudflare"], "--domain-filter=apps.example.com", f"--zone-id-filter={'a' * 32}"), 1),
+    ],
+)
+def test_a_filter_that_no_rule_can_follow_needs_zones_of_your_own(flags: tuple[str, ...], status: int) -> None:
+    done = translated(deployment(*flags))
+    with_zone = translated(deployment(*flags), options="--zone dns/zone")
+
+    assert (done.status, "again with --zone NAMESPACE/NAME" in done.report) == (status, bool(status)), done.report
+    assert with_zone.status == 0

@@ -1,7 +1,7 @@
-"""Adds to a managed pipeline's pattern the names with an underscore label that ExternalDNS publishes today. Pure.
+"""Adds to a managed pipeline's pattern the special names that ExternalDNS publishes today. Pure.
 
-Names such as `_acme-challenge.shop` and `_dmarc` decide about certificates and mail. A pipeline has one rule for all
-its namespaces and Zones, so it admits only those of them that would otherwise stop following their objects.
+The apex, wildcards and names such as `_dmarc` decide about certificates and mail. A pipeline has one rule for all its
+namespaces and Zones, so it admits only those of them that would otherwise stop following their objects.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -10,23 +10,24 @@ from dataclasses import dataclass, field, replace
 from kubectl_dns.commands.migrate.external_dns import zones
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
-from kubectl_dns.commands.migrate.external_dns.selection import WITHOUT_UNDERSCORE_LABELS
 from kubectl_dns.commands.migrate.external_dns.target import Target
 from kubectl_dns.commands.migrate.external_dns.translation import manifest
 from kubectl_dns.objects.zone_rules import escape_name
 from libdnsapi.api.dns.references import ProviderRef
 from libdnsapi.api.dns.zone import MAX_PATTERN_LENGTH
+from libdnsapi.api.domains import relative_name
 from libdnsapi.api.externaldns.dnsprovider import ClusterDNSProvider
 from libdnsapi.api.names import VERSION
 from libdnsapi.api.provider_table import PIPELINE_PROVIDERS
-from libdnsapi.api.source_metadata.names import PIPELINE_LABEL
+from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from libdnsapi.dns.names import is_subdomain
+from libdnsapi.rules.access.patterns import matches_fully
 from libdnsapi.rules.access.policy import is_reserved
 from libdnsapi.sources.objects.endpoints import SourceEndpoint
 from libdnsapi.sources.pipelines.building import pipeline_of
 from libdnsapi.sources.pipelines.model import TargetZone
 
-SUBJECT = "names with a label that begins with _"
+SUBJECT = "the apex, wildcards and names with an underscore"
 _MOST_SHOWN = 20
 
 
@@ -72,11 +73,11 @@ def _collect_names(published: _Published, owner: Draft, user: Draft, target: Tar
     published.unread_kinds.update(requests.unread_kinds)
     pipeline = pipeline_of(ClusterDNSProvider.model_validate(manifest(user)), (), {}, user.home, requests.kinds)
     provider = ProviderRef(name=PIPELINE_PROVIDERS[owner.spec["type"]].group, version=VERSION)
-    known_domains = _list_known_zones(owner, target)
+    known_domains = zones.list_known_domains(owner, target)
 
     for endpoint in requests.endpoints:
         # No rule gives a team an address at such a name.
-        if not _has_underscore_label(endpoint.name) or is_reserved(endpoint.name, endpoint.type):
+        if is_reserved(endpoint.name, endpoint.type):
             continue
         containing = [domain for domain in known_domains if is_subdomain(endpoint.name, domain)]
         domain = max(containing, key=len) if containing else _assume_zone(owner, endpoint.name)
@@ -87,20 +88,15 @@ def _collect_names(published: _Published, owner: Draft, user: Draft, target: Tar
         is_selected = with_zone.selection.taken(endpoint) is not None and with_zone.takes_type(endpoint)
         if not (is_selected and with_zone.covers(endpoint.name)):
             continue
-        published.record_names[endpoint.name] = endpoint.name.removesuffix(f".{domain}")
+        record_name = relative_name(endpoint.name, domain)
+        if not matches_fully(ORDINARY_NAMES, record_name):
+            published.record_names[endpoint.name] = record_name
         if not containing:
             published.assumed_zones.add(domain)
 
 
 def _has_underscore_label(name: str) -> bool:
     return any(label.startswith("_") for label in name.split("."))
-
-
-def _list_known_zones(draft: Draft, target: Target) -> list[str]:
-    """Return the domains of the zones that a pipeline names, or that its preview has found."""
-    label = zones.label_of(draft)
-    found = [zone.spec.domain_name for zone in target.zones if zone.metadata.labels.get(PIPELINE_LABEL) == label]
-    return zones.list_named_domains(draft) or found
 
 
 def _assume_zone(draft: Draft, name: str) -> str | None:
@@ -129,8 +125,8 @@ def _choose_fitting(record_names: Mapping[str, str]) -> list[str]:
 
 
 def _spell_pattern(record_names: Collection[str]) -> str:
-    """Return a pattern for the names without an underscore label, and for exactly these further names."""
-    return "|".join((WITHOUT_UNDERSCORE_LABELS, *_spell_alternatives(record_names)))
+    """Return a pattern for the ordinary host names, and for exactly these further names."""
+    return "|".join((ORDINARY_NAMES, *_spell_alternatives(record_names)))
 
 
 def _spell_alternatives(record_names: Collection[str]) -> Iterator[str]:
@@ -140,7 +136,7 @@ def _spell_alternatives(record_names: Collection[str]) -> Iterator[str]:
         first, dot, rest = name.partition(".")
         if not dot:
             groups[name, ""] = [""]
-        elif first.startswith("_"):
+        elif first.startswith(("_", "*")):
             groups.setdefault((f"{first}.", ""), []).append(rest)
         else:
             groups.setdefault(("", f".{rest}"), []).append(first)
@@ -162,8 +158,8 @@ def _report(draft: Draft, published: _Published, admitted: Sequence[str]) -> Non
 
     if published.assumed_zones:
         words = (
-            f"it assumes the zones {_list_names(published.assumed_zones)}. If `migrate status` shows one of these "
-            "names as blocked, run this command again while the preview exists"
+            f"it assumes the zones {_list_names(published.assumed_zones)}. If `migrate status` shows such a name as "
+            "blocked, run this command again while the preview exists"
         )
         draft.note(SettingOutcome.REMARK, "spec.allowedRecords", words)
 
@@ -180,9 +176,7 @@ def _report(draft: Draft, published: _Published, admitted: Sequence[str]) -> Non
             "such a name, its record stays, but gets no updates. Run this command where it may list these objects, or "
             "pass them with --filename"
         )
-        # Other kinds have such a name only through an unusual annotation, or as the SRV record of a node port.
-        is_likely = "DNSEndpoint" in published.unread_kinds or "SRV" in draft.spec["allowedRecords"]["types"]
-        draft.note(SettingOutcome.NARROWER if is_likely else SettingOutcome.REMARK, SUBJECT, words)
+        draft.note(SettingOutcome.NARROWER, SUBJECT, words)
 
 
 def _list_names(names: Collection[str]) -> str:
