@@ -6,11 +6,11 @@ from typing import NamedTuple
 
 from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.advice.sources import REMARKS
+from libdnsapi.api.deletions.policy_keys import looks_like_policy
 from libdnsapi.api.durations import read_seconds
 from libdnsapi.api.externaldns.open_endpoints import CONTROLLER
 from libdnsapi.api.names import DELETION_POLICY_ANNOTATION
 from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
-from libdnsapi.contract.specs.deletion_policy import looks_like_policy
 from libdnsapi.sources.objects.routing_options import ANNOTATION, SETTINGS
 
 UNSUPPORTED = "AnnotationNotSupported"
