@@ -21,6 +21,11 @@ def is_glob(name: str) -> bool:
     return "*" in name and name != WILDCARD
 
 
+def is_challenge(name: str) -> bool:
+    """Return True for the name at which a certificate authority checks a host, or the apex."""
+    return name.partition(".")[0] == CHALLENGE
+
+
 def spell_pattern(name: str) -> str:
     """Return a name as a regular expression."""
     if name == WILDCARD:
@@ -30,7 +35,7 @@ def spell_pattern(name: str) -> str:
 
 def spell_exception(name: str) -> str:
     """Return a reserved name as a regular expression. The wildcard beside a challenge would answer for it."""
-    if name.partition(".")[0] == CHALLENGE:
+    if is_challenge(name):
         return spell_pattern(name).replace(CHALLENGE, rf"({CHALLENGE}|\*)", count=1)
     return spell_pattern(name)
 

@@ -86,7 +86,11 @@ def _describe_owners(request: ZoneRequest) -> Iterator[str]:
 
 
 def _describe_name(name: str, team: ImportOwner, reserved: Sequence[str], domain: str) -> str:
-    exceptions = [_spell_name(other, domain) for other in owned_names.find_exceptions(name, team, reserved)]
+    exceptions = []
+    for other in owned_names.find_exceptions(name, team, reserved):
+        exceptions.append(_spell_name(other, domain))
+        if owned_names.is_challenge(other):
+            exceptions.append(fqdn(other.replace(CHALLENGE, WILDCARD, count=1), domain))
     spelled = _spell_name(name, domain)
     return f"{spelled} (except {join_exceptions(exceptions)})" if exceptions else spelled
 

@@ -20,6 +20,12 @@ class ExternalDns:
         action, place = ("put", contents.marker_name(name, type_)) if typed else ("add", name)
         self._stranger.write(action, place, "TXT", value=contents.marker(owner))
 
+    def publish_for(self, namespace: str, owner: str, name: str, type_: str) -> None:
+        """Publish a record whose marker names an Ingress of a namespace."""
+        self._stranger.write("put", name, type_, series=THEIRS)
+        value = f"{contents.marker(owner)},external-dns/resource=ingress/{namespace}/web"
+        self._stranger.write("put", contents.marker_name(name, type_), "TXT", value=value)
+
     def withdraw(self, name: str, type_: str) -> None:
         self._stranger.write("delete", name, type_)
         self._stranger.write("delete", contents.marker_name(name, type_), "TXT")

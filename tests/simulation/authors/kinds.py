@@ -18,6 +18,7 @@ from tests.simulation.authors.edits import EditsAuthor
 from tests.simulation.authors.gitops import GitOpsAuthor
 from tests.simulation.authors.groups import GroupsAuthor
 from tests.simulation.authors.init_rules import InitAuthor, InitOtherNamesAuthor
+from tests.simulation.authors.marked_namespaces import MarkedNamespacesAuthor
 from tests.simulation.authors.networks import NetworksAuthor
 from tests.simulation.authors.other_names import OtherNamesAuthor
 from tests.simulation.authors.outages import OutageAuthor, SourcesOutageAuthor
@@ -137,6 +138,7 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "unmanaged-stepwise": (("azure", "no-promises"), unmanaged.UnmanagedWithoutHttpsAuthor),
     "unmanaged-proxy": ("cloudflare", unmanaged.UnmanagedProxyAuthor),
     "other-names": (OtherNamesAuthor.PROVIDERS, OtherNamesAuthor),
+    "marked-namespaces": (MarkedNamespacesAuthor.PROVIDERS, MarkedNamespacesAuthor),
     "init": (("route53", "cloudflare", "rfc2136", "google", "azure"), InitAuthor),
     "init-other-names": (OtherNamesAuthor.PROVIDERS, InitOtherNamesAuthor),
     "sources-unmanaged": ("route53", UnmanagedSourcesAuthor),

@@ -8,6 +8,7 @@ from tests.simulation.world.records import Key, Record, Records, at
 from tests.simulation.world.zone import Write
 
 HERITAGE = "heritage=external-dns,external-dns/owner="
+RESOURCE = ",external-dns/resource="
 TYPE_WORDS = ("a", "aaaa", "cname", "mx", "ns", "srv", "txt")
 
 
@@ -46,14 +47,22 @@ class Markers:
     def owner(self, record: Record) -> str | None:
         """Return the owner id of a genuine marker."""
         is_marker = record in self._genuine and record.value.startswith(HERITAGE)
-        return record.value.removeprefix(HERITAGE) if is_marker else None
+        return _read_owner(record) if is_marker else None
 
-    def places(self, key: Key, owner: str, records: Records) -> list[str]:
-        """Return the names at which a record set is marked for this owner. None counts if one names another."""
-        found = [each for name in marker_names(key) for each in markers_at(name, records)]
-        if any(each.value != HERITAGE + owner for each in found):
+    def places(self, claim: Claim, records: Records) -> list[str]:
+        """Return the names at which a claim's record set is marked for it. None counts if one names another owner."""
+        found = [each for name in marker_names(claim.key) for each in markers_at(name, records)]
+        if any(_read_owner(each) != claim.marked_by for each in found):
+            return []
+        first = [each for each in found if each.key == found[0].key]
+        namespaces = {each.value.split("/")[-2] for each in first if RESOURCE in each.value}
+        if namespaces and claim.namespace not in {*namespaces, "dns"}:
             return []
         return [each.key.name for each in found if each in self._genuine]
+
+
+def _read_owner(marker: Record) -> str:
+    return marker.value.removeprefix(HERITAGE).partition(",")[0]
 
 
 def typed_places(key: Key) -> set[str]:

@@ -70,3 +70,8 @@
   new: "if True or"
   provider: other-names
   story: test_another_team_does_not_inherit_a_target_from_a_delegation
+- rule: A marker that names a namespace proves ownership only for it
+  function: engine.plan.names.confirmations:find_marked_namespace
+  old: "if not context.adoption.tenancy.hides_from(item):"
+  new: "if True:"
+  provider: marked-namespaces

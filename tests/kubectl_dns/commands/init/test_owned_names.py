@@ -77,7 +77,11 @@ def test_a_name_that_three_owners_match_goes_to_exactly_one(given: tuple[str, ..
     [
         ("a may publish the wildcard record *.example.com.", "--owner a=*", "--owner a=**"),
         ("a may publish all names below apps.example.com.", "--owner a=*.apps", "--owner a=*.apps --owner b=x.apps"),
-        ("(except www.example.com, _acme-challenge.www.example.com)", "--owner a=** --owner b=www", "--owner b=www"),
+        (
+            "(except www.example.com, _acme-challenge.www.example.com, *.www.example.com)",
+            "--owner a=** --owner b=www",
+            "--owner b=www",
+        ),
         ("a and b share www.example.com", "--owner a=www --owner b=www", "--owner a=www --owner a=www"),
         ("a can get certificates for example.com", "--owner a=*", "--owner a=www"),
         ("a can get certificates for example.com", "--owner a=** --owner b=@", "--owner a=** --owner b=@,*"),

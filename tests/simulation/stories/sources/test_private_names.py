@@ -361,3 +361,31 @@ def test_each_provider_refuses_a_probe_that_adopts_nothing(provider: str) -> Non
         found = [s.world.api.read(RECORD_SETS, key) for key in s.world.api.keys(RECORD_SETS)]
         reasons = {each["spec"]["name"]: condition(each["status"], "Programmed")["reason"] for each in found}
         assert reasons == {"www": "ExternalResourceNotMarked", "api": "ExternalResourceNotFound"}
+
+
+def test_a_private_zone_without_a_pipeline_gives_the_public_one_no_name() -> None:
+    with story() as s:
+        add_private_child(s)
+        s.pipeline.apply(zones={"refs": [{"namespace": HOME, "name": DOMAIN}]})
+        s.time.wait(60)
+        s.teams.apply(WEB, hosts=f"{HOST} www")
+        s.time.wait(120)
+        assert (read(s.world.child), read(s.world.zone), read(s.world.zone, "www")) == ([], [], OLD)
+
+        s.pipeline.apply(zones={"selector": {"matchLabels": {"dns": "yes"}}})
+        s.time.wait(120)
+        assert (read(s.world.child), read(s.world.zone)) == (OLD, [])
+
+
+def test_no_team_publishes_in_a_domain_that_a_managed_pipeline_excludes() -> None:
+    with story("managed") as s:
+        s.pipeline.exclude("pci")
+        s.teams.apply(WEB, hosts="www")
+        s.time.wait(120)
+        (model,) = s.world.api.keys(RECORD_SETS)
+        spec = s.world.api.read(RECORD_SETS, model)["spec"]
+        names = ("pci", "pay.pci", "*.pci", "shop")
+        for number, name in enumerate(names):
+            s.world.put(RECORD_SETS, ObjectKey("team-a", f"own-{number}"), {"spec": spec | {"name": name}})
+        s.time.wait(120)
+        assert [read(s.world.zone, name) for name in names] == [[], [], [], OLD]
