@@ -60,11 +60,13 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
 def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace(cluster: Cluster) -> None:
     user = User(cluster, "--provider route53 --aws-account-id 999999999999 --no-pipeline -n e2e-init-typo")
     user.init(NEW)
-    namespace, identity, zone_class, _ = user.applied
+    namespace, identity, zone_class, zone = user.applied
     assert run(f"kubectl dns create test.{NEW} A {ADDRESS} -n e2e-init-typo").returncode == 0
     eventually(lambda: ADDRESS in str(cluster.kube.list(DNS, "ZoneUnit", "e2e-init-typo")), what="the ledger's item")
 
     cluster.delete(identity, zone_class)
+    assert run("kubectl delete recordsets --all -n e2e-init-typo").returncode == 0
+    cluster.delete(zone)
     cluster.delete(namespace)
 
     assert cluster.zone_ids(NEW) == []

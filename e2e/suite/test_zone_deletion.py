@@ -8,6 +8,7 @@ from e2e.kube import Document, KubeError
 from e2e.pages import commands
 from e2e.polling import eventually
 from e2e.repetitions import repeated
+from e2e.stack import WEBHOOK, Stack, await_service
 from e2e.stack.layout import ROOT
 from e2e.suite import manifests
 from e2e.suite.cluster import WITHIN, Cluster
@@ -99,11 +100,18 @@ def test_a_deleted_zone_comes_back_with_its_records_once_its_finalizer_is_remove
     assert cluster.zone_ids(domain) == [zone_id]
 
 
-def test_the_namespace_of_a_protected_zone_goes_only_after_a_confirmation(
-    cluster: Cluster, team: str, domain: str
+def test_the_namespace_of_a_protected_zone_goes_only_in_an_outage_and_after_a_confirmation(
+    cluster: Cluster, stack: Stack, team: str, domain: str
 ) -> None:
     zone, _ = _published(cluster, team, domain, protection={})
-    cluster.kube.delete("v1", "Namespace", "", team)
+    with pytest.raises(KubeError, match="stays, because it has the protected Zone"):
+        cluster.kube.delete("v1", "Namespace", "", team)
+    stack.kill(WEBHOOK)
+    try:
+        cluster.kube.delete("v1", "Namespace", "", team)
+    finally:
+        stack.runner.start(WEBHOOK)
+        await_service(stack.runner, WEBHOOK)
     [held] = cluster.wait([zone], lambda one: "heldDeletions" in one["status"], "the hold", WITHIN)
     assert set(cluster.records(zone)) == {(f"www.{domain}.", "A")}
 

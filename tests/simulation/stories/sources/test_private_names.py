@@ -383,9 +383,11 @@ def test_no_team_publishes_in_a_domain_that_a_managed_pipeline_excludes() -> Non
         s.teams.apply(WEB, hosts="www")
         s.time.wait(120)
         (model,) = s.world.api.keys(RECORD_SETS)
-        spec = s.world.api.read(RECORD_SETS, model)["spec"]
+        stored = s.world.api.read(RECORD_SETS, model)
+        metadata = {field: stored["metadata"][field] for field in ("labels", "annotations")}
         names = ("pci", "pay.pci", "*.pci", "shop")
         for number, name in enumerate(names):
-            s.world.put(RECORD_SETS, ObjectKey("team-a", f"own-{number}"), {"spec": spec | {"name": name}})
+            copy = {"metadata": metadata, "spec": stored["spec"] | {"name": name}}
+            s.world.put(RECORD_SETS, ObjectKey("team-a", f"own-{number}"), copy)
         s.time.wait(120)
         assert [read(s.world.zone, name) for name in names] == [[], [], [], OLD]
