@@ -15,6 +15,7 @@ from e2e.nameservers.bind import Bind
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
+from e2e.protection import unprotect
 from e2e.stack import Stack
 from e2e.stack.providers import azure, bridge, cloudflare, google, processes, rfc2136
 from e2e.suite.cluster import WITHIN, Cluster
@@ -64,9 +65,8 @@ def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace
     assert run(f"kubectl dns create test.{NEW} A {ADDRESS} -n e2e-init-typo").returncode == 0
     eventually(lambda: ADDRESS in str(cluster.kube.list(DNS, "ZoneUnit", "e2e-init-typo")), what="the ledger's item")
 
+    unprotect(cluster.kube, zone)
     cluster.delete(identity, zone_class)
-    assert run("kubectl delete recordsets --all -n e2e-init-typo").returncode == 0
-    cluster.delete(zone)
     cluster.delete(namespace)
 
     assert cluster.zone_ids(NEW) == []

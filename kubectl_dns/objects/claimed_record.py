@@ -6,14 +6,13 @@ from typing import Any
 
 from kubectl_dns.objects import members
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.providers.azure.resources import ALIAS_TO
 from libdnsapi.api.reasons import WarningReason
 from libdnsapi.api.status.reason_table import Verdict
 from libdnsapi.api.status.states import Summary
 from libdnsapi.api.status.verdicts import Judgement
 from libdnsapi.api.status.waits import WaitCause
 from libdnsapi.contract.content import Content, read_shown_content
-from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE
+from libdnsapi.dns.shown_values import ALIAS, FROM_ZONE, is_alias
 
 KEPT = "kept"
 ORPHANED = "orphaned"
@@ -149,7 +148,7 @@ class ClaimedRecord:
     @property
     def alias(self) -> bool:
         """True for an alias. Its TTL does not tell: a plain record with Cloudflare's TTL Auto has none either."""
-        return bool(self.values) and self.values[0].startswith((ALIAS, ALIAS_TO))
+        return bool(self.values) and is_alias(self.values[0])
 
     @property
     def target(self) -> str:

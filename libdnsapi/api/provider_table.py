@@ -55,6 +55,8 @@ class ProviderRow:
     """False if only its identities say whether zones are private. Otherwise a class without `zoneType` is public."""
     is_cloud: bool = False
     """True if the internet asks each of its zones that is not private. Other servers may be inside a company."""
+    is_marked_by_class: bool = False
+    """True if only `zoneType` in a ZoneClass can tell who asks its zones."""
     can_serve_together: bool = True
     """False if its controller cannot add name servers to the apex NS."""
     wildcards_cover_empty_names: bool = False
@@ -145,6 +147,7 @@ BUILT_IN = (
         "DNS servers",
         "Rfc2136Identity",
         pipeline_type="rfc2136",
+        is_marked_by_class=True,
         adopts_by_name=True,
         has_identity_rules=True,
     ),
@@ -213,6 +216,11 @@ def import_modules(pattern: str, rows: Iterable[ProviderRow]) -> dict[ProviderRo
 def wildcards_cover_empty_names(provider: str) -> bool:
     """Return True if the Provider of this name is known to answer for empty non-terminals from a wildcard."""
     return any(row.wildcards_cover_empty_names and row.group == provider for row in BUILT_IN)
+
+
+def is_marked_by_class(provider: str) -> bool:
+    """Return True if the Provider of this name is known to leave it to a ZoneClass who asks a zone."""
+    return any(row.is_marked_by_class and row.group == provider for row in BUILT_IN)
 
 
 def lacks_signing_reports(provider: str) -> bool:

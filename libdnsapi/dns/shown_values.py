@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from libdnsapi.api.printable import printable
-from libdnsapi.api.providers.azure.resources import shown_alias
+from libdnsapi.api.providers.azure.resources import ALIAS_TO, shown_alias
 from libdnsapi.dns import quoting, rdata
 
 ALIAS = "ALIAS "
@@ -41,6 +41,11 @@ def values(spec: Mapping[str, Any], namespace: str = "") -> tuple[str, ...]:
     type_ = str(spec.get("type", ""))
     row, body = rdata.TYPES.get(type_), spec.get(rdata.body_field(type_))
     return row.texts(body, _WRITER) if row and body and row.key in body else ()
+
+
+def is_alias(value: str) -> bool:
+    """Return True if a shown value is the target of an alias."""
+    return value.startswith((ALIAS, ALIAS_TO))
 
 
 def shortened(texts: Sequence[str]) -> str:

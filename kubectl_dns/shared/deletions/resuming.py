@@ -69,7 +69,8 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     zone = reading.find_readable(cluster, Zone, key)
     if zone is None:
         return Resumption([_UNREAD])
-    if not zone_facts.is_paused(zone):
+    awaits_restore = WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone)
+    if not zone_facts.is_paused(zone) and not awaits_restore:
         return Resumption(["It is not paused, so nothing waits."])
 
     listed = keeping.list_record_sets(cluster, key)
@@ -85,7 +86,7 @@ def read_resumption(cluster: Cluster, key: ObjectKey) -> Resumption:
     changes.sort(key=lambda change: (list(Write).index(change.write), change.when != NOW, change.record.name))
 
     warning = [*_warn_of_overwrites(changes), *unsaved.warning(listed, zone, "resuming")]
-    if WarningReason.RESTORE_UNFINISHED in zone_facts.warnings(zone):
+    if awaits_restore:
         return Resumption([f"Changes still wait for a restore. To finish it: {spell_dns('restore')}"], warning)
     notes = [_sum_up(changes), *heirs.describe_takeovers(cluster, zone, deleted_now)]
     if len(deleted_now) > zone_facts.DELETIONS_AT_ONCE:

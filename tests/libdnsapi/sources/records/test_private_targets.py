@@ -3,18 +3,19 @@
 import pytest
 
 from libdnsapi.api.dns.zone import ZONES
-from libdnsapi.api.names import CLOUDFLARE_PROVIDER, RFC2136_PROVIDER
+from libdnsapi.api.names import CLOUDFLARE_PROVIDER
 from libdnsapi.sources.objects.targets import is_private
 from tests.libdnsapi.sources.pipelines.zones import SERVERS
 from tests.sources_controller.world import INGRESSES, PREFIX, Document, World, values_of
 
 OUTSIDE, INSIDE, OUTSIDE_6, INSIDE_6 = "203.0.113.7", "10.0.10.4", "2001:db8::7", "fd00::4"
 BALANCER, INTERNAL = "lb.example.net", "lb.corp.internal"
+SERVER = "rfc2136.dns.appthrust.io"
 ZONES_BY_KIND: dict[str, tuple[str, Document]] = {
     "cloud": (CLOUDFLARE_PROVIDER, {"nameServers": SERVERS}),
-    "public server": (RFC2136_PROVIDER, {"nameServers": SERVERS, "provider": {"data": {"zoneType": "Public"}}}),
-    "unmarked server": (RFC2136_PROVIDER, {"nameServers": SERVERS}),
-    "private server": (RFC2136_PROVIDER, {"visibility": "Private"}),
+    "public server": (SERVER, {"nameServers": SERVERS, "provider": {"data": {"zoneType": "Public"}}}),
+    "unmarked server": (SERVER, {"nameServers": SERVERS}),
+    "private server": (SERVER, {"visibility": "Private"}),
     "bridge": ("bridge.dns.appthrust.io", {}),
 }
 
