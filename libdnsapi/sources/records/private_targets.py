@@ -46,11 +46,10 @@ def drop_private_targets(
         return requests
 
     displaced = {request.source for request in requests} - {request.source for request in staying}
-    for source in sorted(displaced, key=str):
-        note = (
-            f"{requests[0].name}: the public Zone {zone.key} has another object's public target, not this private one"
-        )
-        result.findings.append((source, SourceFinding("TargetOfAnotherObject", note, warning=False)))
+    step = "Give this object another name, or publish its address in a private Zone"
+    note = f"{requests[0].name}: the public Zone {zone.key} has another object's public target, not this private one"
+    finding = SourceFinding("TargetOfAnotherObject", f"{note}. {step}", warning=False, step=step)
+    result.findings += [(source, finding) for source in sorted(displaced, key=str)]
     return [_note_difference(request) for request in staying]
 
 

@@ -278,3 +278,13 @@ def test_a_teams_delegation_above_another_namespace_is_said_to_wait(namespace: s
     seen = replace(_seen(policy_zone=zone()), visibility=Visibility(hides=(known(namespace, "db.www"),), hidden=1))
     (warning,) = surroundings(creation(_claim()), known("tenant", "www", RecordType.NS), seen.zone, seen)
     assert ("waits until the Zone's owner allows it" in warning) is waits
+
+
+def test_the_owner_of_a_managed_zone_is_sent_to_its_pipeline() -> None:
+    managed = zone(metadata__labels={"app.kubernetes.io/managed-by": "dnsapi-sources"})
+    stranger = record_set(metadata__namespace="team-a", spec__zoneRef__namespace="app")
+
+    snapshot = replace(_seen(policy_zone=managed), labels={"team-a": {}})
+    (warning,) = previews.preview_record_set(creation(stranger), snapshot).warnings
+
+    assert warning.endswith("can allow it in the pipeline that made the Zone, with spec.allowedRecords.")

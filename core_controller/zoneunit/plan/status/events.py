@@ -16,6 +16,7 @@ from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, 
 from libdnsapi.api.names import is_wildcard_copy
 from libdnsapi.api.reasons import COMPARED_REASONS, Reason
 from libdnsapi.dns.names import fqdn
+from libdnsapi.rules.access.rule_advice import advise_new_rule
 from libdnsapi.rules.ownership.readers import TenantReader
 from libdnsapi.rules.warnings.advice import Advice
 from libdnsapi.rules.warnings.visibility_advice import passing_advice, wildcard_advice
@@ -90,13 +91,12 @@ def record_set_events(
     snapshot: UnitSnapshot, claim: RecordSet, conditions: Sequence[Condition], owner: RecordSet | None
 ) -> tuple[EmitEvent, ...]:
     """Return the Events for what changed in a RecordSet's conditions; `owner` has the name in a conflict."""
-    domain = snapshot.zone.spec.domain_name if snapshot.zone is not None else None
     return tuple(
         EmitEvent(
             reference_to(RECORD_SETS, claim),
             condition.reason not in NORMAL_REASONS,
             condition.reason,
-            _without_identity(snapshot, _record_set_text(claim, condition, domain)),
+            _without_identity(snapshot, _record_set_text(claim, condition, snapshot.zone)),
             _related_to_record_set(snapshot, condition.reason, owner),
             condition if condition.reason in PATIENT_REASONS or _changes_type(claim, condition, owner) else None,
         )
@@ -163,15 +163,15 @@ def _zone_text(snapshot: UnitSnapshot, zone: Zone, condition: Condition) -> str:
     return f"{message} ({identity.kind} {identity.namespace}/{identity.name})"
 
 
-def _record_set_text(claim: RecordSet, condition: Condition, domain: str | None) -> str:
+def _record_set_text(claim: RecordSet, condition: Condition, zone: Zone | None) -> str:
     if condition.reason in NAMES_ITSELF:
         return condition.message
     if condition.reason == Reason.PROGRAMMED:
         return f"{subject(claim.spec)} was programmed in Zone {claim.zone_key}."
     if condition.reason == Reason.NOT_ALLOWED_BY_ZONE and not needs_permission(claim.spec.adoption):
         message = f"{subject(claim.spec)} is not allowed by Zone {claim.zone_key}."
-        return f"{message} The owner of the Zone can add a rule for it to spec.allowedRecordSets."
-    full = f" ({fqdn(claim.spec.name, domain)})" if domain is not None else ""
+        return f"{message} The owner of the Zone {advise_new_rule(zone)}."
+    full = f" ({fqdn(claim.spec.name, zone.spec.domain_name)})" if zone is not None else ""
     return f"{subject(claim.spec)}{full} in Zone {claim.zone_key}: {condition.message}"
 
 

@@ -22,6 +22,7 @@ _FOR_THE_OPERATOR = {
     "PipelineDeleted",
     "PipelineNotValid",
     "PodsNotRead",
+    "PrivateZoneNotUsable",
     "WebhookUnreachable",
     "ZoneNotFound",
 }
