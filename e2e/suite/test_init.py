@@ -15,7 +15,6 @@ from e2e.nameservers.bind import Bind
 from e2e.nameservers.queries import ask
 from e2e.nameservers.server import HOST, running
 from e2e.polling import eventually
-from e2e.protection import unprotect
 from e2e.stack import Stack
 from e2e.stack.providers import azure, bridge, cloudflare, google, processes, rfc2136
 from e2e.suite.cluster import WITHIN, Cluster
@@ -61,11 +60,10 @@ def test_route53_gets_a_new_zone_and_no_copy_of_an_existing_one(cluster: Cluster
 def test_a_zone_with_a_mistyped_account_is_deleted_with_its_record_and_namespace(cluster: Cluster) -> None:
     user = User(cluster, "--provider route53 --aws-account-id 999999999999 --no-pipeline -n e2e-init-typo")
     user.init(NEW)
-    namespace, identity, zone_class, zone = user.applied
+    namespace, identity, zone_class, _ = user.applied
     assert run(f"kubectl dns create test.{NEW} A {ADDRESS} -n e2e-init-typo").returncode == 0
     eventually(lambda: ADDRESS in str(cluster.kube.list(DNS, "ZoneUnit", "e2e-init-typo")), what="the ledger's item")
 
-    unprotect(cluster.kube, zone)
     cluster.delete(identity, zone_class)
     cluster.delete(namespace)
 

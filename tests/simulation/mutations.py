@@ -113,6 +113,8 @@ def _try_kept_story(mutation: Mutation) -> tuple[bool, str]:
             play()
     except BrokenPromiseError as error:
         return True, f"a kept story breaks: {error.promise}"
+    except AssertionError:
+        return False, "only an assertion of its kept story fails"
     return False, "not noticed in its kept story"
 
 

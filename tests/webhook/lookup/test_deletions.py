@@ -31,6 +31,9 @@ WAITING = changed(PROTECTED, status={"waitingDeletions": {"count": 1, "nextDueAt
 HOLDING = changed(WAITING, status__heldDeletions={"count": 1, "token": "held", "since": NOW})
 KEEPING = changed(PROTECTED, status={"warnings": [{"reason": "RecordsKept", "message": "Kept."}]})
 ENDING = changed(WAITING, metadata__deletionTimestamp=NOW)
+WITHOUT_ACCOUNT = changed(
+    PROTECTED, status={"conditions": [condition("Programmed", "False", "ProviderIdentityNotReady")]}
+)
 USER = record_set(metadata__finalizers=[RECORDSET_FINALIZER])
 LABELLED = changed(USER, spec__type="TXT", metadata__labels={"acme.dns.appthrust.io/challenge": "true"})
 PREVIEW = changed(USER, spec__adoption={"preview": True})
@@ -202,6 +205,8 @@ async def test_a_replacement_hears_of_another_teams_record_before_its_own() -> N
         pytest.param(changed(PROTECTED, spec__protection=None), False, id="not protected"),
         pytest.param(changed(PROTECTED, metadata__finalizers=None), False, id="released"),
         pytest.param(ENDING, False, id="being deleted"),
+        pytest.param(WITHOUT_ACCOUNT, False, id="its account never worked"),
+        pytest.param(changed(WITHOUT_ACCOUNT, status__nameServers=["ns.example.net"]), True, id="it has worked"),
         pytest.param(changed(PROTECTED, metadata__namespace="other"), False, id="in another namespace"),
     ],
 )
