@@ -94,7 +94,9 @@ def _never_deletes(made: Made, moments: list[Moment]) -> bool:
     annotations = made.document["metadata"].get("annotations", {})
     if made.with_namespace and made.is_orphan and POLICY_ANNOTATION not in annotations:
         return False
-    policies = [each.policies(made.namespace, made.key.name) for each in moments]
+    # A record keeps its policy when its Zone is deleted, or leaves the pipeline.
+    with_zones = [each._replace(cut_off=frozenset()) for each in moments]
+    policies = [each.policies(made.namespace, made.key.name) for each in with_zones]
     is_served = all(policies) and all(each.selects(made.namespace) for each in moments)
     return not any("sync" in each for each in policies) and (not made.with_namespace or is_served)
 
