@@ -20,9 +20,9 @@ def trim_class(document: JsonObject) -> None:
 
 
 def trim_zone(document: JsonObject) -> None:
-    """Keep a Zone's spec without the adoption, its conditions, name servers, visibility, pause and deletions."""
+    """Keep a Zone's spec without the adoption, its conditions, pause and deletions, and what its provider found."""
     object_at(document, "spec").pop("adoption", None)
-    fields = ("nameServers", "visibility", "waitingDeletions", "heldDeletions", "following", "paused")
+    fields = ("nameServers", "visibility", "provider", "waitingDeletions", "heldDeletions", "following", "paused")
     _keep_status(document, (ConditionType.ACCEPTED, ConditionType.PROGRAMMED), *fields)
 
 

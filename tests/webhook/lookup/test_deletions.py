@@ -207,6 +207,9 @@ async def test_a_replacement_hears_of_another_teams_record_before_its_own() -> N
         pytest.param(ENDING, False, id="being deleted"),
         pytest.param(WITHOUT_ACCOUNT, False, id="its account never worked"),
         pytest.param(changed(WITHOUT_ACCOUNT, status__nameServers=["ns.example.net"]), True, id="it has worked"),
+        pytest.param(
+            changed(WITHOUT_ACCOUNT, status__provider={"data": {"id": "1"}}), True, id="it has worked, without servers"
+        ),
         pytest.param(changed(PROTECTED, metadata__namespace="other"), False, id="in another namespace"),
     ],
 )
