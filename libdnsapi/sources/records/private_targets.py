@@ -15,7 +15,7 @@ from libdnsapi.sources.objects.endpoints import ALIAS_TYPES, TARGET_TYPES, Sourc
 from libdnsapi.sources.objects.targets import is_private
 from libdnsapi.sources.pipelines.model import TargetZone
 from libdnsapi.sources.pipelines.visibility import Visibility
-from libdnsapi.sources.records.published import comes_from, target_of, targets_of
+from libdnsapi.sources.records.published import sources_of, target_of, targets_of
 from libdnsapi.sources.records.recordsets import Desired
 
 
@@ -74,8 +74,9 @@ def _find_served(requests: list[SourceEndpoint]) -> set[tuple[str, RecordType]]:
 def _find_kept(result: Desired, live: Sequence[RecordSet]) -> set[tuple[str, RecordType]]:
     """Return the same for the public records of objects that lack their address now, as in a controller's restart."""
     served: set[tuple[str, RecordType]] = set()
+    without_address = {endpoint.source for endpoint, _ in result.withheld}
     for record_set in live:
-        is_kept = any(comes_from(record_set, endpoint.source) for endpoint, _ in result.withheld)
+        is_kept = not without_address.isdisjoint(sources_of(record_set))
         if is_kept and not all(map(is_private, targets_of(record_set))):
             types = TARGET_TYPES if target_of(record_set) else (record_set.spec.type, RecordType.CNAME)
             served.update((record_set.spec.set_identifier or "", type_) for type_ in types)
