@@ -166,6 +166,11 @@ WARNINGS: dict[str, Advice] = {
         "pipeline takes the name any more, or the pipeline's policy keeps the record.",
         "The Zone's owner lets a pipeline update the name again, or deletes the RecordSet.",
     ),
+    WarningReason.WRONG_PROXY: Advice(
+        "A CNAME to a Cloudflare Tunnel lacks the proxy. Or the proxy is on for a name that it breaks, such as a CNAME "
+        "for DKIM, or a Service without an HTTP port.",
+        "Set the annotation `cloudflare-proxied`, or `spec.options.proxied`, as the message says.",
+    ),
     WarningReason.NOT_COPIED: Advice(
         "A Zone that follows this RecordSet's Zone lacks the record, or still has its old content.",
         "Apply the RecordSet from the message, or ask the Zone's owner to read `status.following` of the follower.",

@@ -164,7 +164,8 @@ _OF_RECORD_SETS = (
         _prefix(
             SOURCES,
             "generated owner-id first-owner-id pipeline hostname contributors entries settings follows-alias "
-            "marker-query needs-delegation differences refused-tags kept-without-address outdated private-name",
+            "marker-query needs-delegation differences refused-tags kept-without-address kept-proxy outdated "
+            "private-name",
         ),
         Writer.CONTROLLER,
         "The sources then treat the team's RecordSet as theirs. It affects another namespace only through its checked "

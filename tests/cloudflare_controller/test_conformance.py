@@ -11,7 +11,7 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import RecordSet
 from libdnsapi.testing.conformance import *  # noqa: F403
 from libdnsapi.testing.conformance import ProviderSetup, TestAdoption, TestedZone, declared_types
-from libdnsapi.testing.items import a, cname
+from libdnsapi.testing.items import a
 from tests.cloudflare_controller.builders import DIALECT, Cloudflare, cloudflare
 
 pytestmark = pytest.mark.slow
@@ -81,16 +81,3 @@ async def test_a_record_set_of_several_records_is_adopted_by_their_ids(provider:
     await world.set_items(a("www", *found.values, adoption={"recordIDs": ids}))
     await world.run()
     assert world.programmed("www") == "True Programmed", world.message("www")
-
-
-async def test_a_tunnel_without_proxy_has_a_warning_until_it_is_proxied(provider: ProviderSetup) -> None:
-    world = await TestedZone.open(provider)
-    tunnel = cname("app", f"{'0' * 32}.cfargotunnel.com")
-    await world.set_items(tunnel)
-    await world.run()
-    (warning,) = world.item_status("app").warnings
-    assert (warning.reason, "is a Cloudflare Tunnel" in warning.message) == ("LikelyMistake", True)
-
-    await world.set_items({**tunnel, "observedGeneration": 2, "ttl": None, "options": {"ttl": "Auto", "proxied": True}})
-    await world.run()
-    assert (world.programmed("app"), world.item_status("app").warnings) == ("True Programmed", None)

@@ -3,8 +3,11 @@
 from contextlib import ExitStack
 
 import click
+from click.core import ParameterSource
 
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
+from kubectl_dns.readers import cloudflare
+from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.shared.edits import placement, results, run, values
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal.errors import CommandError
@@ -16,6 +19,11 @@ from libdnsapi.api.meta import is_object_name
 @click.argument("type_", metavar="TYPE")
 @click.argument("given", nargs=-1, required=True, metavar="VALUE...")
 @click.option("--ttl", default="300", show_default=True, help="Seconds, or a time such as 1h.")
+@click.option(
+    "--proxied",
+    is_flag=True,
+    help="Send clients through Cloudflare's proxy, which chooses the TTL. A CNAME to a tunnel always gets it.",
+)
 @click.option(
     "--zone", default="", type=ZONE, metavar="NAMESPACE/ZONE", help="The Zone. Default: the Zone that contains NAME."
 )
@@ -36,6 +44,7 @@ def command(  # noqa: PLR0913 — one argument an option
     type_: str,
     given: tuple[str, ...],
     ttl: str,
+    proxied: bool,
     zone: str,
     domain: str,
     provider: str,
@@ -51,6 +60,8 @@ def command(  # noqa: PLR0913 — one argument an option
     --wait does not help; 2 an error; 4 timed out.
     """
     found = values.read(name, type_, given, ttl)
+    if proxied:
+        found = _ask_for_proxy(found)
     options = results.read_options(shared)
     if object_name and not is_object_name(object_name):
         raise CommandError(f"--name {object_name}: write lower-case letters, digits, dots and hyphens")
@@ -58,3 +69,11 @@ def command(  # noqa: PLR0913 — one argument an option
     with ExitStack() as stack:
         cluster = None if options.dry_run == "client" and place.complete else stack.enter_context(connection.open())
         return run.create_record(cluster, found, place, options, object_name=object_name)
+
+
+def _ask_for_proxy(found: ImportedRecordSet) -> ImportedRecordSet:
+    if found.type not in cloudflare.PROXIABLE:
+        raise CommandError(f"--proxied: a record of type {found.type} cannot be proxied", "Leave the option out.")
+    if click.get_current_context().get_parameter_source("ttl") is not ParameterSource.DEFAULT:
+        raise CommandError("--proxied: the proxy chooses the TTL", "Leave --ttl out.")
+    return cloudflare.with_attributes(found, proxied=True)

@@ -88,9 +88,10 @@ def headline(explanation: Explanation, *, with_zone: bool) -> str:
     elif with_zone:
         where = " ".join(filter(None, [" in", explanation.visibility.lower(), "Zone", str(record.zone)]))
 
+    title = f"{record.title} (proxied)" if record.is_proxied else record.title
     owner = explanation.sources[0] if explanation.sources and not record.deleted else f"RecordSet {record.owner}"
     origin = f"It is left over from {owner}" if record.unclaimed else f"{owner} asks for it"
-    return f"{known_part(record.name)} {record.title}{where} {_describe_state(explanation)}. {origin}."
+    return f"{known_part(record.name)} {title}{where} {_describe_state(explanation)}. {origin}."
 
 
 def _describe_state(explanation: Explanation) -> str:

@@ -15,12 +15,14 @@ from libdnsapi.dns.mail.policy_texts import SINGLE
 from libdnsapi.dns.mail.spf import VERSION as SPF_VERSION
 from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
 from libdnsapi.rules.warnings.advice import content_advice
+from libdnsapi.rules.warnings.cloudflare_proxy import proxy_advice
 
 
 def list_mistakes(spec: Document) -> list[str]:
     """Return admission's warnings about the content of a spec. An invalid one has none."""
     try:
-        return list(content_advice(RecordSetSpec.model_validate(spec)))
+        content = RecordSetSpec.model_validate(spec)
+        return [*content_advice(content), *proxy_advice(content)]
     except ValueError:
         return []
 

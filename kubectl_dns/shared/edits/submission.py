@@ -13,7 +13,7 @@ from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.found import ImportedRecordSet
 from kubectl_dns.readers.object_names import object_names
 from kubectl_dns.shared.diagnosis.offers import SAMPLES
-from kubectl_dns.shared.edits import neighbours, side_effects
+from kubectl_dns.shared.edits import cloudflare_proxy, neighbours, side_effects
 from kubectl_dns.shared.edits.placement import permitted
 from kubectl_dns.shared.edits.results import OvertakenError, WriteOptions
 from kubectl_dns.terminal.commands import spell_dns
@@ -39,6 +39,7 @@ def manifest(found: ImportedRecordSet, place: Place, namespace: str, name: str, 
         raise CommandError(f"{found.name} {found.type}: its name {wrong}")
     if wrong := problem(content):
         raise CommandError(f"{found.name} {found.type}: {wrong}")
+    content = cloudflare_proxy.add_proxy(content, found, place)
     if not name:
         (name,) = object_names([(namespace, found)])
         if any(claim.metadata.name == name and claim.zone_key != place.zone for claim in own):

@@ -25,6 +25,7 @@ from libdnsapi.rules.access.permissions import find_domain_refusal, find_namespa
 from libdnsapi.rules.access.placeholders import fill_entry
 from libdnsapi.rules.access.policy import policy_refusal
 from libdnsapi.rules.warnings.advice import content_advice, name_advice
+from libdnsapi.rules.warnings.cloudflare_proxy import proxy_advice
 from libdnsapi.rules.warnings.full_names import FIELD, meant_name, with_meant_name
 from libdnsapi.rules.warnings.quota_advice import warn_of_zone_quotas
 from libdnsapi.rules.warnings.zone_advice import zone_advice
@@ -164,7 +165,9 @@ def _check_policy(change: PlannedChange, place: Place, references: References, c
         return change.refused(referent.problem)
     content = RecordSetSpec.model_validate(change.after)
     if change.action is not PlannedAction.NONE:
-        change = change.with_notes(*content_advice(content), *payload_advice(change.after or {}))
+        change = change.with_notes(
+            *content_advice(content), *proxy_advice(content), *payload_advice(change.after or {})
+        )
         if referent.note:
             change = change.with_notes(referent.note)
     if referent.found is None:

@@ -23,6 +23,7 @@ class Difference(StrEnum):
     NODE_PORT_INTERNAL = "node-port-internal"
     UNREADY_NODES = "unready-nodes"
     ROUTE_TARGET = "route-target"
+    GATEWAY_SETTINGS = "gateway-settings"
     LISTENER_NAME = "listener-name"
     TXT_STRINGS = "txt-strings"
     ENDPOINT_ANNOTATIONS = "endpoint-annotations"
@@ -170,6 +171,12 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         "reads it only on the Gateway",
         "Remove the annotation from the route",
         _ANY,
+    ),
+    Difference.GATEWAY_SETTINGS: Explanation(
+        "gives a route without `ttl` or `cloudflare-proxied` the annotation of its ListenerSet or Gateway",
+        "reads both only on the route",
+        "Remove the annotation from the Gateway, or set it on the route",
+        Effect.CHANGES,
     ),
     Difference.LISTENER_NAME: Explanation(
         "publishes a listener's host name only for a route that has no other name",

@@ -158,7 +158,7 @@ SOURCES: dict[str, Advice] = {
     "InvalidTTL": Advice("The `ttl` is not valid. The default is used.", "Write seconds, or `1m30s`."),
     "TTLWithoutEffect": Advice("An alias has the TTL of its target.", "You may remove the TTL."),
     "OptionAdjusted": Advice(
-        "A comment, tag or TTL does not fit Cloudflare. The record is published with an adjusted one.",
+        "A setting does not fit Cloudflare, such as a tag, or a tunnel without the proxy. It is adjusted.",
         "Correct the annotation, or the pipeline's default.",
     ),
     "TagsRefused": Advice(

@@ -137,6 +137,7 @@ WARNINGS: Mapping[str, WarningRow] = {
     WarningReason.DS_MISMATCH: WarningRow(Effect.MISLEADS),
     WarningReason.SHARED_NAME: WarningRow(Effect.MISLEADS),
     WarningReason.OUTDATED: WarningRow(Effect.MISLEADS),
+    WarningReason.WRONG_PROXY: WarningRow(Effect.MISLEADS),
     WarningReason.REPEATED_DRIFT: WarningRow(Effect.MISLEADS),
     WarningReason.DANGLING_TARGET: WarningRow(Effect.MISLEADS, may_pass=True),
     WarningReason.ENDS_WILDCARD: WarningRow(Effect.MISLEADS, may_pass=True),

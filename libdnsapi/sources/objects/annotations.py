@@ -229,6 +229,13 @@ def choice_problem(shown: str, option: str, text: str) -> SourceFinding | None:
     return SourceFinding(INVALID_OPTION, note, difference=Difference.INVALID_VALUES)
 
 
+def ttl_problem(shown: str, text: str) -> SourceFinding | None:
+    """Return a message if a TTL is invalid. `shown` says whose annotation it is. "0" means that none is set."""
+    if text == "0" or ttl_seconds(text) is not None:
+        return None
+    return SourceFinding("InvalidTTL", f"{shown} {text[:40]!r} is neither seconds nor a duration such as 1m30s")
+
+
 def ttl_seconds(text: str) -> int | None:
     """Read a TTL: whole seconds, or a Go duration such as 1m30s; None for anything else."""
     text = text.strip()

@@ -53,6 +53,7 @@ CLUSTER_DOMAIN = "cluster.local"
 """The default domain of the cluster's own Services."""
 ANNOTATION_ONLY, DEFINED_HOSTS_ONLY = PICKED = ("annotation-only", "defined-hosts-only")
 """The valid values of `gateway-hostname-source` and `ingress-hostname-source`. Others have no effect."""
+_KINDS_WITHOUT_HTTP = frozenset({"TCPRoute", "UDPRoute", "IngressRouteTCP", "IngressRouteUDP"})
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +105,7 @@ class Claimant:
     metadata: SourceMetadata = field(default_factory=SourceMetadata)
     reading: Reading = DEFAULT
     differences: tuple[Difference, ...] = ()
+    has_http_port: bool = True
 
     def differing(self, *differences: Difference) -> Claimant:
         """Return this source object with more differences from ExternalDNS noted. All its endpoints carry them."""
@@ -153,7 +155,8 @@ class Claimant:
     @cached_property
     def _options(self) -> tuple[EndpointOptions, tuple[SourceFinding, ...]]:
         options, findings = read_options(self.annotations)
-        return replace(options, metadata=self.metadata, differences=self.differences), findings
+        serves_http = self.has_http_port and self.key.api_kind not in _KINDS_WITHOUT_HTTP
+        return replace(options, metadata=self.metadata, differences=self.differences, serves_http=serves_http), findings
 
     def names(self, own: Iterable[str], rules: Rules) -> tuple[tuple[str, ...], tuple[SourceFinding, ...]]:
         """Return the object's canonical names: its own, those of the annotation, then those of the template."""

@@ -17,6 +17,7 @@ from libdnsapi.sources.objects.annotations import (
     Annotations,
     SourceFinding,
     Subject,
+    ttl_problem,
     ttl_seconds,
     yes_or_no,
 )
@@ -110,6 +111,8 @@ class EndpointOptions:
     """The id of the only hosted zone that may get the names."""
     evaluate_target_health: bool | None = None
     cloudflare: CloudflareOptions = NOTHING
+    serves_http: bool = field(default=True, kw_only=True)
+    """False if the object's kind or ports say that clients use another protocol, which no proxy for HTTP passes."""
     routing: RoutingOptions = field(default=SIMPLE, kw_only=True)
     pipelines: RequestedPipelines = field(default_factory=RequestedPipelines)
     asked: bool = False
@@ -323,10 +326,8 @@ def read_options(annotations: Annotations) -> tuple[EndpointOptions, tuple[Sourc
     findings += annotations.misplaced_policies()
     text = annotations.get("ttl")
     ttl = ttl_seconds(text) if text is not None else None
-    if text not in (None, "0") and ttl is None:
-        findings.append(
-            SourceFinding("InvalidTTL", f"ttl {text[:40]!r} is neither seconds nor a duration such as 1m30s")
-        )
+    if text is not None and (problem := ttl_problem("ttl", text)):
+        findings.append(problem)
     alias, alias_types = parse_alias(annotations.get("alias"))
     options = EndpointOptions(
         ttl=ttl,

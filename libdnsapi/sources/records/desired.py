@@ -66,7 +66,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         usable = drop_private_targets(result, zone, drop_local_addresses(result, zone, requests, live), live)
         asked, over_limit = limit_members(usable, live)
         result.findings += over_limit
-        merged = merge_members(relative, note_flattening(placement, relative, asked), rejoined(asked), live)
+        merged = merge_members(relative, note_flattening(placement, relative, asked, live), rejoined(asked), live)
         answering = live + standing_in(pipeline.key, zone.key, deleted_members)
         drop_incomplete_families(merged, asked, answering, _waiting_members(result, pipeline), complete=complete)
         result.findings += merged.findings

@@ -9,6 +9,7 @@ from libdnsapi.api.dns.recordset import RecordSet
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.sources.objects.annotations import SourceFinding, Subject
 from libdnsapi.sources.objects.endpoints import SourceKey, interchangeable
+from libdnsapi.sources.records.cloudflare_proxy import Proxy
 from libdnsapi.sources.records.published import SetKey
 
 
@@ -22,6 +23,7 @@ class Content:
     follows_alias: bool = False
     """True for an AAAA alias that no object asks for, and that was taken over with its A alias."""
     identifier: str = ""
+    proxy: Proxy = Proxy.OFF
 
     @property
     def key(self) -> SetKey:

@@ -17,6 +17,7 @@ from libdnsapi.api.source_metadata.names import (
     CONTRIBUTORS_ANNOTATION,
     FOLLOWS_ALIAS_ANNOTATION,
     HOSTNAME_ANNOTATION,
+    KEPT_PROXY_ANNOTATION,
     MANAGED_BY,
     MANAGED_BY_LABEL,
     NEEDS_DELEGATION_ANNOTATION,
@@ -33,6 +34,7 @@ from libdnsapi.sources.objects.endpoints import HostKey, SourceEndpoint, SourceK
 from libdnsapi.sources.objects.waits import Wait
 from libdnsapi.sources.pipelines.model import Pipeline, TargetZone
 from libdnsapi.sources.pipelines.routing import ZonePlacement
+from libdnsapi.sources.records.cloudflare_proxy import Proxy
 from libdnsapi.sources.records.differences import differences_annotation
 from libdnsapi.sources.records.entries import entries_annotation, incomplete_sources
 from libdnsapi.sources.records.members import group_by_identifier
@@ -130,7 +132,7 @@ def without_refused_tags(
     return replace(wanted, spec=without_tags(wanted.spec), annotations=annotations)
 
 
-def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:
+def _adoption(pipeline: Pipeline, zone: TargetZone, content: Content) -> JsonObject | None:
     """Return the `adoption` of a pipeline's RecordSets.
 
     `takeOver` and `preview` go to every provider: one that cannot do them refuses the RecordSet, so nothing is written.
@@ -138,7 +140,9 @@ def _adoption(pipeline: Pipeline, zone: TargetZone) -> JsonObject | None:
     adoption: JsonObject = {"enabled": True, "whenMissing": "Create"}
     if pipeline.take_over is not None:
         adoption["marker"] = pipeline.take_over.to_json()
-        adoption["whenDifferent"] = "Fail" if pipeline.policy == "create-only" else "Overwrite"
+        # ExternalDNS's record may be proxied, and an overwrite would take the proxy off.
+        may_overwrite = pipeline.policy != "create-only" and content.proxy is not Proxy.LEFT_OUT
+        adoption["whenDifferent"] = "Overwrite" if may_overwrite else "Fail"
     if pipeline.preview:
         adoption["preview"] = True
     is_wanted = pipeline.take_over is not None or pipeline.preview or (pipeline.adopts and zone.adopts_by_name)
@@ -194,7 +198,7 @@ def _build_record_set(around: _Surroundings, content: Content, asked: Sequence[S
         **({"setIdentifier": content.identifier} if content.identifier else {}),
         **content.fields,
     }
-    if (adoption := _adoption(pipeline, zone)) is not None:
+    if (adoption := _adoption(pipeline, zone, content)) is not None:
         spec["adoption"] = with_kept_ttl(adoption, zone, content, asked)
     contributors = ",".join(map(str, content.contributors))
     identity = RecordIdentity(
@@ -223,6 +227,7 @@ def _build_record_set(around: _Surroundings, content: Content, asked: Sequence[S
             **({POLICY_ANNOTATION: pipeline.policy} if pipeline.policy != "sync" else {}),
             **({FOLLOWS_ALIAS_ANNOTATION: "true"} if content.follows_alias else {}),
             **({NEEDS_DELEGATION_ANNOTATION: "true"} if around.needs_delegation else {}),
+            **({KEPT_PROXY_ANNOTATION: "true"} if content.proxy is Proxy.KEPT_WITHOUT_HTTP else {}),
         },
         spec=spec,
         incomplete=incomplete_sources(content, asked),

@@ -77,6 +77,12 @@ CASES: list[tuple[str, Objects, str, Result]] = [
     ("node-port-internal", [*svc(NODE_PORT, **INTERNAL), NODE], "b A", CHANGED),
     ("unready-nodes", [*svc(NODE_PORT), (NODES, node("one", external="192.0.2.1", cordoned=True))], "a A", NEW),
     ("route-target", route("a.example.com", target="192.0.2.9"), "a A", CHANGED),
+    (
+        "gateway-settings",
+        [(GATEWAYS, gateway(annotations={PREFIX + "ttl": "60"})), (HTTP_ROUTES, http_route(hosts=("a.example.com",)))],
+        "a A",
+        Result.CORRECTED,
+    ),
     ("listener-name", route(hostname="a.example.com"), "* A", LEFT),
     ("txt-strings", crd("TXT", '"one" "two"'), "a TXT", CHANGED),
     ("endpoint-annotations", crd(annotations={"ttl": "60"}), "a A", Result.CORRECTED),

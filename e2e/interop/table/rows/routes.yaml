@@ -13,6 +13,12 @@ rt-own-target:
   external-dns: $ CNAME lb.example.net
   dnsapi: $ CNAME old.example.net
   difference: route-target
+rt-gateway-ttl:
+  Gateway: {ttl: "60"}
+  HTTPRoute: {}
+  external-dns: $ A 192.0.2.1
+  dnsapi: $ A 192.0.2.1 ttl=60
+  difference: gateway-settings
 rt-controller: {Gateway: {}, HTTPRoute: [{controller: other}, {hosts: ok.$}], both: ok.$ A 192.0.2.1}
 rt-refused: {Gateway: {}, HTTPRoute: [{accepted: {status: "False"}}, {hosts: ok.$}], both: ok.$ A 192.0.2.1}
 rt-outdated:

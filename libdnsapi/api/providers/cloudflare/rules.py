@@ -1,23 +1,18 @@
-"""Cloudflare's own rules for records: which types exclude each other, and which CNAMEs need its proxy."""
+"""Cloudflare's own rules for records: which types exclude each other, and what its proxy can serve."""
 
-from collections.abc import Iterator
+_TUNNELS = ".cfargotunnel.com"
+PROXIED_PORTS = frozenset({80, 8080, 8880, 2052, 2082, 2086, 2095, 443, 2053, 2083, 2087, 2096, 8443})
+"""The TCP ports on which the proxy takes HTTP and HTTPS. Source: Cloudflare's page "Network ports"."""
 
-TUNNELS = ".cfargotunnel.com"
-"""Names below this domain have no public address. Only Cloudflare's proxy reaches them."""
+
+def is_tunnel(target: str) -> bool:
+    """Return True for the name of a Cloudflare Tunnel. It has no public address, so only the proxy reaches it."""
+    return target.endswith(_TUNNELS)
 
 
-def proxy_advice(name: str, target: str, *, proxied: bool) -> Iterator[str]:
-    """Yield a warning for a tunnel without proxy, and for a proxied name that clients ask for other data."""
-    if not proxied and target.endswith(TUNNELS):
-        yield (
-            "spec.cname.target is a Cloudflare Tunnel, which works only as a proxied record at Cloudflare; "
-            "set spec.options.proxied to true and spec.options.ttl to Auto"
-        )
-    if proxied and any(label.startswith("_") for label in name.split(".")):
-        yield (
-            "spec.options.proxied hides the CNAME behind the proxy's addresses, so checks of this name fail, "
-            "such as ACME and DKIM; remove spec.options.proxied"
-        )
+def has_underscore_label(name: str) -> bool:
+    """Return True for a name such as `s1._domainkey`, which clients ask for other data than addresses (RFC 8552)."""
+    return any(label.startswith("_") for label in name.split("."))
 
 
 def cloudflare_excludes(one: str, other: str) -> bool:

@@ -7,7 +7,6 @@ from libdnsapi.api.advice.differences import Difference
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.externaldns.dnsendpoint import DNSEndpoint, EndpointEntry
 from libdnsapi.api.externaldns.open_endpoints import MOST_ENTRIES, MOST_MISTAKES
-from libdnsapi.api.source_metadata.names import ANNOTATION_PREFIXES
 from libdnsapi.dns.hostnames import canonical
 from libdnsapi.sources.objects.annotations import (
     MOST_REPORTED,
@@ -21,7 +20,13 @@ from libdnsapi.sources.objects.annotations import (
     yes_or_no,
 )
 from libdnsapi.sources.objects.claimant import Claimant, Rules
-from libdnsapi.sources.objects.cloudflare import COMMENT, PROXIED, TAGS, CloudflareOptions
+from libdnsapi.sources.objects.cloudflare import (
+    PROPERTY_NAMES,
+    PROXIED,
+    CloudflareOptions,
+    find_setting,
+    read_properties,
+)
 from libdnsapi.sources.objects.endpoint_entries import ADDRESS_TYPES, TYPES, digests, refusal, texts
 from libdnsapi.sources.objects.endpoints import (
     ALIAS_TYPES,
@@ -40,26 +45,12 @@ from libdnsapi.sources.objects.routing_options import PROPERTY, SETTINGS, Routin
 from libdnsapi.sources.objects.size_limits import TooLargeError
 from libdnsapi.sources.objects.targets import Targets, unite_targets
 
-NEWER, CLOUDFLARE = ANNOTATION_PREFIXES
-"""The prefixes of Cloudflare's properties."""
-_RENAMED = {NEWER + name: CLOUDFLARE + name for name in (PROXIED, COMMENT, TAGS)}
-OPTIONS = {
-    "alias": "alias",
-    "aws/evaluate-target-health": "aws-evaluate-target-health",
-    CLOUDFLARE + PROXIED: PROXIED,
-}
+OPTIONS = {"alias": "alias", "aws/evaluate-target-health": "aws-evaluate-target-health"}
 """Properties that have the same meaning as the annotations with these names."""
 PROPERTIES = frozenset(
-    {
-        *OPTIONS,
-        "aws/hosted-zone-id",
-        "aws/target-hosted-zone",
-        CLOUDFLARE + COMMENT,
-        CLOUDFLARE + TAGS,
-        *(PROPERTY + name for name in SETTINGS),
-    }
+    {*OPTIONS, *PROPERTY_NAMES, "aws/hosted-zone-id", "aws/target-hosted-zone", *(PROPERTY + name for name in SETTINGS)}
 )
-"""The supported names in providerSpecific."""
+"""The supported names in providerSpecific, without the older ones of Cloudflare."""
 _MISTAKES = frozenset({INVALID_HOSTNAME, "RecordTypeNotSupported", "Unreadable"})
 
 
@@ -81,8 +72,7 @@ def evaluate_dns_endpoint(claimant: Claimant, source: DNSEndpoint, rules: Rules)
     lost_types: set[RecordType] = set()
     mistakes = 0
     known_options: dict[tuple[object, ...], EndpointOptions] = {}
-    for index, (written, digest) in enumerate(zip(entries, digests(source), strict=True)):
-        entry = _spell_out_properties(written)
+    for index, (entry, digest) in enumerate(zip(entries, digests(source), strict=True)):
         # Most entries have the same settings, and share their options.
         settings = _list_settings(entry)
         if settings not in known_options:
@@ -133,15 +123,6 @@ def _subject(endpoint: SourceEndpoint) -> Subject:
     return Subject(endpoint.name, endpoint.type, endpoint.options.routing.identifier)
 
 
-def _newer(entry: EndpointEntry) -> dict[str, str]:
-    """Return a DNSEndpoint entry's Cloudflare properties that use the newer prefix, under their older names."""
-    return {
-        _RENAMED[setting.name]: setting.value
-        for setting in entry.provider_specific
-        if setting.name in _RENAMED and setting.value.strip()
-    }
-
-
 def _entry(
     entry: EndpointEntry, like: SourceEndpoint, claimant: Claimant, rules: Rules
 ) -> tuple[Sequence[SourceEndpoint], tuple[SourceFinding, ...]]:
@@ -173,16 +154,6 @@ def _entry(
         # One bad target refuses the entry, as with all other types: the good ones alone would withdraw what it was.
         return [replace(like, type=type_) for type_ in _types(entry)], findings + problems
     return by_type, findings
-
-
-def _spell_out_properties(entry: EndpointEntry) -> EndpointEntry:
-    if not entry.provider_specific:
-        return entry
-    properties = tuple(
-        setting.model_copy(update={"value": spelled_out(setting.name, setting.value)})
-        for setting in entry.provider_specific
-    )
-    return entry.model_copy(update={"provider_specific": properties})
 
 
 def _left_out(claimant: Claimant, source: DNSEndpoint, rules: Rules) -> tuple[SourceEndpoint, ...]:
@@ -219,16 +190,18 @@ def _remarks(entry: EndpointEntry) -> tuple[SourceFinding, ...]:
         found.append(
             SourceFinding("InvalidTTL", f"{shown}: recordTTL is {entry.record_ttl}, but must be 1 to {TTL_MAX} seconds")
         )
-    unknown = sorted({setting.name for setting in entry.provider_specific} - PROPERTIES - _RENAMED.keys())
+    names = {setting.name for setting in entry.provider_specific}
+    unknown = sorted(name for name in names - PROPERTIES if find_setting(name) is None)
     if unknown:
         note = f"{shown}: not supported, ignored: {', '.join(unknown)}"
         found.append(SourceFinding("PropertyNotSupported", note[:NOTE_MAX_LENGTH]))
-    options = (
-        choice_problem(f"{shown}: {setting.name}", option, setting.value)
-        for setting in entry.provider_specific
-        if (option := OPTIONS.get(_RENAMED.get(setting.name, setting.name)))
-    )
-    return (*found, *(problem for problem in options if problem is not None))
+    for setting in entry.provider_specific:
+        option = PROXIED if find_setting(setting.name) == PROXIED else OPTIONS.get(setting.name)
+        if option is None:
+            continue
+        if problem := choice_problem(f"{shown}: {setting.name}", option, spelled_out(option, setting.value)):
+            found.append(problem)
+    return tuple(found)
 
 
 def _misfits(entry: EndpointEntry, misfits: list[SourceEndpoint]) -> tuple[SourceFinding, ...]:
@@ -250,7 +223,7 @@ def _list_settings(entry: EndpointEntry) -> tuple[object, ...]:
 
 def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
     """Return the object's options, overridden by the entry's own."""
-    properties = {setting.name: setting.value for setting in entry.provider_specific} | _newer(entry)
+    properties = {setting.name: setting.value for setting in entry.provider_specific}
     health = yes_or_no(properties.get("aws/evaluate-target-health"))
     alias, typed = parse_alias(properties.get("alias"))
     if alias is None:
@@ -265,7 +238,7 @@ def _options(entry: EndpointEntry, options: EndpointOptions) -> EndpointOptions:
         alias_hosted_zone_id=properties.get("aws/target-hosted-zone", "").strip() or options.alias_hosted_zone_id,
         pinned_zone_id=properties.get("aws/hosted-zone-id", "").strip() or options.pinned_zone_id,
         evaluate_target_health=health if health is not None else options.evaluate_target_health,
-        cloudflare=CloudflareOptions.read(lambda name: properties.get(CLOUDFLARE + name)).over(options.cloudflare),
+        cloudflare=CloudflareOptions.read(read_properties(properties).get).over(options.cloudflare),
         routing=RoutingOptions.read(entry.set_identifier, PROPERTY, properties.get).over(options.routing),
         asked=True,
         differences=(*options.differences, *_differences(entry)),

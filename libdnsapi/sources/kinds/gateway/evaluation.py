@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from libdnsapi.api.advice.differences import Difference
 from libdnsapi.sources.kinds.gateway.attachment import Attached, attached
+from libdnsapi.sources.kinds.gateway.inheritance import Inherited, read_inherited, report_invalid_settings
 from libdnsapi.sources.kinds.gateway.model import ROUTES_WITH_HOSTNAMES
 from libdnsapi.sources.kinds.gateway.names import Matches, RouteNames
 from libdnsapi.sources.kinds.gateway.targets import Reached, RouteView, targets_at, through
@@ -53,6 +54,7 @@ def _evaluate(view: RouteView, found: Attached, rules: Rules) -> SourceEvaluatio
         return replace(claimant.evaluation(hold=hold, findings=findings), next_holds=holds[1:])
 
     endpoints, lacking = _given(view, served, rules)
+    findings += report_invalid_settings(view, found.attachments)
     holds += lacking
     evaluation = claimant.evaluation(endpoints, next(iter(holds), None), findings, without)
     if names and not hostnames and not _picks(claimant):
@@ -107,7 +109,7 @@ def _given(view: RouteView, served: Matches, rules: Rules) -> tuple[tuple[Source
 
     A Gateway with unknown targets holds the published records. The other Gateways can still publish new names.
     """
-    given: dict[tuple[ServedBy, bool], list[tuple[tuple[str, ...], Targets]]] = {}
+    given: dict[tuple[ServedBy, bool, Inherited], list[tuple[tuple[str, ...], Targets]]] = {}
     lacking: list[SourceHold] = []
     for attachment, match in served:
         found = targets_at(view, attachment, rules) if match.names else Reached(Targets())
@@ -115,11 +117,13 @@ def _given(view: RouteView, served: Matches, rules: Rules) -> tuple[tuple[Source
         if isinstance(targets, SourceHold):
             lacking.append(targets)
             continue
-        given.setdefault((through(attachment.gateway), found.written), []).append((match.names, targets))
+        key = through(attachment.gateway), found.written, read_inherited(view, attachment)
+        given.setdefault(key, []).append((match.names, targets))
 
     endpoints: list[SourceEndpoint] = []
-    for (served_by, written), parts in given.items():
-        endpoints += view.claimant.publish(_unite_by_name(parts), rules, served_by, written=written)
+    for (served_by, written, inherited), parts in given.items():
+        published = view.claimant.publish(_unite_by_name(parts), rules, served_by, written=written)
+        endpoints += inherited.apply(published)
     return tuple(endpoints), tuple(lacking)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from libdnsapi.api.providers.cloudflare.rules import PROXIED_PORTS
 from libdnsapi.sources.kinds.service.differences import differences
 from libdnsapi.sources.kinds.service.headless import ENDPOINTS_TYPE, member_targets
 from libdnsapi.sources.kinds.service.model import KubernetesNode, KubernetesService
@@ -31,10 +32,19 @@ def needs_nodes(service: KubernetesService) -> bool:
 
 def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a Service, or the reason to leave its published records unchanged."""
-    found = _evaluate(replace(view, claimant=view.claimant.differing(*differences(view, rules))), rules)
+    claimant = view.claimant.differing(*differences(view, rules))
+    if not _has_http_port(view.service):
+        claimant = replace(claimant, has_http_port=False)
+    found = _evaluate(replace(view, claimant=claimant), rules)
     if not found.endpoints and not found.withheld:
         return found
     return replace(found, varies_for=OTHER_READINGS) if depend_on_reading(view.nodes) else found
+
+
+def _has_http_port(service: KubernetesService) -> bool:
+    """Return False if Cloudflare's proxy passes none of a Service's ports. An external name need not list any."""
+    ports = service.spec.ports
+    return not ports or any(port.protocol == "TCP" and port.port in PROXIED_PORTS for port in ports)
 
 
 def _evaluate(view: ServiceView, rules: Rules) -> SourceEvaluation:

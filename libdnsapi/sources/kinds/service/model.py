@@ -35,6 +35,13 @@ class LoadBalancerStatus(WireModel):
         return any(entry.hostname for entry in self.ingress) and not self.targets(cluster_domain)
 
 
+class ServicePort(WireModel):
+    """A port that clients connect to."""
+
+    port: int = 0
+    protocol: str = "TCP"
+
+
 class ServiceSpec(WireModel):
     """How a Service is reached."""
 
@@ -44,6 +51,7 @@ class ServiceSpec(WireModel):
     external_ips: tuple[str, ...] = Field(default=(), alias="externalIPs")
     external_name: str = ""
     external_traffic_policy: str = ""
+    ports: tuple[ServicePort, ...] = ()
     publish_not_ready_addresses: bool = False
     selector: dict[str, str] = Field(default_factory=dict)
 

@@ -121,8 +121,14 @@ def _slice_service(piece: EndpointSlice) -> Iterable[str]:
 
 def _trim_service(document: JsonObject) -> None:
     spec = document.get("spec")
-    if isinstance(spec, dict):
-        spec.pop("ports", None)
+    if not isinstance(spec, dict):
+        return
+    ports = spec.get("ports")
+    spec["ports"] = [_trim_port(port) for port in ports if isinstance(port, dict)] if isinstance(ports, list) else []
+
+
+def _trim_port(port: JsonObject) -> JsonObject:
+    return {key: port[key] for key in ("port", "protocol") if key in port}
 
 
 def _trim_node(document: JsonObject) -> None:

@@ -286,3 +286,25 @@ def test_a_record_takes_four_round_trips(monkeypatch: pytest.MonkeyPatch, rights
     done = create(f"api.example.com A 192.0.2.1 {option}")
 
     assert (done.status, cluster.rounds) == (0, 4), done.err
+
+
+AT_CLOUDFLARE = OFFLINE.replace("rfc2136", "cloudflare")
+
+
+@pytest.mark.parametrize("typed", ["A 192.0.2.10 --proxied", "CNAME 0a1b.cfargotunnel.com"])
+def test_a_record_gets_the_proxy_on_request_and_for_a_tunnel(typed: str) -> None:
+    made = spec(f"www.example.com {typed} {AT_CLOUDFLARE}")
+
+    assert (made["options"], made.get("ttl")) == ({"ttl": "Auto", "proxied": True}, None)
+
+
+@pytest.mark.parametrize(
+    ("typed", "message"),
+    [
+        (f"A 192.0.2.10 {OFFLINE}", "is not at Cloudflare"),
+        (f"TXT hello {AT_CLOUDFLARE}", "type TXT cannot be proxied"),
+        (f"A 192.0.2.10 --ttl 300 {AT_CLOUDFLARE}", "the proxy chooses the TTL"),
+    ],
+)
+def test_a_proxy_that_cannot_be_had_is_refused(typed: str, message: str) -> None:
+    assert message in create(f"www.example.com --proxied {typed}").expect(2).err

@@ -75,3 +75,39 @@ def test_annotations_are_read_as_the_sources_read_them_or_the_difference_is_name
 
     assert yaml.safe_load(ended.out)["spec"]["ttl"] == ttl
     assert ("differs from what the sources publish" in ended.err, note in ended.err) == (bool(note), True)
+
+
+PROXIED = {"ttl": "Auto", "proxied": True}
+
+
+@pytest.mark.parametrize(
+    ("target", "properties", "options"),
+    [
+        ("lb.example.net", {"cloudflare/proxied": "true"}, PROXIED),
+        ("lb.example.net", {"cloudflare/proxied": "1"}, PROXIED),
+        ("lb.example.net", {"dns.example.org/cloudflare-proxied": "true"}, PROXIED),
+        (
+            "lb.example.net",
+            {"cloudflare/proxied": "false", "external-dns.kubernetes.io/cloudflare-proxied": "true"},
+            None,
+        ),
+        (
+            "lb.example.net",
+            {"cloudflare/record-comment": "x", "cloudflare/tags": "a:b"},
+            {"comment": "x", "tags": ["a:b"]},
+        ),
+        ("0a1b.cfargotunnel.com.", {}, PROXIED),
+    ],
+)
+def test_cloudflares_properties_are_read_in_each_spelling(
+    target: str, properties: dict[str, str], options: object, tmp_path: Path
+) -> None:
+    listed = [{"name": name, "value": value} for name, value in properties.items()]
+    entry = {"dnsName": "www.example.com", "recordType": "CNAME", "targets": [target], "providerSpecific": listed}
+    file = tmp_path / "endpoint.json"
+    file.write_text(json.dumps({"kind": "DNSEndpoint", "spec": {"endpoints": [entry]}}))
+
+    done = called("import", file, "--zone=a/b", "--domain=example.com", "--provider=cloudflare").expect(0)
+
+    (record_set,) = yaml.safe_load_all(done.out)
+    assert record_set["spec"].get("options") == options
