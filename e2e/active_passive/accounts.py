@@ -36,7 +36,7 @@ _SECRET_NAMESPACES = {
     google.NAME: [google.NAMESPACE],
     azure.NAME: [azure.NAMESPACE],
 }
-REBUILT_NAMESPACES = ("rebuilt-bind", "rebuilt-five", "rebuilt-late")
+INIT_NAMESPACES = ("rebuilt-bind", "rebuilt-five", "rebuilt-late", "recipes")
 """`init` puts the Secret beside the Zone, so all controllers may read the Secrets of these namespaces."""
 PROVIDERS = (BIND, "route53", cloudflare.NAME, google.NAME, azure.NAME)
 _READS = re.compile(r"get|list|read|token|verify", re.IGNORECASE)
@@ -63,7 +63,7 @@ def build_values(providers: Iterable[str]) -> Document:
         "sources": {"enabled": True, "settings": {"source": ["ingress"]}, **WITHOUT_LEASE},
     }
     for name in _SECRET_NAMESPACES.keys() & providers:
-        namespaces = [*_SECRET_NAMESPACES[name], *REBUILT_NAMESPACES]
+        namespaces = [*_SECRET_NAMESPACES[name], *INIT_NAMESPACES]
         chosen[name] = {"enabled": True, "settings": {"secretNamespaces": namespaces}, **WITHOUT_LEASE}
     return chosen
 

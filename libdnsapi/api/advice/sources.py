@@ -89,7 +89,7 @@ SOURCES: dict[str, Advice] = {
         "Wait until the Zone has its hosted zone; see its status.",
     ),
     "PrivateName": Advice(
-        "The name belongs to a private Zone, so the public Zone above it gets no new record.",
+        "The name, or its private target, belongs to a private Zone. So the public Zone gets no new record for it.",
         "Nothing, unless the name must be public too. Then name a pipeline for each Zone in `cluster-provider`.",
     ),
     "PrivateZoneNotUsable": Advice(
@@ -270,7 +270,7 @@ SOURCES: dict[str, Advice] = {
         "Correct the filters and templates in the chart value `sources.settings`.",
     ),
     "TargetOfAnotherObject": Advice(
-        "Another object's target is published: it is set by annotation, or it is public while this one is private.",
+        "Another object's target is published: it is set by annotation, or it fits a public or private Zone better.",
         "If that is not intended, use another name, or remove the other object's annotation `target`.",
     ),
     "RouteNotAccepted": Advice(

@@ -1,7 +1,8 @@
 """Finds the private domain that keeps an endpoint out of a public Zone. Pure.
 
 Example: a pipeline has the public Zone example.com and the private Zone internal.example.com. The longer domain wins,
-so db.internal.example.com is not published on the internet. With equal domains, both Zones get a name.
+so db.internal.example.com is not published on the internet. With equal domains, both Zones get a name. Only an
+inside view, on a DNS server, then keeps the private targets for itself.
 """
 
 from collections.abc import Iterable, Iterator
@@ -9,9 +10,10 @@ from dataclasses import dataclass
 
 from libdnsapi.dns.hostnames import WILDCARD
 from libdnsapi.dns.names import is_subdomain
-from libdnsapi.sources.objects.endpoints import SourceEndpoint
+from libdnsapi.sources.objects.endpoints import TARGET_TYPES, SourceEndpoint
+from libdnsapi.sources.objects.targets import is_private
 from libdnsapi.sources.pipelines.model import Pipeline, TargetZone
-from libdnsapi.sources.pipelines.routing import ZonePlacement, select_alike
+from libdnsapi.sources.pipelines.routing import ZonePlacement, published_as, select_alike
 from libdnsapi.sources.pipelines.visibility import Visibility
 
 _ACME_LABEL = "_acme-challenge."
@@ -33,6 +35,14 @@ class PrivateDomain:
     def is_certain(self) -> bool:
         """False while its Zone does not say whether it is public or private."""
         return self.zone is None or self.zone.visibility is not None
+
+    def is_view_of(self, public: TargetZone) -> bool:
+        """Return True if this is the inside view of a public Zone's domain, or has been, or may turn out to be."""
+        if self.domain != public.domain:
+            return False
+        if self.zone is None:
+            return self.pipeline is None
+        return self.zone.may_be_inside and self.zone.key != public.key
 
 
 def list_private_domains(name: str, pipelines: Iterable[Pipeline]) -> Iterator[PrivateDomain]:
@@ -58,11 +68,19 @@ def find_winning_domain(
 
     winners = []
     for private in domains:
-        is_longer = len(private.domain) > len(public.zone.domain)
-        if is_longer and _competes(endpoint, public.pipeline, private) and not _has_public_twin(endpoint, private):
+        if private.is_view_of(public.zone):
+            has_priority = _has_only_private_targets(endpoint, public.pipeline)
+        else:
+            has_priority = len(private.domain) > len(public.zone.domain) and not _has_public_twin(endpoint, private)
+        if has_priority and _competes(endpoint, public.pipeline, private):
             winners.append(private)
     # The result is the same with each of them, so choose the one that explains it best.
     return max(winners, key=lambda private: (private.is_certain, private.zone is not None), default=None)
+
+
+def _has_only_private_targets(endpoint: SourceEndpoint, pipeline: Pipeline) -> bool:
+    targets = [value for published in published_as(endpoint, pipeline) for value in published.values]
+    return endpoint.type in TARGET_TYPES and all(map(is_private, targets))
 
 
 def _competes(endpoint: SourceEndpoint, public: Pipeline, private: PrivateDomain) -> bool:

@@ -242,13 +242,16 @@ def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
 
 
 def _has_private_winner(pipelines: list[Pipeline], name: str) -> bool:
-    """Return True for the pipelines of a public Zone and of a private one below it. `private_domains` then decides."""
+    """Return True for the pipelines of a public Zone and of a private one below it, or of its inside view.
+
+    `private_domains` then decides.
+    """
     zones = [zone for pipeline in pipelines for zone in choose_zones(pipeline, name).chosen]
     if len(zones) != len(pipelines):
         return False
-    zones.sort(key=lambda zone: len(zone.domain))
+    zones.sort(key=lambda zone: (len(zone.domain), zone.is_inside_view))
     is_pair = [zone.visibility for zone in zones] == [Visibility.PUBLIC, Visibility.PRIVATE]
-    return is_pair and zones[0].domain != zones[1].domain
+    return is_pair and (zones[0].domain != zones[1].domain or zones[1].is_inside_view)
 
 
 def _meet(values: list[set[str]]) -> bool:

@@ -15,6 +15,7 @@ from libdnsapi.sources.pipelines.unselected import unselected
 from libdnsapi.sources.records.coexistence import note_flattening
 from libdnsapi.sources.records.delegated_names import Placed, drop_delegating_parents
 from libdnsapi.sources.records.families import drop_incomplete_families
+from libdnsapi.sources.records.inside_targets import drop_public_targets
 from libdnsapi.sources.records.local_addresses import drop_local_addresses
 from libdnsapi.sources.records.member_limit import limit_members
 from libdnsapi.sources.records.members import merge_members
@@ -64,7 +65,7 @@ def desired(  # noqa: PLR0913 — the parts of a snapshot
         relative = relative_name(host.hostname, zone.domain)
         live = standing_in(pipeline.key, zone.key, existing)
         usable = drop_private_targets(result, zone, drop_local_addresses(result, zone, requests, live), live)
-        asked, over_limit = limit_members(usable, live)
+        asked, over_limit = limit_members(drop_public_targets(result, zone, usable), live)
         result.findings += over_limit
         merged = merge_members(relative, note_flattening(placement, relative, asked, live), rejoined(asked), live)
         answering = live + standing_in(pipeline.key, zone.key, deleted_members)

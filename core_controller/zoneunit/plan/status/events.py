@@ -14,7 +14,8 @@ from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.meta import KubernetesObject, ObjectReference, ResourceType, reference_to
 from libdnsapi.api.names import is_wildcard_copy
-from libdnsapi.api.reasons import COMPARED_REASONS, Reason
+from libdnsapi.api.reasons import COMPARED_REASONS, Reason, WarningReason
+from libdnsapi.api.status.reason_table import find_reason
 from libdnsapi.dns.names import fqdn
 from libdnsapi.rules.access.rule_advice import advise_new_rule
 from libdnsapi.rules.ownership.readers import TenantReader
@@ -88,20 +89,29 @@ def zone_events(snapshot: UnitSnapshot, zone: Zone, conditions: Sequence[Conditi
 
 
 def record_set_events(
-    snapshot: UnitSnapshot, claim: RecordSet, conditions: Sequence[Condition], owner: RecordSet | None
+    snapshot: UnitSnapshot, claim: RecordSet, status: RecordSetStatus, owner: RecordSet | None
 ) -> tuple[EmitEvent, ...]:
     """Return the Events for what changed in a RecordSet's conditions; `owner` has the name in a conflict."""
+    # A conflict with an equal record needs nobody, so it becomes a Warning only when the two differ.
+    is_shared = _has_same_values(status)
+    known = claim.status.conditions
+    if _has_same_values(claim.status) and not is_shared:
+        known = tuple(condition for condition in known if not find_reason(condition.reason).is_conflict)
     return tuple(
         EmitEvent(
             reference_to(RECORD_SETS, claim),
-            condition.reason not in NORMAL_REASONS,
+            condition.reason not in NORMAL_REASONS and not (is_shared and find_reason(condition.reason).is_conflict),
             condition.reason,
             _without_identity(snapshot, _record_set_text(claim, condition, snapshot.zone)),
             _related_to_record_set(snapshot, condition.reason, owner),
             condition if condition.reason in PATIENT_REASONS or _changes_type(claim, condition, owner) else None,
         )
-        for condition in news(claim.status.conditions, conditions)
+        for condition in news(known, status.conditions)
     )
+
+
+def _has_same_values(status: RecordSetStatus) -> bool:
+    return any(warning.reason == WarningReason.SAME_VALUES for warning in status.warnings or ())
 
 
 def arrival_events(snapshot: UnitSnapshot, facts: ClaimFacts, status: RecordSetStatus) -> tuple[EmitEvent, ...]:

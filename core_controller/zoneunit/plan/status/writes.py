@@ -74,7 +74,7 @@ def _plan_record_set_write(
     owner = owner_facts.claim if owner_facts is not None else None
     warnings = warning_events(reference_to(RECORD_SETS, claim), claim.status.warnings, status.warnings)
     events = (
-        *record_set_events(snapshot, claim, status.conditions, owner),
+        *record_set_events(snapshot, claim, status, owner),
         *warnings,
         *arrival_events(snapshot, decision.facts, status),
     )

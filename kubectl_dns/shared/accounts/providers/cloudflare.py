@@ -42,9 +42,9 @@ SETUP = ProviderSetup(
         ProviderOption(
             PROXIED,
             "",
-            "Send the pipeline's A, AAAA and CNAME records through the proxy, unless an object's annotation "
+            "Send the pipeline's hosts that serve HTTP through the proxy, unless an object's annotation "
             "cloudflare-proxied is false.",
-            pipeline_effect="Its hosts use Cloudflare's proxy, unless their annotation cloudflare-proxied is false.",
+            pipeline_effect="Its HTTP hosts use Cloudflare's proxy, unless annotated with cloudflare-proxied: false.",
         ),
     ),
     model=CloudflareIdentity,

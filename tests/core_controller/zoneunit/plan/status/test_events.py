@@ -7,7 +7,7 @@ import pytest
 from core_controller.zoneunit.plan.status.events import record_set_events, zone_events
 from core_controller.zoneunit.snapshot import UnitSnapshot
 from libdnsapi.api.conditions import Condition
-from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.dns.recordset import RECORD_SETS, RecordSetStatus
 from libdnsapi.api.dns.zone import ZONES, Zone
 from libdnsapi.api.meta import NAMESPACES, ObjectKey
 from libdnsapi.runtime.events import Event
@@ -278,7 +278,7 @@ async def test_a_record_sets_event_never_names_the_identity(served: World) -> No
     said |= {"message": "Waiting for Identity platform/account to become ready; see its status."}
     snapshot = await served.gatherer.snapshot(ZONE, ("www",), datetime.now(UTC))
     claim = served.record_set(WWW)
-    [event] = record_set_events(snapshot, claim, [Condition.model_validate(said)], None)
+    [event] = record_set_events(snapshot, claim, RecordSetStatus.model_validate({"conditions": [said]}), None)
     assert event.message.endswith(": Waiting for Identity to become ready; see its status.")
 
 
