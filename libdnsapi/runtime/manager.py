@@ -355,12 +355,17 @@ class Manager:
         return not self._parts.stopping
 
     async def _update_caches(self, *, trust_watch: bool) -> None:
-        await asyncio.gather(*(informer.catch_up(trust_watch=trust_watch) for informer in self._informers))
-        # After an outage, other caches may still wait for their next try. A missing right must not block the start.
-        behind = [cache for cache in self._others if cache.synced.is_set() and cache.view().state == "empty"]
-        if behind:
-            with suppress(TimeoutError):
-                await bounded(self.clock, _OTHER_LISTS_LIMIT, asyncio.gather(*(cache.catch_up() for cache in behind)))
+        updates = [informer.catch_up(trust_watch=trust_watch) for informer in self._informers]
+        # A cache without a first list has nothing old to show.
+        others = [cache for cache in self._others if cache.synced.is_set()]
+        await asyncio.gather(*updates, *(self._update_other_cache(cache, trust_watch=trust_watch) for cache in others))
+
+    async def _update_other_cache(self, cache: _Cache, *, trust_watch: bool) -> None:
+        """Update a cache whose kind may not be readable any more. A missing right must not block the start."""
+        try:
+            await bounded(self.clock, _OTHER_LISTS_LIMIT, cache.catch_up(trust_watch=trust_watch))
+        except TimeoutError:
+            log.warning("leading with a cache that could not be listed again", resource=cache.name)
 
     async def _finish(self, parts: set[Part]) -> None:
         """Take no more keys, and let running reconciles finish within the grace time."""
