@@ -30,6 +30,18 @@ def needs_nodes(service: KubernetesService) -> bool:
     return service.spec.type == "NodePort" or (service.spec.cluster_ip == HEADLESS and asked is not None)
 
 
+def asks_for_name(claimant: Claimant, rules: Rules) -> bool:
+    """Return True if a Service has a name for us. Without one, its nodes, slices and pods do not matter."""
+    if not claimant.annotations.is_for_us:
+        return False
+    return bool(claimant.names((), rules)[0] or _internal_names(claimant, rules)[0])
+
+
+def may_ask_for_name(service: KubernetesService, rules: Rules) -> bool:
+    """Return False if a Service certainly has no name. This is quick also for a large one."""
+    return rules.fqdn_template is not None or Annotations(service.metadata.annotations).ask_for_dns
+
+
 def evaluate_service(view: ServiceView, rules: Rules) -> SourceEvaluation:
     """Return the endpoints of a Service, or the reason to leave its published records unchanged."""
     claimant = view.claimant.differing(*differences(view, rules))

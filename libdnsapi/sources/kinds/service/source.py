@@ -6,7 +6,7 @@ from dataclasses import replace
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import JsonObject, ObjectKey
-from libdnsapi.sources.kinds.service.evaluation import evaluate_service, needs_nodes
+from libdnsapi.sources.kinds.service.evaluation import asks_for_name, evaluate_service, may_ask_for_name, needs_nodes
 from libdnsapi.sources.kinds.service.model import (
     NODE_READY,
     SERVICE_NAME_LABEL,
@@ -24,9 +24,6 @@ from libdnsapi.sources.objects.watches import Change, WatchedKind
 
 BY_SERVICE = "service"
 BY_POD = "pod"
-BY_NODES = "nodes"
-AT_NODES = "yes"
-"""The index value for Services whose addresses are those of nodes."""
 
 
 def services(sources: SourceWatches) -> Adapter[KubernetesService]:
@@ -42,6 +39,10 @@ class _Services:
         self._sources = sources
         self._services = sources.watch_sources(SERVICES)
         self._slices, self._nodes = sources.watch(ENDPOINT_SLICES), sources.watch(NODES)
+        self._node_readers: set[ObjectKey] = set()
+        self._slice_readers: set[ObjectKey] = set()
+        """The Services whose last evaluation needed nodes, or slices. Changes of those queue no other Service."""
+        self._services.add_listener(self._service_changed)
         self._slices.add_listener(self._slice_changed)
         self._nodes.add_listener(self._node_changed)
         for watch in (self._slices, self._nodes):
@@ -55,6 +56,11 @@ class _Services:
             count_related_bytes=self._count_members_bytes,
         )
 
+    def _service_changed(self, change: Change[KubernetesService]) -> None:
+        """Forget what a Service has read. Its next evaluation is queued, and notes that again."""
+        self._node_readers.discard(change.key)
+        self._slice_readers.discard(change.key)
+
     def _slice_changed(self, change: Change[EndpointSlice]) -> None:
         """Queue the Service that a slice belongs or belonged to."""
         self._look_behind(filter(None, (change.old, change.new)))
@@ -64,17 +70,21 @@ class _Services:
 
     def _look_behind(self, slices: Iterable[EndpointSlice]) -> None:
         for endpoint_slice in slices:
-            if name := endpoint_slice.metadata.labels.get(SERVICE_NAME_LABEL):
-                self._sources.evaluate(self._services, [ObjectKey(endpoint_slice.metadata.namespace, name)])
+            metadata = endpoint_slice.metadata
+            key = ObjectKey(metadata.namespace, metadata.labels.get(SERVICE_NAME_LABEL, ""))
+            if key in self._slice_readers:
+                self._sources.evaluate(self._services, [key])
 
     def _node_changed(self, change: Change[KubernetesNode]) -> None:
         """Queue the Services that use node addresses, if a node's addresses or availability changed."""
         old, new = change.old, change.new
         if old is None or new is None or (old.status, old.spec) != (new.status, new.spec):
-            self._sources.evaluate(self._services, self._services.by_index(BY_NODES, AT_NODES))
+            self._sources.evaluate(self._services, sorted(self._node_readers))
 
     def _evaluate(self, claimant: Claimant, service: KubernetesService, rules: Rules) -> SourceEvaluation:
         """Evaluate a Service; while its EndpointSlices or nodes cannot be read, its records stay."""
+        if not asks_for_name(claimant, rules):
+            return evaluate_service(ServiceView(claimant, service), rules)
         members = self._read_members(service)
         if members is None:
             return SourceEvaluation(claimant.key, hold=NOT_READ)
@@ -86,6 +96,8 @@ class _Services:
 
     def _detach(self, service: KubernetesService) -> Evaluate[KubernetesService]:
         """Return `_evaluate` for one Service, with all that any reading may need from the caches."""
+        if not may_ask_for_name(service, self._sources.claimants.rules):
+            return lambda claimant, _, rules: evaluate_service(ServiceView(claimant, service), rules)
         members = self._read_members(service)
         if members is None:
             return lambda claimant, _service, _rules: SourceEvaluation(claimant.key, hold=NOT_READ)
@@ -106,7 +118,13 @@ class _Services:
     ) -> tuple[tuple[EndpointSlice, ...], tuple[KubernetesNode, ...]] | None:
         """Return the EndpointSlices and nodes that a Service needs, or None if they cannot be read."""
         at_nodes = needs_nodes(service)
-        needs_slices = service.spec.cluster_ip == HEADLESS or at_nodes
+        needs_slices = service.spec.cluster_ip == HEADLESS or (
+            at_nodes and service.spec.external_traffic_policy == "Local"
+        )
+        if at_nodes:
+            self._node_readers.add(service.key)
+        if needs_slices:
+            self._slice_readers.add(service.key)
         if (needs_slices and not self._slices.seen) or (at_nodes and not self._nodes.seen):
             return None
         slices = self._slices.objects(self._slices.by_index(BY_SERVICE, str(service.key)) if needs_slices else ())
@@ -152,8 +170,7 @@ SERVICES = WatchedKind(
     "",
     "services",
     KubernetesService,
-    {BY_NODES: lambda service: (AT_NODES,) if needs_nodes(service) else ()},
-    _trim_service,
+    trim=_trim_service,
 )
 ENDPOINT_SLICES = WatchedKind(
     "EndpointSlice",
