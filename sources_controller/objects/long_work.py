@@ -26,10 +26,6 @@ class LongWork:
         self._lengths: Counter[str] = Counter()
         self._computing = asyncio.Lock()
 
-    def is_busy(self, namespace: str) -> bool:
-        """Return True while a namespace has a large object that is evaluated, or waits for its turn."""
-        return namespace in self._lines
-
     @asynccontextmanager
     async def keep_order(self, namespace: str, *, is_long: bool) -> AsyncIterator[None]:
         """Run a block after the earlier ones of its namespace. Those of other namespaces do not wait for it.

@@ -1,5 +1,6 @@
 """A team's changes do not wait for the flood of another team. The tests count writes, not time."""
 
+import itertools
 from datetime import timedelta
 
 import pytest
@@ -9,7 +10,7 @@ from libdnsapi.api.meta import JsonObject, ResourceType
 from libdnsapi.runtime.reconciler import Result
 from libdnsapi.sources.objects.endpoints import SourceKey
 from sources_controller.reconciler import SourceReconciler
-from tests.sources_controller.world import INGRESSES, World
+from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES, INGRESSES, World, gateway, http_route
 
 pytestmark = pytest.mark.slow
 FLOOD = [f"h{number}" for number in range(300)]
@@ -99,3 +100,72 @@ async def test_a_deletion_overtakes_a_flood_unless_that_asks_for_the_name(world:
     writers = list_writers(world)
     assert list_writers(world, "delete") == ["apps"]
     assert (writers.index("apps") == len(FLOOD)) is is_moved
+
+
+@pytest.mark.parametrize("has_new_objects", [False, True])
+async def test_a_deletion_does_not_wait_for_a_namespace_that_never_rests(
+    world: World, monkeypatch: pytest.MonkeyPatch, has_new_objects: bool
+) -> None:
+    reconcile = SourceReconciler.reconcile
+    numbers = itertools.count()
+
+    async def evaluate_and_change_again(reconciler: SourceReconciler, key: SourceKey) -> Result:
+        await world.clock.sleep(timedelta(seconds=0.05))
+        result = await reconcile(reconciler, key)
+        if key.namespace == "default":
+            name = f"new{next(numbers)}" if has_new_objects else key.name
+            spec = {"ingressClassName": f"class{next(numbers)}"}
+            world.put(INGRESSES, {"metadata": {"name": name, "namespace": "default"}, "spec": spec})
+        return result
+
+    put_ingress(world, "apps", ["old"])
+    await world.start()
+    monkeypatch.setattr(SourceReconciler, "reconcile", evaluate_and_change_again)
+    for name in FLOOD[:150]:
+        put_ingress(world, "default", [name], address="")
+    await world.settle(1)
+
+    await world.delete(INGRESSES, "apps", "old")
+    await world.settle(20)
+
+    assert next(numbers) > 300
+    assert list_writers(world, "delete") == ["apps"]
+
+
+async def test_a_deletion_waits_for_an_object_that_was_queued_before_it(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    reconcile = SourceReconciler.reconcile
+
+    async def evaluate_slowly(reconciler: SourceReconciler, key: SourceKey) -> Result:
+        await world.clock.sleep(timedelta(seconds=0.05))
+        return await reconcile(reconciler, key)
+
+    put_ingress(world, "apps", ["moved"])
+    await world.start()
+    world.api.requests.clear()
+    monkeypatch.setattr(SourceReconciler, "reconcile", evaluate_slowly)
+    for name in FLOOD[:150]:
+        put_ingress(world, "default", [name], address="")
+    put_ingress(world, "default", ["moved"])
+
+    await world.delete(INGRESSES, "apps", "moved")
+    await world.settle(20)
+
+    assert (list_writers(world)[0], list_writers(world, "delete")) == ("default", ["apps"])
+
+
+async def test_the_routes_of_a_gateway_are_written_in_the_order_of_their_record_sets_ages(world: World) -> None:
+    names = [f"r{number * 7 % 60:02}" for number in range(60)]
+    world.put(GATEWAYS, gateway())
+    await world.start()
+    for name in names:
+        world.put(HTTP_ROUTES, http_route(name, hosts=(f"{name}.example.com",)))
+        await world.settle(1)
+    world.api.requests.clear()
+
+    world.put(GATEWAYS, gateway(addresses=("192.0.2.9",)))
+    await world.settle(5)
+
+    written = [request.key.name for request in world.api.requests if request.resource == RECORD_SETS]
+    assert [name.partition(".")[0] for name in written] == names
