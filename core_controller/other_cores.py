@@ -11,7 +11,7 @@ from pydantic import JsonValue
 
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.runtime import rest
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.clock import ProcessClock
 from libdnsapi.runtime.errors import KubernetesError, describe
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.leader import LEASES
@@ -21,7 +21,7 @@ INTERVAL = timedelta(minutes=5)
 log = structlog.get_logger(__name__)
 
 
-async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clock: Clock) -> None:
+async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clock: ProcessClock) -> None:
     """Check every few minutes who else holds a lease called `name`, and log a warning for each."""
     while True:
         try:
@@ -31,7 +31,7 @@ async def warn_of_other_cores(client: Kubernetes, name: str, own: ObjectKey, clo
         else:
             for lease in found:
                 spec = rest.read_object(lease.raw).get("spec")
-                if lease.key != own and isinstance(spec, dict) and is_held(spec, clock.now()):
+                if lease.key != own and isinstance(spec, dict) and is_held(spec, clock.estimate_true_date()):
                     log.warning("another core runs in this cluster and writes the same objects", lease=str(lease.key))
         await clock.sleep(INTERVAL)
 

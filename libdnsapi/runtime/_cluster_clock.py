@@ -18,14 +18,14 @@ from libdnsapi.runtime.kubernetes import DateRange
 log = structlog.get_logger(__name__)
 
 TOLERANCE = timedelta(seconds=10)
-"""A smaller difference from the API server's date is no step. With it, a Lease still looks renewed to others."""
+"""A smaller difference from the API server's date is no step."""
 CHECK_PERIOD = timedelta(minutes=1)
 LASTING = timedelta(minutes=15)
 """How long a step must last. A wrong date is often corrected by then, and the waits that nothing stores are over."""
 
 
 class ClusterClock:
-    """A `Clock` whose time never steps. It shows the node's date only until the API server's first answer."""
+    """A `ProcessClock` whose time never steps. It shows the node's date only until the API server's first answer."""
 
     def __init__(self, node: Clock, server_date: Callable[[], DateRange | None]) -> None:
         """Take the node's clock, and a function that returns the API server's date once that is known."""
@@ -54,7 +54,7 @@ class ClusterClock:
         await self._node.sleep(duration)
 
     def estimate_true_date(self) -> datetime:
-        """Return the date for somebody outside the cluster, such as a provider that checks a signature.
+        """Return the date for certificates, Leases and signatures, which others compare with their own date.
 
         It is the middle one of three dates, so that one of them can be wrong. It can step, so no wait may use it.
         """

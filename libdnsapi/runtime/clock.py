@@ -27,6 +27,14 @@ class Clock(Protocol):
         ...
 
 
+class ProcessClock(Clock, Protocol):
+    """The clock of a `Manager`. Its `now` never steps, so it suits our own waits, but can fall behind the true date."""
+
+    def estimate_true_date(self) -> datetime:
+        """Return the date for certificates, Leases and signatures, which others compare with their own date."""
+        ...
+
+
 class SystemClock:
     """The clock of the node. Its date can step, so services use the clock of their `Manager`."""
 

@@ -2,7 +2,8 @@
 
 A leader that cannot renew its lease stops before another process can start. It cancels its work when the start of its
 last successful renewal is `renew_deadline` ago. Another process waits until it has seen no renewal for
-`lease_duration`. Both use monotonic clocks, so the system times may differ.
+`lease_duration`. Both use monotonic clocks, so the system times may differ. The dates in the Lease are for other
+readers, such as `kubectl dns check`, so they are estimates of the true date.
 
 Each request has a timeout of half of `renew_deadline`, as in client-go, and no renewal outlasts that deadline. When
 the work fails or ends, the lease is released.
@@ -21,7 +22,7 @@ from libdnsapi.api.kubernetes.leader_version import annotations_of
 from libdnsapi.api.meta import JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime import rest
 from libdnsapi.runtime.backoff import Random
-from libdnsapi.runtime.clock import Clock, bounded, micro_time
+from libdnsapi.runtime.clock import ProcessClock, bounded, micro_time
 from libdnsapi.runtime.errors import (
     AlreadyExistsError,
     ConflictError,
@@ -89,7 +90,7 @@ class LeaderElector:
         self,
         client: Kubernetes,
         candidate: Candidate,
-        clock: Clock,
+        clock: ProcessClock,
         *,
         times: LeaseTimes | None = None,
         metrics: Metrics | None = None,
@@ -263,8 +264,12 @@ class LeaderElector:
 
     def _note_vacancy(self, lease: JsonObject) -> None:
         with suppress(ValueError):
-            now, renewed = self._clock.now(), datetime.fromisoformat(str(_spec(lease).get("renewTime")))
-            self.resumed_at = now if now - renewed > 2 * self._times.lease_duration else None
+            renewed = datetime.fromisoformat(str(_spec(lease).get("renewTime")))
+            # If the date has stepped back since that renewal, only our own count shows the vacancy.
+            watched_for = timedelta(seconds=self._clock.monotonic() - self._seen_at)
+            vacant_for = max(self._clock.estimate_true_date() - renewed, watched_for)
+            # Waits begin at `resumed_at`, so it is a time of the process.
+            self.resumed_at = self._clock.now() if vacant_for > 2 * self._times.lease_duration else None
 
     async def _write(self, request: Awaitable[bytes]) -> None:
         """Write the lease. The term counts from now, because no other process can see the write earlier."""
@@ -299,14 +304,14 @@ class LeaderElector:
         return str(_spec(self._lease).get("holderIdentity") or "") if self._lease else ""
 
     def _fresh(self) -> tuple[ResourceType, str, JsonObject]:
-        now = micro_time(self._clock.now())
+        now = micro_time(self._clock.estimate_true_date())
         lease = self._candidate.lease
         spec: JsonObject = {**self._held(now), "acquireTime": now, "leaseTransitions": 0}
         metadata = self._annotated({"name": lease.name, "namespace": lease.namespace})
         return LEASES, lease.namespace, {"metadata": metadata, "spec": spec}
 
     def _claimed(self, lease: JsonObject) -> JsonObject:
-        now = micro_time(self._clock.now())
+        now = micro_time(self._clock.estimate_true_date())
         spec: JsonObject = {**_spec(lease), **self._held(now)}
         if self._holder() != self._candidate.identity:
             transitions = spec.get("leaseTransitions")
@@ -333,7 +338,7 @@ class LeaderElector:
             **_spec(self._lease),
             "holderIdentity": "",
             "leaseDurationSeconds": RELEASED_SECONDS,
-            "renewTime": micro_time(self._clock.now()),
+            "renewTime": micro_time(self._clock.estimate_true_date()),
         }
         body: JsonObject = {**self._lease, "spec": spec}
         try:

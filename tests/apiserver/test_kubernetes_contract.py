@@ -13,6 +13,7 @@ from e2e.kube import Kube
 from e2e.polling import eventually
 from libdnsapi.api.meta import NAMESPACES, JsonObject, KubernetesObject, ObjectKey, ObjectReference, ResourceType
 from libdnsapi.runtime import errors
+from libdnsapi.runtime._cluster_clock import ClusterClock
 from libdnsapi.runtime.client import KubernetesClient
 from libdnsapi.runtime.clock import SystemClock
 from libdnsapi.runtime.connection import connect
@@ -345,9 +346,9 @@ async def test_events_and_leases_are_accepted(site: Site) -> None:
     async def lead() -> None:
         led.set()
 
-    lease = site.key("core")
-    await asyncio.wait_for(LeaderElector(site.client, Candidate(lease, "a"), clock).run(lead), 90)
-    await asyncio.wait_for(LeaderElector(site.client, Candidate(lease, "b"), clock).run(lead), 90)
+    lease, process_clock = site.key("core"), ClusterClock(clock, site.client.server_date)
+    await asyncio.wait_for(LeaderElector(site.client, Candidate(lease, "a"), process_clock).run(lead), 90)
+    await asyncio.wait_for(LeaderElector(site.client, Candidate(lease, "b"), process_clock).run(lead), 90)
     assert led.is_set()
     spec = document(await site.client.get(LEASES, lease))["spec"]
     assert isinstance(spec, dict)

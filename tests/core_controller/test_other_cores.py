@@ -13,6 +13,7 @@ from libdnsapi.runtime.errors import ForbiddenError
 from libdnsapi.runtime.leader import LEASES
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
+from tests.libdnsapi.runtime.dates import MovableClock, start_process_clock
 
 NAME = "dnsapi-core"
 OWN = ObjectKey("dns-system", NAME)
@@ -23,20 +24,22 @@ class Cluster:
 
     def __init__(self) -> None:
         self.clock = FakeClock()
+        self.machine = MovableClock(self.clock)
+        self.core_clock = start_process_clock(self.machine)
         self.server = FakeKubernetes(self.clock)
 
     def lease(self, namespace: str, *, name: str = NAME, holder: str = "somebody", age: int = 0) -> None:
         spec = {
             "holderIdentity": holder,
             "leaseDurationSeconds": 15,
-            "renewTime": micro_time(self.clock.now() - timedelta(seconds=age)),
+            "renewTime": micro_time(self.machine.now() - timedelta(seconds=age)),
         }
         self.server.seed(LEASES, {"metadata": {"name": name, "namespace": namespace}, "spec": spec})
 
     async def lines(self, after: timedelta = timedelta()) -> list[tuple[str, str]]:
         """Return level and lease of each line within a time."""
         with capture_logs() as seen:
-            looking = asyncio.create_task(warn_of_other_cores(self.server, NAME, OWN, self.clock))
+            looking = asyncio.create_task(warn_of_other_cores(self.server, NAME, OWN, self.core_clock))
             await settle()
             await self.clock.advance(after)
             looking.cancel()
@@ -62,6 +65,15 @@ async def test_leases_that_nobody_holds_and_those_of_others_are_none(cluster: Cl
     cluster.lease("other-program", name="dnsapi-route53")
 
     assert await cluster.lines() == []
+
+
+@pytest.mark.parametrize("hours", [9, -9])
+async def test_leases_are_judged_by_the_true_date_after_a_step(cluster: Cluster, hours: int) -> None:
+    cluster.machine.offset = timedelta(hours=hours)
+    cluster.lease("elsewhere")
+    cluster.lease("left-behind", age=16)
+
+    assert await cluster.lines() == [("warning", "elsewhere/dnsapi-core")]
 
 
 async def test_one_that_comes_later_is_seen_later(cluster: Cluster) -> None:

@@ -2,7 +2,9 @@
 
 from datetime import datetime, timedelta
 
+from libdnsapi.runtime._cluster_clock import ClusterClock
 from libdnsapi.runtime.clock import Clock
+from libdnsapi.testing.kubernetes import FakeKubernetes
 
 
 class MovableClock:
@@ -14,3 +16,10 @@ class MovableClock:
 
     def now(self) -> datetime:
         return self._true.now() + self.offset
+
+
+def start_process_clock(machine: Clock) -> ClusterClock:
+    """Return the clock of a process that starts now, on the same machine as the API server."""
+    clock = ClusterClock(machine, FakeKubernetes(machine).server_date)
+    clock.now()
+    return clock

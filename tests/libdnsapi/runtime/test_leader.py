@@ -8,12 +8,14 @@ import pytest
 from libdnsapi import __version__
 from libdnsapi.api.kubernetes.leader_version import version_of
 from libdnsapi.api.meta import JsonObject, ObjectKey
+from libdnsapi.runtime.clock import Clock, micro_time
 from libdnsapi.runtime.errors import ConflictError, UnavailableError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from libdnsapi.runtime.leader import LEASES, Candidate, LeaderElector, LeadershipLostError, LeaseTimes
 from libdnsapi.runtime.metrics import Metrics
 from libdnsapi.testing.clock import FakeClock, settle
 from libdnsapi.testing.kubernetes import FakeKubernetes, Fault
+from tests.libdnsapi.runtime.dates import MovableClock, start_process_clock
 
 LEASE = ObjectKey("dns-system", "core")
 
@@ -21,9 +23,11 @@ LEASE = ObjectKey("dns-system", "core")
 class Process:
     """One candidate and the work it does while it leads."""
 
-    def __init__(self, server: Kubernetes, clock: FakeClock, name: str) -> None:
+    def __init__(self, server: Kubernetes, clock: Clock, name: str) -> None:
         self.metrics = Metrics()
-        self.elector = LeaderElector(server, Candidate(LEASE, name), clock, metrics=self.metrics, random=lambda: 0.0)
+        self.elector = LeaderElector(
+            server, Candidate(LEASE, name), start_process_clock(clock), metrics=self.metrics, random=lambda: 0.0
+        )
         self.working = False
         self.stubborn = False
         self.end = asyncio.Event()
@@ -252,7 +256,7 @@ async def test_a_lease_is_not_released_while_the_work_goes_on(server: Hanging, c
             except asyncio.CancelledError:
                 continue
 
-    elector = LeaderElector(server, Candidate(LEASE, "a"), clock, random=lambda: 0.0)
+    elector = LeaderElector(server, Candidate(LEASE, "a"), start_process_clock(clock), random=lambda: 0.0)
     task = asyncio.create_task(elector.run(lead))
     await going.wait()
     task.cancel()
@@ -291,3 +295,45 @@ async def test_a_standby_reads_a_held_lease_often_but_spares_a_failing_server(
 
     assert len(server.requests) == reads
     standby.task.cancel()
+
+
+@pytest.mark.parametrize("hours", [9, -9])
+async def test_a_lease_has_the_true_date_after_a_step(server: Hanging, clock: FakeClock, hours: int) -> None:
+    machine = MovableClock(clock)
+    first = Process(server, machine, "a")
+    machine.offset = timedelta(hours=hours)
+    began = micro_time(machine.now())
+    await wait(clock, 4)
+    assert (spec(server)["acquireTime"], spec(server)["renewTime"]) == (began, micro_time(machine.now()))
+
+    await wait(clock, 1)
+    first.end.set()
+    await first.task
+    assert spec(server)["renewTime"] == micro_time(machine.now())
+
+
+@pytest.mark.parametrize("hours", [9, -9])
+@pytest.mark.parametrize(("age", "is_vacancy"), [(1, False), (60, True)])
+async def test_a_vacancy_is_judged_by_the_true_date_and_ends_at_the_time_of_the_process(
+    server: Hanging, clock: FakeClock, hours: int, age: int, is_vacancy: bool
+) -> None:
+    machine = MovableClock(clock)
+    standby = Process(server, machine, "b")
+    machine.offset = timedelta(hours=hours)
+    released = {"holderIdentity": "", "renewTime": micro_time(machine.now() - timedelta(seconds=age))}
+    server.seed(LEASES, {"metadata": {"namespace": LEASE.namespace, "name": LEASE.name}, "spec": released})
+    standby.end.set()
+    await standby.task
+    assert standby.elector.resumed_at == (clock.now() if is_vacancy else None)
+
+
+async def test_a_step_back_hides_no_vacancy(server: Hanging, clock: FakeClock) -> None:
+    held = {"holderIdentity": "a", "leaseDurationSeconds": 31, "renewTime": micro_time(clock.now())}
+    server.seed(LEASES, {"metadata": {"namespace": LEASE.namespace, "name": LEASE.name}, "spec": held})
+    machine = MovableClock(clock)
+    standby = Process(server, machine, "b")
+    machine.offset = timedelta(hours=-9)
+    standby.end.set()
+    await wait(clock, 31)
+    await standby.task
+    assert standby.elector.resumed_at == clock.now()

@@ -3,10 +3,15 @@
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 
 from e2e.repetitions import repeated
+from kubectl_dns.objects.leases import Lease
+from kubectl_dns.shared.diagnosis.explanation import ExplanationResult
+from kubectl_dns.shared.installation.leaders import leader
+from libdnsapi.runtime.leader import LEASES
 from tests.libdnsapi.runtime.dates import MovableClock
 from tests.simulation.dnssec.provider import PLAIN
 from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
@@ -14,6 +19,7 @@ from tests.simulation.helpers import WWW, answers, publish
 from tests.simulation.simulation import Simulation
 from tests.simulation.stories.protection.zones import OLD, delete_www, protected, published
 from tests.simulation.stories.sources.hosts import ANSWERS, WEB
+from tests.simulation.world import process as processes
 from tests.simulation.world.providers import PROVIDERS
 
 each_way = pytest.mark.parametrize("hours", [5, -5])
@@ -43,6 +49,20 @@ def test_core_follows_a_step_only_after_the_last_delay(s: Simulation, hours: int
     assert (answers(s), s.time.counts["exits"]) == (OLD, 1)
     s.time.wait(120)
     assert (answers(s), s.time.counts["exits"]) == ([], 2)
+
+
+def test_check_finds_the_leader_while_a_delay_keeps_core_on_its_old_time(s: Simulation) -> None:
+    with_lease = processes._core_settings().model_copy(update={"leader_elect": True})
+    with patch.object(processes, "_core_settings", lambda: with_lease):
+        s.machine.kill("core")
+        delete_www(s)
+    move_all_dates(s, 9)
+    s.time.wait(60)
+
+    api = s.world.api
+    leases = [Lease.read(api.read(LEASES, key)) for key in api.keys(LEASES)]
+    assert leader("core", leases, api.clock.now(), "").result is ExplanationResult.OK
+    assert (answers(s), s.time.counts["exits"]) == (OLD, 0)
 
 
 @each_way
