@@ -61,7 +61,7 @@ def assemble(settings: WebhookSettings, manager: Manager) -> None:
     manager.runnable("https", lambda: _serve(settings, manager, server, acme, _Needs(found, keeper)))
     manager.runnable("certificate", keeper.run)
     manager.health.add_readiness("https", lambda: "" if server.is_serving else "not serving")
-    manager.health.add_readiness("certificate", lambda: "" if keeper.is_valid else "missing or expired")
+    manager.health.add_readiness("certificate", keeper.describe_problem)
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,6 +27,11 @@ class Authority:
     key: bytes = field(repr=False)
 
     @property
+    def begins(self) -> datetime:
+        """The time at which the authority becomes valid. Raises CertificateError if the certificate is broken."""
+        return leaf(self.certificate).not_valid_before_utc
+
+    @property
     def expires(self) -> datetime:
         """The time at which the authority expires. Raises CertificateError if the certificate is not valid."""
         return leaf(self.certificate).not_valid_after_utc

@@ -1,11 +1,11 @@
 """Keeps the server's certificate up to date. It regularly asks the source for a new one."""
 
 import asyncio
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 import structlog
 
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.clock import ProcessClock
 from libdnsapi.runtime.errors import KubernetesError, describe
 from webhook.metrics import Measures
 from webhook.tls.pair import Pair, PairSource, install, server_context
@@ -20,7 +20,9 @@ log = structlog.get_logger(__name__)
 class Keeper:
     """Owns the TLS context of the server. If a renewal fails, the current certificate stays in use."""
 
-    def __init__(self, source: PairSource, clock: Clock, measures: Measures, interval: timedelta = INTERVAL) -> None:
+    def __init__(
+        self, source: PairSource, clock: ProcessClock, measures: Measures, interval: timedelta = INTERVAL
+    ) -> None:
         """Start without a certificate. `load` must succeed before the server starts."""
         self.context = server_context()
         self._source = source
@@ -31,15 +33,12 @@ class Keeper:
         self._told_expired: Pair | None = None
         self._started = asyncio.Event()
 
-    @property
-    def expires(self) -> datetime | None:
-        """When the current certificate expires. None before there is one."""
-        return None if self.served is None else self.served.expires
-
-    @property
-    def is_valid(self) -> bool:
-        """True if the server has a certificate that has not expired."""
-        return self.expires is not None and self.expires > self._clock.now()
+    def describe_problem(self) -> str:
+        """Return why an API server would refuse the certificate's dates, or "" if it is valid."""
+        now = self._clock.estimate_true_date()
+        if self.served is None or self.served.expires <= now:
+            return "missing or expired"
+        return "not valid yet" if now < self.served.begins else ""
 
     async def load(self) -> None:
         """Load the certificate from the source. Raises DnsapiError; the old certificate then stays in use."""
@@ -77,7 +76,7 @@ class Keeper:
                 log.error("certificate not renewed", error=describe(error))  # noqa: TRY400 — no content, no trace
 
     def _measure(self) -> None:
-        served, now = self.served, self._clock.now()
+        served, now = self.served, self._clock.estimate_true_date()
         if served is None:
             return
         self._measures.certificate_days.set((served.expires - now) / DAY)

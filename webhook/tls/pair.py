@@ -32,6 +32,11 @@ class Pair:
         return hashlib.sha256(self.certificate + b"\0" + self.key).hexdigest()
 
     @property
+    def begins(self) -> datetime:
+        """When the server's certificate becomes valid. Raises CertificateError if there is none."""
+        return leaf(self.certificate).not_valid_before_utc
+
+    @property
     def expires(self) -> datetime:
         """When the server's certificate expires. Raises CertificateError if there is none."""
         return leaf(self.certificate).not_valid_after_utc

@@ -3,7 +3,7 @@
 - Only the Secret counts. A replica replaces it if it is missing, old or for other names. If two replicas write at once,
   one of them wins.
 - The server certificate is renewed long before it expires, and the authority before a server certificate could outlive
-  it.
+  it. Both are also renewed if they are not valid yet, as after the correction of a date that was ahead.
 - A new authority is added to every `caBundle`, next to the old one, before its certificate is used.
 """
 
@@ -17,7 +17,7 @@ import orjson
 from pydantic import JsonValue
 
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
-from libdnsapi.runtime.clock import Clock
+from libdnsapi.runtime.clock import ProcessClock
 from libdnsapi.runtime.errors import AlreadyExistsError, ConflictError, NotFoundError
 from libdnsapi.runtime.kubernetes import Kubernetes
 from webhook.documents import object_at
@@ -45,22 +45,27 @@ def renewed(stored: Material | None, names: Sequence[str], now: datetime, served
 
     If the Secret was deleted, `served_under` is the authority of the certificate in use, in PEM. It stays trusted.
     """
-    if stored is None or stored.authority.expires - now < LEAF_LIFE + RENEW_BEFORE:
+    if stored is None or not _lasts(stored.authority, now, LEAF_LIFE + RENEW_BEFORE):
         authority = new_authority(now)
         trusted = bundle(authority.certificate, served_under if stored is None else stored.trusted, now)
         return Material(authority, trusted, new_leaf(authority, names, now))
-    due = stored.pair.expires - now < RENEW_BEFORE or names_of(stored.pair.certificate) != frozenset(names)
+    due = not _lasts(stored.pair, now, RENEW_BEFORE) or names_of(stored.pair.certificate) != frozenset(names)
     if not due and issued(stored.authority, stored.pair):
         return stored
     trusted = bundle(stored.authority.certificate, stored.trusted, now)
     return Material(stored.authority, trusted, new_leaf(stored.authority, names, now))
 
 
+def _lasts(certificate: Authority | Pair, now: datetime, duration: timedelta) -> bool:
+    """Return True if a certificate is valid now, and stays so for this duration."""
+    return certificate.begins <= now and now + duration <= certificate.expires
+
+
 class SelfMadeSource:
     """Reads, renews and publishes the shared certificate."""
 
     def __init__(
-        self, client: Kubernetes, secret: ObjectKey, names: Sequence[str], trust: TrustPublisher, clock: Clock
+        self, client: Kubernetes, secret: ObjectKey, names: Sequence[str], trust: TrustPublisher, clock: ProcessClock
     ) -> None:
         """Store the shared Secret's key and the certificate's names. Nothing is read before `read`."""
         self._client = client
@@ -92,11 +97,11 @@ class SelfMadeSource:
         try:
             document: JsonObject = orjson.loads(await self._client.get(SECRETS, self._secret))
         except NotFoundError:
-            made = renewed(None, self._names, self._clock.now(), self._served_under)
+            made = renewed(None, self._names, self._clock.estimate_true_date(), self._served_under)
             await self._client.create(SECRETS, self._secret.namespace, _new_secret(self._secret, made))
             return made
         stored = _material(document)
-        wanted = renewed(stored, self._names, self._clock.now(), self._served_under)
+        wanted = renewed(stored, self._names, self._clock.estimate_true_date(), self._served_under)
         if wanted != stored:
             await self._client.replace(SECRETS, self._secret, {**document, "data": _data(wanted)})
         return wanted

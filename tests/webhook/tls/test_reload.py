@@ -16,6 +16,7 @@ from structlog.testing import capture_logs
 from libdnsapi.runtime.clock import SystemClock
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
+from tests.libdnsapi.runtime.dates import start_process_clock
 from tests.webhook.objects import creation, record_set
 from tests.webhook.running import Running, fresh_pair, running, until
 from webhook.metrics import Measures
@@ -94,7 +95,7 @@ async def test_a_certificate_that_expires_is_told_once() -> None:
         async def read(self) -> Pair:
             return pair
 
-    keeper = Keeper(Same(), clock, Measures(CollectorRegistry()))
+    keeper = Keeper(Same(), start_process_clock(clock), Measures(CollectorRegistry()))
     with capture_logs() as logs:
         await keeper.load()
         assert [entry["log_level"] for entry in logs] == ["info"]

@@ -7,11 +7,16 @@ from datetime import timedelta
 
 import orjson
 import pytest
+from prometheus_client import CollectorRegistry
 
 from libdnsapi.api.meta import SECRETS, JsonObject, ObjectKey
+from libdnsapi.runtime.clock import Clock
 from libdnsapi.testing.clock import START, FakeClock
 from libdnsapi.testing.kubernetes import FakeKubernetes
-from webhook.tls.authority import AUTHORITY_LIFE, LEAF_LIFE, Authority, issued
+from tests.libdnsapi.runtime.dates import MovableClock, start_process_clock
+from webhook.metrics import Measures
+from webhook.tls.authority import AUTHORITY_LIFE, LEAF_LIFE, SKEW, Authority, issued
+from webhook.tls.keeper import Keeper
 from webhook.tls.pair import install, server_context
 from webhook.tls.selfmade import RENEW_BEFORE, Material, SelfMadeSource, renewed
 from webhook.tls.trust import CONFIGURATIONS, TrustPublisher
@@ -22,8 +27,8 @@ NAMES = ("webhook.dns-system.svc",)
 DAY = timedelta(days=1)
 
 
-def _source(server: FakeKubernetes, clock: FakeClock, names: tuple[str, ...] = NAMES) -> SelfMadeSource:
-    return SelfMadeSource(server, SECRET, names, TrustPublisher(server, CONFIGURATION.name), clock)
+def _source(server: FakeKubernetes, clock: Clock, names: tuple[str, ...] = NAMES) -> SelfMadeSource:
+    return SelfMadeSource(server, SECRET, names, TrustPublisher(server, CONFIGURATION.name), start_process_clock(clock))
 
 
 def _with_configuration(server: FakeKubernetes) -> FakeKubernetes:
@@ -105,6 +110,8 @@ async def test_a_broken_secret_is_made_anew_and_keeps_its_labels() -> None:
 @pytest.mark.parametrize(
     ("age", "same_leaf", "same_authority"),
     [
+        (-SKEW - timedelta(seconds=1), False, False),
+        (-SKEW, True, True),
         (timedelta(), True, True),
         (LEAF_LIFE - RENEW_BEFORE - DAY, True, True),
         (LEAF_LIFE - RENEW_BEFORE + DAY, False, True),
@@ -117,6 +124,34 @@ def test_leaf_and_authority_are_renewed_in_time(age: timedelta, same_leaf: bool,
     wanted = renewed(stored, NAMES, START + age)
     assert (wanted.pair == stored.pair, wanted.authority == stored.authority) == (same_leaf, same_authority)
     assert wanted.pair.expires < wanted.authority.expires
+
+
+def test_a_leaf_that_is_not_valid_yet_is_renewed_under_its_valid_authority() -> None:
+    stored = renewed(_made(), NAMES, START + 91 * DAY)
+    wanted = renewed(stored, NAMES, START + DAY)
+    assert (wanted.pair.begins, wanted.authority) == (START + DAY - SKEW, stored.authority)
+
+
+@pytest.mark.parametrize(("days", "problem"), [(91, "missing or expired"), (-91, "not valid yet")])
+async def test_the_next_check_after_a_step_of_the_date_brings_a_valid_certificate(days: int, problem: str) -> None:
+    clock, registry = FakeClock(), CollectorRegistry()
+    machine = MovableClock(clock)
+    server = _with_configuration(FakeKubernetes(machine))
+    keeper = Keeper(_source(server, machine), start_process_clock(machine), Measures(registry))
+    await keeper.load()
+    machine.offset = days * DAY
+    assert keeper.describe_problem() == problem
+
+    loading = asyncio.create_task(keeper.load())
+    await clock.advance(timedelta(seconds=10))
+    await loading
+
+    assert keeper.describe_problem() == ""
+    assert keeper.served.begins <= machine.now() < keeper.served.expires
+    assert round(registry.get_sample_value("dnsapi_webhook_certificate_days_left")) == 90
+    authority = Authority(_bundles(server)[0], b"")
+    assert issued(authority, keeper.served)
+    assert authority.begins <= machine.now()
 
 
 @pytest.mark.parametrize("other", ["leaf", "leaf key", "authority key"])
