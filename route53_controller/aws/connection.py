@@ -17,6 +17,7 @@ from libdnsapi.provider import Failure, ObjectKey, ServiceError
 from route53_controller.aws.callers import name_caller
 from route53_controller.aws.credentials import CredentialSource
 from route53_controller.aws.metrics import AwsMetrics
+from route53_controller.aws.renewals import name_source
 from route53_controller.aws.session import Sdk
 from route53_controller.aws.translation import translated
 
@@ -58,6 +59,8 @@ class AwsConnection:
         self._calls = 0
         self._retired = False
         self._worn = False
+        self._base_method = ""
+        """Where the SDK last found the base credentials. It is kept while none can be found."""
         self._account = ""
         self.caller = ""
         """The short name of the role or user that STS named last."""
@@ -74,12 +77,14 @@ class AwsConnection:
             with translated(operation, own_names):
                 async with asyncio.timeout(self.timeouts.whole.total_seconds()):
                     yield await self._opened()
-        except ServiceError as error:
-            # Clients that were created without credentials never load any later.
+        except ServiceError as raised:
+            error = name_source(raised, self._base_method, assumes_roles=bool(self._source.steps))
+            # Clients that were created without credentials never load any later. And new clients ask the source at
+            # once, even if the node's date makes an expired key look valid.
             self._worn |= error.failure is Failure.CREDENTIALS_UNAVAILABLE
             if error.failure is Failure.ACCESS_DENIED:
                 self.doubt()
-            raise
+            raise error from None
         finally:
             self._calls -= 1
             await self._close_if_unused()
@@ -119,7 +124,10 @@ class AwsConnection:
             return self._clients
 
     async def _open(self) -> Clients:
-        session = self._sdk.session(self._source)
+        root = self._sdk.base_session(self._source)
+        if (base := await root.get_credentials()) is not None:
+            self._base_method = base.method
+        session = self._sdk.assume_roles(root, self._source)
         async with AsyncExitStack() as stack:
             route53 = await stack.enter_async_context(session.create_client("route53", config=self._sdk.config))
             sts = await stack.enter_async_context(session.create_client("sts", config=self._sdk.config))

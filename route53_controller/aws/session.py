@@ -19,6 +19,7 @@ from botocore.exceptions import UnknownRegionError
 
 from libdnsapi.provider import Failure, ServiceError, add_private_cas, is_exempt_from_proxy, verify_as_go
 from route53_controller.aws.credentials import CredentialSource, RoleStep, StaticKeys
+from route53_controller.aws.renewals import ASSUMED_ROLE
 from route53_controller.aws.sdk_data import CompactFileLoader
 from route53_controller.aws.translation import translated
 
@@ -92,13 +93,16 @@ class Sdk:
         except UnknownRegionError:
             return None
 
-    def session(self, source: CredentialSource) -> AioSession:
-        """Return a new session with the credentials of this source. No request is made yet."""
-        root = self._rooted(source.region, source.keys)
+    def base_session(self, source: CredentialSource) -> AioSession:
+        """Return a new session with the credentials of this source before its first role. No request is made yet."""
+        return self._rooted(source.region, source.keys)
+
+    def assume_roles(self, root: AioSession, source: CredentialSource) -> AioSession:
+        """Return a session with the source's last role, or `root` if it has none. No request is made yet."""
         if not source.steps:
             return root
         chain = RoleChain(root, source.region, source.steps, self.config)
-        credentials = AioDeferredRefreshableCredentials(chain.assume, "assume-role")
+        credentials = AioDeferredRefreshableCredentials(chain.assume, ASSUMED_ROLE)
         return self._new(source.region, _Fixed(credentials))
 
     def _rooted(self, region: str, keys: StaticKeys | None) -> AioSession:

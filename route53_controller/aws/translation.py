@@ -10,6 +10,7 @@ from botocore import exceptions as sdk
 
 from libdnsapi.provider import Failure, ServiceError, describe_proxy, log_unexpected, proxy_for
 from route53_controller.aws.codes import error_from_response
+from route53_controller.aws.renewals import EXPIRED_ON_ARRIVAL, NO_CREDENTIALS
 
 _FIELD = re.compile(r"(?=.*[a-z])[A-Z][A-Za-z]{1,23}")
 """The form of the API's field names. No key or account id has it."""
@@ -57,13 +58,15 @@ def _translation(error: Exception, operation: str, own_names: Collection[str]) -
             return _from_sdk(error, operation)
         case TimeoutError():
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"{operation} got no answer in time")
+        case FileNotFoundError() if error.filename:
+            # The SDK reads the pod's token from a file, before it asks for credentials. A missing CA file has no name.
+            return _no_credentials()
         case OSError() | aiohttp.ClientError():
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"the answer to {operation} was incomplete")
         case RuntimeError() if not isinstance(error, NotImplementedError):
             # The SDK raises this if credentials have already expired right after it renewed them.
-            return ServiceError(
-                Failure.CREDENTIALS_UNAVAILABLE, "the AWS credentials were already expired when they were received"
-            )
+            message = "the AWS credentials were already expired when they were received"
+            return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message, EXPIRED_ON_ARRIVAL)
         case _:
             return _unexpected(error, operation)
 
@@ -83,7 +86,7 @@ def _from_sdk(error: sdk.BotoCoreError, operation: str) -> ServiceError:
         case sdk.ParamValidationError():
             return ServiceError(Failure.INVALID_REQUEST, f"{operation} had invalid parameters")
         case _ if isinstance(error, _NO_CREDENTIALS):
-            return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "no AWS credentials could be found")
+            return _no_credentials()
         case _ if _was_not_sent(error):
             return ServiceError(
                 Failure.UNAVAILABLE, f"AWS could not be reached for {operation}{describe_proxy(_proxy(error))}"
@@ -92,6 +95,10 @@ def _from_sdk(error: sdk.BotoCoreError, operation: str) -> ServiceError:
             return ServiceError(Failure.INVALID_REQUEST, "the region is not known to AWS", "InvalidRegion")
         case _:
             return ServiceError(Failure.UNKNOWN_OUTCOME, f"the connection broke during {operation}")
+
+
+def _no_credentials() -> ServiceError:
+    return ServiceError(Failure.CREDENTIALS_UNAVAILABLE, "no AWS credentials could be found", NO_CREDENTIALS)
 
 
 def _proxy(error: sdk.BotoCoreError) -> str | None:

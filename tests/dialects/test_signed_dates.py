@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import dns.message
 import dns.tsig
 import pytest
-from botocore import auth, credentials, utils
+from botocore import auth, credentials
 from botocore.awsrequest import AWSRequest
 from google.auth import _helpers, jwt
 
@@ -19,9 +19,6 @@ from route53_controller.main import CONTROLLER as ROUTE53
 
 REPLACED = [
     (auth, "get_current_datetime"),
-    (utils, "get_current_datetime"),
-    (credentials, "_local_now"),
-    (credentials.RefreshableCredentials, "_seconds_remaining"),
     (_helpers, "utcnow"),
     (dns.message, "time"),
     (DATE, "time"),
@@ -42,13 +39,6 @@ def test_a_request_to_aws_has_the_date(date: datetime) -> None:
     request = AWSRequest("GET", "https://127.0.0.1/")
     auth.SigV4Auth(credentials.Credentials("key", "secret"), "route53", "us-east-1").add_auth(request)
     assert request.headers["X-Amz-Date"] == f"{date:%Y%m%dT%H%M%SZ}"
-
-
-@pytest.mark.parametrize(("minutes", "is_due"), [(5, True), (60, False)])
-def test_temporary_credentials_of_aws_are_renewed_by_the_date(date: datetime, minutes: int, is_due: bool) -> None:
-    expires_at = date + timedelta(minutes=minutes)
-    temporary = credentials.RefreshableCredentials("key", "secret", "token", expires_at, dict, "test")
-    assert temporary.refresh_needed() == is_due
 
 
 def test_an_assertion_for_google_has_the_date(date: datetime) -> None:
