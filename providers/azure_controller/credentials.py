@@ -4,9 +4,11 @@ import logging
 import os
 import re
 import time
+from collections.abc import Callable
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from http import HTTPStatus
+from types import SimpleNamespace
 from typing import Any
 
 import aiohttp
@@ -33,6 +35,12 @@ _CAUSES = {
     "AADSTS90002": ("the tenant does not exist", "check spec.tenantID and spec.cloud"),
     **dict.fromkeys(("AADSTS70021", "AADSTS70025", "AADSTS700211", "AADSTS700212", "AADSTS700213"), _NOT_FEDERATED),
 }
+_TRUE_DATE = SimpleNamespace(time=time.time)
+
+
+def use_date(read_date: Callable[[], datetime]) -> None:
+    """Compare Azure's dates with this one, and not with the node's."""
+    _TRUE_DATE.time = lambda: read_date().timestamp()
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,7 +61,9 @@ class Login:
         except AzureError as error:
             raise _failure(error, self.cloud.login if self.runtime != "ManagedIdentity" else "") from None
         caller = name_caller(token.token, has_client_id=bool(self.client))
-        return AccessToken(token.token, timedelta(seconds=token.expires_on - time.time()), caller=caller)
+        # A managed identity's token has Azure's date. For the others, the SDK adds the lifetime to the node's date.
+        now = _TRUE_DATE.time() if self.runtime == "ManagedIdentity" else time.time()
+        return AccessToken(token.token, timedelta(seconds=token.expires_on - now), caller=caller)
 
     def _credential(
         self, session: aiohttp.ClientSession

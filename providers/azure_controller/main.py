@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import partial
 
+from azure_controller.credentials import use_date
 from azure_controller.dialect import DIALECT
 from azure_controller.identity import AzureIdentities
 from azure_controller.settings import AzureSettings
@@ -11,7 +12,11 @@ from libdnsapi.api.providers.azure.resources import AZURE_GROUP
 from libdnsapi.provider import ControllerNames, ProviderController, run, run_with
 
 CONTROLLER = ProviderController(
-    ControllerNames("dnsapi-azure", AZURE_GROUP, "azure"), AZURE_IDENTITY_KIND, DIALECT, AzureIdentities
+    ControllerNames("dnsapi-azure", AZURE_GROUP, "azure"),
+    AZURE_IDENTITY_KIND,
+    DIALECT,
+    AzureIdentities,
+    use_date=use_date,
 )
 
 

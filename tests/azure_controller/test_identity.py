@@ -5,7 +5,9 @@ import logging
 import re
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from azure.core import AzureClouds
@@ -14,9 +16,11 @@ from azure.mgmt.core.tools import get_arm_endpoints
 from prometheus_client import CollectorRegistry, generate_latest
 from structlog.testing import capture_logs
 
+from azure_controller import credentials
 from azure_controller import identity as identities
 from azure_controller.dialect import DIALECT
 from azure_controller.identity import AzureIdentities
+from azure_controller.main import CONTROLLER
 from azure_controller.settings import CLOUDS, AzureSettings
 from e2e.emulators.azure.app import serving
 from e2e.emulators.azure.world import ASSERTION, CLIENT, GROUP, SECRET, SUBSCRIPTION, TENANT, World
@@ -26,6 +30,7 @@ from libdnsapi.engine.cluster.secrets import CredentialSecret, IdentitySecrets, 
 from libdnsapi.engine.context import AdapterContext
 from libdnsapi.engine.errors import ServiceError
 from libdnsapi.engine.identity.plan import failed
+from libdnsapi.engine.rest.tokens import AccessToken
 from libdnsapi.runtime.informer import Informer
 from libdnsapi.testing.clock import FakeClock
 from libdnsapi.testing.conformance import ProviderSetup, TestedZone
@@ -250,3 +255,23 @@ async def test_the_series_of_an_identity_end_with_it(here: Setting) -> None:
     assert {"azure_api_calls", "azure_budget_wait_seconds"} <= list_series(here.registry, "platform/")
     here.adapter.release(identity().key)
     assert list_series(here.registry, "platform/") == set()
+
+
+@pytest.mark.parametrize(("kind", "hours"), [(MANAGED, 5), (MANAGED, -5), (WORKLOAD, 5), (WITH_SECRET, 5)])
+async def test_the_lifetime_of_a_token_does_not_depend_on_the_date_of_the_node(
+    here: Setting, monkeypatch: pytest.MonkeyPatch, kind: dict[str, object], hours: int
+) -> None:
+    true_date = datetime.now(UTC) + timedelta(hours=hours)
+    monkeypatch.setattr("e2e.emulators.azure.login.time", SimpleNamespace(time=true_date.timestamp))
+    monkeypatch.setattr(credentials, "_TRUE_DATE", SimpleNamespace())  # so that other tests get the original back
+    CONTROLLER.use_date(lambda: true_date)
+    fetch, lifetimes = credentials.Login.fetch, []
+
+    async def note_lifetime(login: credentials.Login) -> AccessToken:
+        token = await fetch(login)
+        lifetimes.append(token.lifetime.total_seconds())
+        return token
+
+    monkeypatch.setattr(credentials.Login, "fetch", note_lifetime)
+    await here.condition(credentials=kind)
+    assert lifetimes == [pytest.approx(here.world.token_seconds, abs=60)]
