@@ -9,7 +9,8 @@ from kubectl_dns.objects.names import canonical
 from kubectl_dns.readers import cloudflare
 from kubectl_dns.readers.found import ALIAS, ImportedRecordSet, ImportKey, seconds
 from libdnsapi.dns import generic, quoting
-from libdnsapi.dns.rdata import TYPES, Body, Row, Value, is_generic, is_text
+from libdnsapi.dns.presentation import canonical_ipv6
+from libdnsapi.dns.rdata import TYPES, Body, Field, Row, Value, is_generic, is_text
 from libdnsapi.dns.rdata import reader as rdata_reader
 
 TtlRule = Callable[[ImportedRecordSet, Sequence[int]], int | None]
@@ -160,7 +161,7 @@ def _body(type_: str, values: Iterable[str], spelling: Spelling) -> Body:
     row = _row(type_)
     if is_generic(type_):
         return row.body(_canonical(type_, spelling.rdata(value)) for value in values)
-    reader = rdata_reader(name=spelling.name, unquote=spelling.text)
+    reader = {**rdata_reader(name=spelling.name, unquote=spelling.text), Field.IPV6: canonical_ipv6}
     return row.body(row.read(value if is_text(type_) else value.strip(), reader) for value in values)
 
 

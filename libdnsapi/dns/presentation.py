@@ -7,6 +7,7 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, cast
 
 import dns.exception
+import dns.ipv6
 import dns.rdata
 from dns.rdataclass import IN
 from dns.rdatatype import RdataType
@@ -46,19 +47,29 @@ def spell(type_: RecordType, content: RecordContent, name: Spelling) -> tuple[st
     return TYPES[type_].texts(body.model_dump(by_alias=True), _writer(name))
 
 
-def _without_final_dot(name: str) -> str:
-    return name.removesuffix(".")
+def _bare_name(name: str) -> str:
+    return name.lower().removesuffix(".")
+
+
+def canonical_ipv6(text: str) -> str:
+    """Return an IPv6 address in its short form, such as 2001:db8::1. Return any other text unchanged."""
+    try:
+        return dns.ipv6.canonicalize(text)
+    except dns.exception.DNSException, ValueError:
+        return text
 
 
 def read(
     type_: str,
     values: Collection[str],
     *,
-    name: Spelling = _without_final_dot,
+    name: Spelling = _bare_name,
     strings: Spelling = quoting.from_zone,
     whole: Spelling = str,
 ) -> JsonObject:
     """Undo `write`: return the body with these values as a field of a spec. Empty if a value cannot be read.
+
+    Providers list values as people have typed them. The body has their canonical spelling, with names in lower case.
 
     A provider with its own escapes passes its readers: `name` for names, `strings` for quoted strings, and `whole`
     for a value of `rdata`. They raise ValueError.
@@ -66,7 +77,11 @@ def read(
     row = TYPES.get(type_)
     if row is None or not values:
         return {}
-    converters = {**rdata_reader(name=name, unquote=strings), Field.RDATA: whole}
+    converters = {
+        **rdata_reader(name=name, unquote=strings),
+        Field.IPV6: canonical_ipv6,
+        Field.RDATA: lambda text: generic.canonical(type_, whole(text)),
+    }
     try:
         return {body_field(type_): row.body(row.read(value, converters) for value in values)}
     except ValueError:

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import active_passive, claims, inventory, sharing, unclaimed, zone_facts
 from kubectl_dns.objects.claimed_record import ClaimedRecord
-from kubectl_dns.objects.inventory import Inventory
+from kubectl_dns.objects.inventory import DEFAULT_TTL, Inventory, explain_default_ttl
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.shared.exports import files, manifests, selection
@@ -141,7 +141,10 @@ def build_backup(
             taken.append(entry)
 
     for item in others.items if others else ():
-        entry = Entry(item.record, item.spec)
+        complete = item.with_ttl(DEFAULT_TTL) if item.lacks_ttl else item
+        entry = Entry(complete.record, complete.spec)
+        if item.lacks_ttl:
+            remarks.append(Remark("changed", entry, explain_default_ttl(DEFAULT_TTL)))
         if item.is_usable:
             taken.append(entry)
         if item.text:

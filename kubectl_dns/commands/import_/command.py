@@ -64,7 +64,7 @@ from libdnsapi.api.reasons import Reason
     "--default-ttl",
     type=click.IntRange(1, 2**31 - 1),
     metavar="SECONDS",
-    help="TTL of records for which FILE has none. Default: 3600 for octoDNS, 300 for DNSEndpoints and tables.",
+    help="TTL of records that have none. Default: 3600 for octoDNS; 300 for DNSEndpoints, tables and without FILE.",
 )
 @click.option(
     "--octodns-target",
@@ -128,7 +128,7 @@ def command(connection: ConnectionOptions, zone: str, provider: str, **options: 
     needs_zone = "/" not in zone or options["protect"]
 
     if options["file"] is None:
-        stored_zone, options["file"] = _read_unmanaged(zone, connection)
+        stored_zone, options["file"] = _read_unmanaged(zone, connection, options["default_ttl"])
     elif table and (table.is_export or needs_zone or not options["domain"]):
         contents = _read_contents(zone, connection, protect=options["protect"])
         stored_zone = contents.zone
@@ -153,12 +153,12 @@ def _choose_table_options(record_sets: list[RecordSet], *, is_export: bool, adop
     return {"record_sets": record_sets}
 
 
-def _read_unmanaged(text: str, connection: ConnectionOptions) -> tuple[Zone, Read]:
+def _read_unmanaged(text: str, connection: ConnectionOptions, default_ttl: int | None) -> tuple[Zone, Read]:
     with connection.open() as cluster:
         key = typed_names.find_zone(cluster, text, namespace_of(connection))
         zone = reading.get_object(cluster, Zone, key)
         record_sets = reading.list_visible(cluster, RecordSet, key.namespace)
-        return zone, unmanaged.read(zone, inventory.read_inventory(cluster, zone), record_sets)
+        return zone, unmanaged.read(zone, inventory.read_inventory(cluster, zone), record_sets, default_ttl)
 
 
 def _drop_failed_adoption(claim: RecordSet) -> RecordSet:

@@ -1,4 +1,4 @@
-"""The values of octoDNS's records, written as in a zone file. Source: the package `octodns.record`, version 1.22."""
+"""The values of octoDNS's records, written as in a zone file. Source: the package `octodns.record`, version 1.23."""
 
 import re
 from collections.abc import Mapping
@@ -71,5 +71,6 @@ def _caa_string(text: str) -> str:
 
 def _text(value: str) -> str:
     r"""Return the plain text. octoDNS escapes semicolons, and joins chunks such as `"one" "two"` itself."""
-    bare = value[1:-1] if value.startswith('"') else value
+    is_quoted = len(value) > 1 and value.startswith('"') and value.endswith('"')
+    bare = value[1:-1] if is_quoted else value
     return bare.replace('" "', "").replace("\\;", ";")

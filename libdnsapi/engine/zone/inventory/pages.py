@@ -1,6 +1,7 @@
 """Divides a zone's unmanaged record sets into pages. Pure."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from zlib import crc32
 
 import orjson
@@ -10,6 +11,8 @@ from libdnsapi.api.meta import JsonObject
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zone.model.spec_fields import content_of
 
+_ANY_TTL = 300
+
 
 def describe_record_set(
     record_set: RecordSet, domain: str, dialect: Dialect, *, is_left_over: bool = False, marker: str = ""
@@ -17,11 +20,19 @@ def describe_record_set(
     """Return the JSON of an UnmanagedRecordSet. It begins with the name, so that entries sort by it."""
     key = record_set.key
     member = {"setIdentifier": key.set_identifier} if key.set_identifier else {}
-    content = content_of(record_set, domain, dialect)
+    content = _describe_content(record_set, domain, dialect)
     mark = {"leftOver": True} if is_left_over else {}
     marked_by = {"marker": marker} if marker else {}
     entry = {"name": key.name, "type": str(key.type), **member, "content": content, **mark, **marked_by}
     return bytes(memoryview(orjson.dumps(entry)))
+
+
+def _describe_content(record_set: RecordSet, domain: str, dialect: Dialect) -> JsonObject:
+    """Return the spec fields. Where an adoption accepts any TTL, the lack of one does not make them approximate."""
+    if record_set.ttl is not None or not dialect.traits.adjusts_ttl:
+        return content_of(record_set, domain, dialect)
+    content = content_of(replace(record_set, ttl=_ANY_TTL), domain, dialect)
+    return {field: value for field, value in content.items() if field != "ttl"}
 
 
 def divide_entries(entries: Sequence[tuple[str, bytes]]) -> list[JsonObject]:
