@@ -8,6 +8,7 @@ from kubectl_dns.objects import active_passive, sharing
 from kubectl_dns.objects.inventory import Unmanaged
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.problems import NOT_AT_PROVIDER
+from kubectl_dns.shared.edits import values
 from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedChange, PlanVerdict
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
@@ -15,6 +16,7 @@ from libdnsapi.api.dns.annotations import permits_adoption
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.status.states import summarise
+from libdnsapi.dns.mail.losses import list_policy_losses
 from libdnsapi.rules.ownership.adoption import AdoptionFacts, Obstacle, find_obstacle, must_find_record
 
 NOTHING_TO_ADOPT = "The provider has no such record to adopt. To create it, remove spec.adoption."
@@ -130,7 +132,7 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
         is_same=lacks_values or (mismatch.is_equal and existing.is_usable),
         has_named_ids=wish.record_ids in (0, len(existing.record.values)),
     )
-    change = _without_warning(change)
+    change = _without_warning(change).warned(*_warn_of_mail_losses(change, existing))
     has = describe_record(existing)
     obstacle = find_obstacle(facts)
     if obstacle is None:
@@ -148,6 +150,15 @@ def judge_existing(change: PlannedChange, existing: Unmanaged, terms: ZoneTerms)
         return doubt_address(change, has, *advice)
     cause = _explain_obstacle(obstacle, facts, existing, mismatch)
     return change.refused(f"{has} {cause}".rstrip(), *advice)
+
+
+def _warn_of_mail_losses(change: PlannedChange, existing: Unmanaged) -> list[str]:
+    """Return a warning for each mail policy of the unmanaged record that a takeover would remove or weaken."""
+    if existing.record.type != "TXT" or change.after is None:
+        return []
+    old = values.list_stored(existing.spec)
+    new = values.list_stored(change.after)
+    return [f"With a takeover, {loss}." for loss in list_policy_losses(existing.relative_name, old, new)]
 
 
 def _mark_adoption(

@@ -11,7 +11,7 @@ from kubectl_dns.commands.set import edit, selection
 from kubectl_dns.inputs.options import FULL_NAME, ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.edits import placement, progress, results, run, writers
+from kubectl_dns.shared.edits import additions, placement, progress, results, run, writers
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import CommandError, ExitCode
@@ -69,13 +69,15 @@ def _write_record(cluster: Cluster, request: selection.Request, options: results
         return _edit_record(cluster, request, options)
     except selection.AbsentError:
         zone = placement.ZoneOptions(request.namespace, request.zone)
-        has_edit = partial(edit.is_applied, request.name, request)
-        return run.create_record(cluster, edit.plan_first(request), zone, options, has_edit=has_edit)
+        addition = additions.Addition(partial(edit.is_applied, request.name, request), sets_ttl=bool(request.ttl))
+        return run.create_record(cluster, edit.plan_first(request), zone, options, addition=addition)
 
 
 def _edit_record(cluster: Cluster, request: selection.Request, options: results.WriteOptions) -> ExitCode:
     claim, record = selection.find_record_set(cluster, request)
     change = edit.plan_edit(claim, record.name, request)
+    if request.mode == "add":
+        additions.check_keeps_unmanaged(cluster, change.result, record.name)
     results.warn_of(change.adjustments)
     if change.fields:
         claim = edit.submit(cluster, change, options)

@@ -4,8 +4,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.shared.edits import spf, values
+from kubectl_dns.shared.edits import values
 from libdnsapi.dns import rdata
+from libdnsapi.dns.mail import spf_senders
 from libdnsapi.dns.mail.mail_texts import read_kind
 from libdnsapi.dns.mail.policy_texts import SINGLE
 from libdnsapi.dns.mail.spf import VERSION as SPF_VERSION
@@ -61,19 +62,19 @@ def remove(spec: Document, given: list[Any]) -> Combination:
         if removed is None and type_ == "TXT":
             for key, text in before.items():
                 if read_kind(name, text) == SPF_VERSION:
-                    kept[key] = spf.subtract(text, spf.read_policy(value))
+                    kept[key] = spf_senders.subtract(text, spf_senders.read_policy(value))
         if kept == before:
             notes.append(f"the record does not have {values.spell(type_, [value])[0]}")
 
     left = list(kept.values())
     gone = [value for value in old if value not in left]
-    changes_policy = type_ == "TXT" and any(spf.read_policy(text) or read_kind(name, text) for text in gone)
+    changes_policy = type_ == "TXT" and any(spf_senders.read_policy(text) or read_kind(name, text) for text in gone)
     return Combination(left, [] if changes_policy else gone, notes)
 
 
 def _merge_policy(name: str, result: Combination, text: str) -> bool:
     """Merge a text into the policy of its kind. Return False if there is none."""
-    new = spf.read_policy(text) or text
+    new = spf_senders.read_policy(text) or text
     kind = read_kind(name, new)
     rivals = [value for value in result.values if kind in SINGLE and read_kind(name, value) == kind]
     if not rivals:
@@ -84,11 +85,11 @@ def _merge_policy(name: str, result: Combination, text: str) -> bool:
     if len(rivals) > 1:
         raise OnlyOneError(f"the name has {len(rivals)} SPF policies; first take one away with --remove", [])
     try:
-        merged, omitted = spf.merge(rivals[0], new)
+        merged, omitted = spf_senders.merge(rivals[0], new)
     except ValueError as error:
         raise OnlyOneError(f"cannot merge the SPF policies: {error}", []) from error
     result.values[result.values.index(rivals[0])] = merged
-    if senders := spf.list_missing(rivals[0], new):
+    if senders := spf_senders.list_missing(rivals[0], new):
         result.changed.insert(0, " ".join([SPF_VERSION, *senders]))
         result.notes.append(f"a name may have only one SPF policy, so the two are merged: {merged}")
     if omitted:

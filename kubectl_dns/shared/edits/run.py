@@ -6,7 +6,7 @@ from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.readers.found import ImportedRecordSet
-from kubectl_dns.shared.edits import neighbours, placement, progress, results, side_effects, submission
+from kubectl_dns.shared.edits import additions, neighbours, placement, progress, results, side_effects, submission
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.rules.warnings.advice import name_advice
@@ -19,7 +19,7 @@ def create_record(
     options: results.WriteOptions,
     *,
     object_name: str = "",
-    has_edit: progress.EditTest | None = None,
+    addition: additions.Addition | None = None,
 ) -> ExitCode:
     """Create the RecordSet and wait for it. A dry run in the client may have no cluster."""
     own: list[RecordSet] = []
@@ -29,6 +29,10 @@ def create_record(
         place = placement.choose(found.name, zone, [])
     claim = submission.manifest(found, place, zone.namespace, object_name, own)
     results.warn_of(found.changes)
+    combined = None
+    if cluster and addition:
+        combined = additions.begin_with_unmanaged(cluster, claim, found.name, addition, options)
+        claim = combined or claim
 
     if cluster and options.dry_run != "client":
         claim = submission.submit(cluster, claim, own, place, options)
@@ -38,6 +42,9 @@ def create_record(
         results.show(claim, options.shape, f"created{results.DRY_RUNS[options.dry_run]}")
         return ExitCode.DONE
 
+    if addition and combined is None:
+        additions.withdraw_on_conflict(cluster, claim, found.name, options)
+    has_edit = addition.has_edit if addition else None
     if options.shape in {None, "name"}:
         results.show(claim, options.shape, "created")
     if has_edit:

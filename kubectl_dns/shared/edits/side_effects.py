@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects import claims
 from kubectl_dns.objects.models import RecordSet
-from kubectl_dns.shared.edits import spf, values
+from kubectl_dns.shared.edits import values
 from libdnsapi.api.dns.recordset import RecordSetSpec
 from libdnsapi.api.domains import APEX, is_subdomain
 from libdnsapi.api.provider_table import wildcards_cover_empty_names
+from libdnsapi.dns.mail import losses
 from libdnsapi.dns.mail.mail_texts import DMARC, read_kind
 from libdnsapi.dns.mail.policy_texts import SINGLE
-from libdnsapi.dns.mail.spf import VERSION as SPF_VERSION
 from libdnsapi.dns.wildcards import find_ended_wildcard, host_of
 from libdnsapi.rules.warnings.advice import content_advice
 
@@ -31,22 +31,18 @@ def find_lost_texts(before: Document, after: Document, *, are_named: bool) -> It
         return
     old = values.list_stored(before)
     new = values.list_stored(after)
-    successors = {read_kind(after["name"], text): text for text in new}
+    name = before["name"]
     advice = "" if are_named else " To keep that, use set --add."
     for text in old:
         if text in new:
             continue
-        kind = read_kind(before["name"], text)
-        if kind in SINGLE and kind not in successors:
-            yield f'this removes the {SINGLE[kind][0]} "{text}".{advice}'
+        kind = read_kind(name, text)
+        if removal := losses.describe_removal(name, text, new):
+            yield f"{removal}.{advice}"
         elif are_named:
             continue
-        elif kind == SPF_VERSION:
-            if senders := spf.list_missing(successors[kind], text):
-                yield f"the new SPF policy lacks {' '.join(senders)}.{advice}"
-        elif kind == DMARC:
-            if "rua=" in text and "rua=" not in successors[kind]:
-                yield "the new DMARC policy lacks rua=, so its reports end."
+        elif weakening := losses.describe_weakening(name, text, new):
+            yield f"{weakening}.{'' if kind == DMARC else advice}"  # --add merges no DMARC policies
         elif kind not in SINGLE and not _is_renewed_code(old, new):
             yield f'this removes the text "{text}".{advice}'
 

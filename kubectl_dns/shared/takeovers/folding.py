@@ -72,7 +72,7 @@ def describe_old_value(takeover: Takeover) -> str:
 
 def find_pattern(takeover: Takeover) -> Pattern | None:
     """Return what a row can share with others, or None if it is never folded."""
-    if takeover.owner is None or takeover.is_doubtful:
+    if takeover.owner is None or takeover.is_doubtful or takeover.mail_loss:
         return None
     removed = tuple(removal.found for removal in takeover.removals)
     if takeover.found and not (takeover.wanted or removed):

@@ -12,6 +12,7 @@ from libdnsapi.api.meta import WireModel
 
 MOST_OWNERS, OWNER_LENGTH = 4, 64
 FOUND_LENGTH = 1024
+LOSS_LENGTH = 200
 NAMESPACE_LENGTH = 63
 TOKEN_DIGITS = 20
 _Owner = Annotated[str, Field(max_length=OWNER_LENGTH)]
@@ -39,6 +40,8 @@ class Adoptable(WireModel):
     """What the provider has, for people. Empty if there are only otherTypes; the token then confirms nothing."""
     wanted: str | None = Field(default=None, max_length=1024)
     """What would replace it, for people. Absent if both are equal."""
+    mail_loss: str | None = Field(default=None, max_length=LOSS_LENGTH)
+    """Present if the takeover removes or weakens a mail policy, such as SPF: what is lost, for people."""
     marker_owners: tuple[_Owner, ...] | None = Field(default=None, max_length=MOST_OWNERS)
     """The owner ids in ExternalDNS's markers for this name, except the one that the RecordSet takes over from."""
     marker_namespace: str | None = Field(default=None, max_length=NAMESPACE_LENGTH)

@@ -6,8 +6,9 @@ The refusal describes both sides and has a token. The takeover happens only whil
 from dataclasses import replace
 from hashlib import sha256
 
-from libdnsapi.api.dns.fields.adoptable import MOST_OWNERS, OWNER_LENGTH, Adoptable, adoption_token
+from libdnsapi.api.dns.fields.adoptable import LOSS_LENGTH, MOST_OWNERS, OWNER_LENGTH, Adoptable, adoption_token
 from libdnsapi.api.status.waits import WaitCause
+from libdnsapi.dns.mail.losses import list_policy_losses
 from libdnsapi.engine.adapter import Dialect, RecordSet
 from libdnsapi.engine.zone.model.active_passive_receipts import hash_record, make_receipt
 from libdnsapi.engine.zone.model.decisions import Keep, Put, Refuse, Wait
@@ -39,6 +40,7 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
         token=adoption_token(describe_scope(state, context), *facts),
         found=found,
         wanted=None if same else wanted,
+        mail_loss=None if same else _describe_mail_loss(observed, desired, dialect),
         marker_owners=tuple(owner[:OWNER_LENGTH] for owner in owners[:MOST_OWNERS]) or None,
         marker_namespace=find_marked_namespace(item, observed, context) or None,
         values_digest=_digest_values(observed, desired, dialect, same=same),
@@ -53,6 +55,27 @@ def find_marked_namespace(item: Item, observed: RecordSet, context: ZoneContext)
     if not context.adoption.tenancy.hides_from(item):
         return ""
     return find_other_namespace(item, observed, context.records, context.dialect)
+
+
+def _describe_mail_loss(observed: RecordSet, desired: RecordSet, dialect: Dialect) -> str | None:
+    """Return the mail policies that a takeover removes or weakens. The shortened sides of the offer may not show it."""
+    if observed.key.type != "TXT":
+        return None
+    losses = list_policy_losses(observed.key.name, _read_texts(observed, dialect), _read_texts(desired, dialect))
+    text = "; ".join(losses)
+    if len(text) > LOSS_LENGTH:
+        return f"{text[: LOSS_LENGTH - 1]}…"
+    return text or None
+
+
+def _read_texts(record_set: RecordSet, dialect: Dialect) -> list[str]:
+    """Return the plain texts of a TXT record set. Each is read alone, so that an unreadable one hides no other."""
+    texts: list[str] = []
+    for value in record_set.values:
+        match dialect.spec_fields(replace(record_set, values=(value,))):
+            case {"txt": {"values": [str() as text]}}:
+                texts.append(text)
+    return texts
 
 
 def _digest_values(observed: RecordSet, desired: RecordSet, dialect: Dialect, *, same: bool) -> str | None:
