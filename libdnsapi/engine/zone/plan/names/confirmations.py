@@ -75,6 +75,8 @@ def _read_texts(record_set: RecordSet, dialect: Dialect) -> list[str]:
         match dialect.spec_fields(replace(record_set, values=(value,))):
             case {"txt": {"values": [str() as text]}}:
                 texts.append(text)
+            case _:
+                continue
     return texts
 
 
