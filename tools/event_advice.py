@@ -150,7 +150,7 @@ WARNINGS: dict[str, Advice] = {
     ),
     WarningReason.ALIAS_LEFT_BEHIND: Advice(
         "An A alias was adopted or taken back after a rebuild, and no RecordSet manages the AAAA alias beside it.",
-        'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at Route 53.',
+        'Use the pipeline\'s `takeOver`, annotate the object with `dualstack: "true"`, or delete it at the provider.',
     ),
     WarningReason.DANGLING_TARGET: Advice(
         "The target of an alias, CNAME, MX or SRV [gives no answer](kubectl-dns.md#dangling-records).",
@@ -205,15 +205,15 @@ WARNINGS: dict[str, Advice] = {
 """Reasons of `status.warnings`, each also reported once by a Warning Event."""
 
 ROUTE53: dict[str, Advice] = {
-    "Route53HostedZoneChangeSubmitted": Advice("Route 53 accepted a change of the hosted zone.", NOTHING),
-    "Route53HostedZoneChangeInSync": Advice("Route 53 published the change of the hosted zone.", NOTHING),
+    "Route53HostedZoneChangeSubmitted": Advice("The provider accepted a change of the zone.", NOTHING),
+    "Route53HostedZoneChangeInSync": Advice("The provider published the change of the zone.", NOTHING),
     "Route53RecordSetChangeSubmitted": Advice(
-        "Route 53 accepted a change of the record. The Event shows the old and new content.", NOTHING
+        "The provider accepted a change of the record. The Event shows the old and new content.", NOTHING
     ),
-    "Route53RecordSetChangeInSync": Advice("Route 53 published the change of the record.", NOTHING),
+    "Route53RecordSetChangeInSync": Advice("The provider published the change of the record.", NOTHING),
     "Route53OwnershipTagsReplaced": Advice(
-        "The hosted zone had the tags of another Zone. This Zone has adopted it.",
-        "Check that no other cluster still manages the hosted zone.",
+        "The zone had the tags of another Zone. This Zone has adopted it.",
+        "Check that no other cluster still manages the zone.",
     ),
     "RoleChanged": Advice(
         "This cluster became active or passive for the Zone.",
@@ -225,7 +225,7 @@ ROUTE53: dict[str, Advice] = {
         "To delete the records, run `kubectl dns confirm`. To keep them, run `kubectl dns keep`.",
     ),
     "Route53StillInUse": Advice(
-        "A deleted ZoneClass or Route53Identity stays, because Zones still need it.",
+        "A deleted ZoneClass or identity stays, because Zones still need it.",
         "Delete the Zones that the message names.",
     ),
     "CredentialsExpire": Advice(
@@ -236,16 +236,16 @@ ROUTE53: dict[str, Advice] = {
     "ExternalResourceOverwritten": Advice(
         "A record that differs is being taken over and corrected. The Event has its old content.", NOTHING
     ),
-    "ExternalResourceDeleted": Advice("The hosted zone or record was deleted at Route 53.", NOTHING),
+    "ExternalResourceDeleted": Advice("The zone or record was deleted at the provider.", NOTHING),
     "ExternalResourceDrifted": Advice(
         "Somebody changed or deleted the record at the provider, or a DNS server lost its journal. dnsapi restores it.",
         "To change the record, edit its RecordSet. If this happens again, look for another tool that writes the zone.",
     ),
     "ExternalResourceRetained": Advice(
-        "The object was deleted, but its hosted zone or record stays: because of `zoneDeletionPolicy` or "
-        "`deletion-policy`, or because somebody gave the record a routing policy or health check. A hosted zone "
-        "with the tag `appthrust.io/shared` always stays, and so do its VPCs.",
-        "If you do not need the hosted zone or record, delete it at Route 53.",
+        "The object was deleted, but its zone or record stays: because of `zoneDeletionPolicy` or "
+        "`deletion-policy`, or because somebody gave the record a routing policy or health check. A zone with the "
+        "tag `appthrust.io/shared` always stays, and so do its networks.",
+        "If you do not need the zone or record, delete it at the provider.",
     ),
 }
-"""By the Route 53 controller, on Zones and RecordSets unless the text says otherwise."""
+"""By a provider's controller, here with Route 53's prefix, on Zones and RecordSets unless the text says otherwise."""

@@ -47,7 +47,9 @@ FURTHER: tuple[tuple[str, str, dict[str, Advice]], ...] = (
         event_advice.WARNINGS,
     ),
     (
-        "Events of the Route 53 controller",
+        "Events of a provider's controller",
+        "Reasons that begin with `Route53` begin with its own name at another provider, as in "
+        "`CloudflareDeletionsHeld`. "
         "In addition, each changed condition of a Zone or RecordSet causes an Event with its reason. "
         "Core emits `ExternalResourceRetained` if an annotation kept the record, "
         "and `SigningChanged` for another state or DS in `status.dnssec`.",

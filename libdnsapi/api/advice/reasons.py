@@ -157,8 +157,8 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.PROVIDER_CHANGE_PENDING: Advice(
         "The provider is publishing the change, or the Zone is paused.",
-        "Wait. Route 53 usually needs less than a minute. If the message says paused, remove the annotation. If it "
-        "shows a command for another account, send that to its owner.",
+        "Wait. If the message says paused, remove the annotation. If it shows a command for another account, send "
+        "that to its owner.",
     ),
     _R.PROVIDER_CHANGE_DEFERRED: Advice(
         "The change is queued, or it waits for a confirmation of many deletions, a successor or the end of a pause. "
@@ -173,14 +173,14 @@ ADVICE: dict[Reason, Advice] = {
     _R.EXTERNAL_RESOURCE_NOT_FOUND: Advice(
         "The record or zone does not exist at the provider.",
         (
-            "Correct `spec.adoption`, or add `whenMissing: Create`. If a hosted zone was deleted, only the Zone's "
-            "owner can act, as the Zone's message says."
+            "Correct `spec.adoption`, or add `whenMissing: Create`. If the zone was deleted at the provider, only "
+            "the Zone's owner can act, as the Zone's message says."
         ),
     ),
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
         "If the RecordSet is right, ask the Zone's owner to take the record over with `kubectl dns restore`. If the "
-        "record is right, correct the RecordSet or its source object. A hosted zone needs a "
+        "record is right, correct the RecordSet or its source object. An adopted zone needs a "
         "ZoneClass with the same `zoneType`; to use another class, create the Zone again.",
     ),
     _R.EXTERNAL_RESOURCE_NOT_MARKED: Advice(
@@ -229,7 +229,7 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.INVALID_REGION: Advice("`region` is not a known AWS region.", "Correct `spec.region`."),
     _R.INVALID_CREDENTIAL_SOURCE: Advice(
-        "`credentials` does not name a usable source.", "Set exactly one of `runtime` and `secretRef`."
+        "`credentials` does not name a usable source.", "Correct the field that the message names."
     ),
     _R.INVALID_ASSUME_ROLE_CHAIN: Advice(
         "A role in the chain is not valid.", "Correct the role that the message names."
@@ -237,8 +237,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.CREDENTIAL_UNAVAILABLE: Advice(
         "There are no credentials: the Secret or its key does not exist, or the controller itself has none.",
         (
-            "Create the Secret in a namespace that the controller may read, or give the controller's service account "
-            "a role."
+            "Create the Secret in a namespace that the controller may read, with the key that the identity names. If the "
+            "identity names no Secret, give the controller's pod its own credentials."
         ),
     ),
     _R.ASSUME_ROLE_FAILED: Advice(

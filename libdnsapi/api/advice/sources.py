@@ -86,7 +86,7 @@ SOURCES: dict[str, Advice] = {
     ),
     "ZoneVisibilityUnknown": Advice(
         f"A Zone for the name does not say yet whether it is public or private. {_KEPT}",
-        "Wait until the Zone has its hosted zone; see its status.",
+        "Wait until the Zone is Programmed; see its status.",
     ),
     "PrivateName": Advice(
         "The name belongs to a private Zone, so the public Zone above it gets no new record.",
@@ -140,7 +140,8 @@ SOURCES: dict[str, Advice] = {
         "Set the annotation `alias-hosted-zone-id`. For a target in the same Zone, wait until the Zone is Programmed.",
     ),
     "ApexNeedsAlias": Advice(
-        f"The domain itself cannot have a CNAME. {_KEPT}", "Use addresses, or a target that can be an alias."
+        f"The domain itself cannot have a CNAME. {_KEPT}",
+        "Use addresses. If the provider has aliases, a target that can be an alias works too.",
     ),
     "TargetIsItself": Advice(
         "The target of the name is the name itself, so it is not published.", "Use another target."

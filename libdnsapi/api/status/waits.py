@@ -97,9 +97,7 @@ GIVE_UP_MESSAGE = (
 
 IS_PASSIVE = "This cluster is passive."
 WAITS: Mapping[WaitCause, WaitText] = {
-    WaitCause.PROPAGATION: WaitText(
-        _PENDING, "The change is on its way to the provider's name servers; this takes up to a minute."
-    ),
+    WaitCause.PROPAGATION: WaitText(_PENDING, "The change is on its way to the provider's name servers."),
     WaitCause.DELETION: WaitText(_PENDING, "The record set is being deleted at the provider."),
     WaitCause.REPAIR: WaitText(
         _PENDING,

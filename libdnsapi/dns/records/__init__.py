@@ -21,7 +21,7 @@ from libdnsapi.dns.validations import RecordSetValidation, replaces_body
 
 APEX_CNAME = (
     "a CNAME is not allowed at the zone apex. Use type A with addresses, or with the provider's alias where it has one "
-    "(options.alias of Route 53)"
+    "(options.alias)"
 )
 _KINDS: tuple[RecordKind, ...] = (A(), AAAA(), TXT(), CNAME(), MX(), CAA(), NS(), *map(Generic, RDATA_TYPES))
 _BODIES = (*(type_.body for type_ in TYPES_WITH_OWN_BODY), "rdata")

@@ -78,7 +78,7 @@ class ZoneMetrics:
         )
         self.batch_elements = Histogram(
             f"{prefix}_change_batch_elements",
-            "ResourceRecord elements in a batch.",
+            "The size of a batch, in the unit of the provider's first limit.",
             buckets=ELEMENTS,
             registry=registry,
         )

@@ -22,7 +22,7 @@ class Delegation(StrEnum):
     SERVED = "Served"
     """It names the name servers of an accepted Zone."""
     ABANDONED = "Abandoned"
-    """It named the name servers of a Zone that no longer exists, or whose hosted zone is gone."""
+    """It named the name servers of a Zone that no longer exists, or whose zone at the provider is gone."""
 
 
 class StatusWarning(WireModel):

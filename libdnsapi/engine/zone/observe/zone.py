@@ -51,7 +51,8 @@ async def _check_account(snapshot: ZoneSnapshot, service: Service) -> None:
     """Make sure that the credentials still belong to the identity's account before a zone counts as missing."""
     identity = snapshot.identity
     if identity is not None and await service.account() != identity.account:
-        message = f"the credentials belong to a different account than the one in the {snapshot.identity_kind}"
+        account = snapshot.dialect.words.account
+        message = f"the credentials belong to a different {account} than the one in the {snapshot.identity_kind}"
         raise ServiceError(Failure.CREDENTIALS_UNAVAILABLE, message)
 
 
