@@ -5,17 +5,21 @@ from dataclasses import dataclass
 from itertools import groupby
 from operator import itemgetter
 
+import dns.exception
 import dns.name
 import dns.node
+import dns.rdata
 import dns.rdataset
 import dns.rdatatype
 from dns.rdtypes.ANY.SOA import SOA
 
-from libdnsapi.provider import RecordKey, RecordSet
+from libdnsapi.provider import RDATA_TYPES, RecordKey, RecordSet
 from rfc2136_controller import computed
+from rfc2136_controller.opaque import OpaqueRdata
 
 _SIGNING_AT_APEX = frozenset({"NSEC3PARAM", "DNSKEY", "CDS", "CDNSKEY", "TYPE65534"})
 """The types that a server adds itself when it signs a zone. At other names, they are somebody's records."""
+MALFORMED = "a value does not have the form of its type; correct or delete it at the DNS server"
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +50,22 @@ def _of_node(name: str, node: dns.node.Node | None) -> Iterable[RecordSet]:
             yield from _computed(name, rdataset)
         elif not (is_apex and type_ in _SIGNING_AT_APEX):
             values = tuple(sorted(rdata.to_text() for rdata in rdataset))
-            yield RecordSet(RecordKey(name, type_), rdataset.ttl, values)
+            is_malformed = any(_is_malformed(type_, rdata) for rdata in rdataset)
+            yield RecordSet(RecordKey(name, type_), rdataset.ttl, values, foreign=MALFORMED if is_malformed else "")
+
+
+def _is_malformed(type_: str, rdata: dns.rdata.Rdata) -> bool:
+    """Return True if an update could not name this value in its prerequisites."""
+    if isinstance(rdata, OpaqueRdata):
+        return True
+    if type_ not in RDATA_TYPES:
+        return False
+    # dnspython takes an SSHFP or TLSA without data from the wire, but not from its own text.
+    try:
+        dns.rdata.from_text(rdata.rdclass, rdata.rdtype, rdata.to_text())
+    except dns.exception.SyntaxError:
+        return True
+    return False
 
 
 def _computed(name: str, rdataset: dns.rdataset.Rdataset) -> Iterable[RecordSet]:

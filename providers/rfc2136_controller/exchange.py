@@ -9,6 +9,7 @@ import struct
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
+from functools import partial
 
 import dns.exception
 import dns.message
@@ -18,6 +19,7 @@ from dns.rcode import Rcode
 
 from libdnsapi.provider import Failure, ServiceError, worker_released
 from rfc2136_controller.network import Network
+from rfc2136_controller.opaque import read_message
 
 ANSWER_SECONDS = 30.0
 _LENGTH = struct.Struct("!H")
@@ -116,7 +118,7 @@ async def ask(
 def read(wire: bytes, query: dns.message.Message) -> dns.message.Message:
     """Read the answer to a signed message. Raises as `ask` does."""
     try:
-        return dns.message.from_wire(wire, keyring=query.keyring, request_mac=query.mac)
+        return read_message(wire, partial(dns.message.from_wire, keyring=query.keyring, request_mac=query.mac))
     except dns.exception.DNSException as error:
         raise failure(error, wire) from None
 

@@ -77,7 +77,7 @@ class Rfc2136Service(Service):
         del priority
         domain = self._domain(zone_id)
         answer = await self._ask(domain, RdataType.NS)
-        servers = sorted(rdata.target.to_text(omit_final_dot=True).lower() for rdata in answer.records)
+        servers = sorted(rdata.target.to_text(omit_final_dot=True).lower() for rdata in answer.readable)
         return ProviderZone(zone_id, domain, name_servers=tuple(servers))
 
     async def zones_of(self, domain: str) -> tuple[ProviderZone, ...]:

@@ -7,6 +7,7 @@ import asyncio
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
+from functools import partial
 from math import inf
 
 import dns.exception
@@ -20,6 +21,7 @@ from dns.rdatatype import RdataType
 from libdnsapi.provider import Failure, Reason, ServiceError, duration_text, worker_released
 from rfc2136_controller.contents import ZoneContent
 from rfc2136_controller.exchange import ANSWER_SECONDS, RefusedError, Server, ServerConnection, connected, failure
+from rfc2136_controller.opaque import read_message
 
 BROKEN_OFF = "the DNS server aborted a zone transfer"
 QUIET_SECONDS = 10.0
@@ -141,17 +143,18 @@ def _parse(
     wire: bytes, query: dns.message.Message, inbound: dns.xfr.Inbound, context: dns.tsig.HMACTSig | None
 ) -> tuple[dns.message.Message, int]:
     """Return one message of a transfer without its DNSSEC signatures, and the size of the rest."""
+    parse = partial(
+        dns.message.from_wire,
+        keyring=query.keyring,
+        request_mac=query.mac,
+        xfr=True,
+        origin=None,
+        tsig_ctx=context,
+        multi=True,
+        one_rr_per_rrset=inbound.incremental,
+    )
     try:
-        message = dns.message.from_wire(
-            wire,
-            keyring=query.keyring,
-            request_mac=query.mac,
-            xfr=True,
-            origin=None,
-            tsig_ctx=context,
-            multi=True,
-            one_rr_per_rrset=inbound.incremental,
-        )
+        message = read_message(wire, parse)
     except dns.tsig.PeerBadKey:  # so Knot refuses a transfer
         raise RefusedError(Rcode.NOTAUTH, signed=False) from None
     except dns.tsig.PeerError as error:
