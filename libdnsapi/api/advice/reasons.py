@@ -237,8 +237,8 @@ ADVICE: dict[Reason, Advice] = {
     _R.CREDENTIAL_UNAVAILABLE: Advice(
         "There are no credentials: the Secret or its key does not exist, or the controller itself has none.",
         (
-            "Create the Secret in a namespace that the controller may read, with the key that the identity names. If the "
-            "identity names no Secret, give the controller's pod its own credentials."
+            "Create the Secret in a namespace that the controller may read, with the key that the identity names. "
+            "If the identity names no Secret, give the controller's pod its own credentials."
         ),
     ),
     _R.ASSUME_ROLE_FAILED: Advice(
