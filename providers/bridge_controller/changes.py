@@ -57,7 +57,7 @@ def proposed(batch: Batch, view: ZoneView) -> list[Entry]:
 def _entry(new: RecordSet, view: ZoneView) -> Entry:
     key = new.key
     settings = next((old.provider_specific for old in view.entries.get(key, ())), None)
-    targets = tuple(target_of(key.type, value, view.txt) for value in new.values)
+    targets = tuple(target_of(key.type, value, view.txt, keeps_dots=view.keeps_dots) for value in new.values)
     return Entry(key.name, key.type, targets, new.ttl, labels={}, provider_specific=settings or None)
 
 
@@ -67,7 +67,7 @@ def alterations(batch: Batch, view: ZoneView, adjusted: Entries) -> Iterator[Ref
         if new.key not in adjusted:
             yield _refusal(new.key, Cause.MALFORMED, "it would leave out this name and type")
             continue
-        stored = record_set_of(new.key, adjusted[new.key], "Bare" if view.txt == "Bare" else "Quoted")
+        stored = record_set_of(new.key, adjusted[new.key], "Bare" if view.txt == "Bare" else "Quoted", view.origin)
         if stored.foreign or _meaning(stored) != _meaning(new):
             yield _refusal(new.key, Cause.MALFORMED, "it would store other values, or only some of them")
 

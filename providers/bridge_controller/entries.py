@@ -1,10 +1,10 @@
 """The records of the protocol, which ExternalDNS calls endpoints, and the record sets that they make. Pure."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 import msgspec
 
-from bridge_controller.values import canonical_name, value_of
+from bridge_controller.values import canonical_name, has_own_dot, value_of
 from libdnsapi.api.providers.bridge.identity import TxtForm
 from libdnsapi.dns.presentation import meaning
 from libdnsapi.provider import RecordKey, RecordSet, UnexpectedAnswerError
@@ -40,9 +40,26 @@ def read_entries(content: bytes) -> Entries:
     return found
 
 
-def record_set_of(key: RecordKey, entries: Sequence[Entry], txt: TxtForm) -> RecordSet:
+def has_final_dots(listed: Entries) -> bool:
+    """Return True if the provider lists names as a zone file has them, with a final dot.
+
+    All targets of a record set must have one. A provider can take the dot from the first, and append the others as is.
+    """
+    for key, entries in listed.items():
+        targets = list_targets(entries)
+        if targets and all(has_own_dot(key.type, target) for target in targets):
+            return True
+    return False
+
+
+def list_targets(entries: Iterable[Entry]) -> list[str]:
+    """Return the targets of all these entries."""
+    return [target for entry in entries for target in entry.targets or ()]
+
+
+def record_set_of(key: RecordKey, entries: Sequence[Entry], txt: TxtForm, origin: str = "") -> RecordSet:
     """Merge the entries of one name and type into a record set. A TTL of 0 means that the provider reports none."""
-    values = sorted({value_of(key.type, target, txt) for entry in entries for target in entry.targets or ()})
+    values = sorted({value_of(key.type, target, txt, origin) for target in list_targets(entries)})
     ttl = min((entry.ttl for entry in entries if entry.ttl and entry.ttl > 0), default=None)
     return RecordSet(key, ttl, tuple(values), foreign=_why_foreign(key, entries, values))
 

@@ -31,9 +31,9 @@ def _is_cut_short(key: RecordKey, change: Replacement, view: ZoneView) -> bool:
 
     A value that is neither old nor new belongs to somebody else, so the result is then False.
     """
-    old = _values(key, change.old)
-    new = _values(key, change.new)
-    listed = _values(key, {key: as_written(key, view)})
+    old = _values(key, change.old, view.origin)
+    new = _values(key, change.new, view.origin)
+    listed = _values(key, {key: as_written(key, view)}, view.origin)
     if not listed <= old | new:
         return False
     if listed == new:  # the call has worked, although it failed
@@ -43,6 +43,6 @@ def _is_cut_short(key: RecordKey, change: Replacement, view: ZoneView) -> bool:
     return not view.record_set(key).foreign
 
 
-def _values(key: RecordKey, entries: Entries) -> frozenset[str]:
-    values = record_set_of(key, entries.get(key, ()), "Quoted").values
+def _values(key: RecordKey, entries: Entries, origin: str) -> frozenset[str]:
+    values = record_set_of(key, entries.get(key, ()), "Quoted", origin).values
     return meaning(key.type, values) or frozenset(values)

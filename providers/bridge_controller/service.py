@@ -75,10 +75,11 @@ class BridgeService(Service):
     async def _view(self, zone_id: str) -> ZoneView:
         zone = self._zone(zone_id)
         try:
-            view = ZoneView(self.spec, zone, (await self.webhook.records(self.caller)).entries)
+            listing = await self.webhook.records(self.caller)
         except ServiceError:
             self.listed(zone.domain, False)
             raise
+        view = ZoneView(self.spec, zone, listing.entries, self.webhook.keeps_dots)
         self.listed(zone.domain, view.has_witness)
         if view.has_witness:
             return view
@@ -92,7 +93,7 @@ class BridgeService(Service):
         Old entries go back as the last list had them, because providers keep their ids in them.
         """
         latest = self.webhook.latest
-        view = ZoneView(self.spec, self._zone(zone_id), latest.entries if latest else {})
+        view = ZoneView(self.spec, self._zone(zone_id), latest.entries if latest else {}, self.webhook.keeps_dots)
         if not view.has_witness:
             view = await self._view(zone_id)
         _refuse(changes.refusals(batch, view, await self.webhook.domain_filter(self.caller)))

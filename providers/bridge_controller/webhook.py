@@ -8,7 +8,7 @@ from http import HTTPStatus
 
 import msgspec
 
-from bridge_controller.entries import Entries, Entry, read_entries
+from bridge_controller.entries import Entries, Entry, has_final_dots, read_entries
 from bridge_controller.filters import DomainFilter, read_filter
 from bridge_controller.transport import SEE_LOG, Transport
 from libdnsapi.provider import CallMetrics, Clock, Failure, Reason, ServiceError, explain_unreadable, log_unexpected
@@ -59,6 +59,8 @@ class Webhook:
         """The last list, unless it failed."""
         self.splits_bare_text = False
         """True once the provider has stored a TXT value without quotes in pieces."""
+        self.keeps_dots = False
+        """True once a list had names with a final dot. It stays, because a later list may be cut short."""
 
     async def domain_filter(self, caller: str) -> DomainFilter:
         """Return the names that the provider accepts."""
@@ -82,6 +84,7 @@ class Webhook:
         except ServiceError as error:
             self.latest = None
             return error
+        self.keeps_dots = self.keeps_dots or has_final_dots(self.latest.entries)
         return self.latest
 
     async def adjusted(self, caller: str, entries: Sequence[Entry]) -> Entries:

@@ -23,6 +23,13 @@ class ZoneView:
     spec: BridgeIdentitySpec
     zone: BridgeZone
     entries: Entries
+    keeps_dots: bool = False
+    """Whether the provider's targets have final dots. As in a zone file, one without is then relative to the zone."""
+
+    @property
+    def origin(self) -> str:
+        """The domain that completes a target without a final dot, or "" if such a target is complete."""
+        return self.zone.domain if self.keeps_dots else ""
 
     @property
     def txt(self) -> TxtForm:
@@ -53,7 +60,7 @@ class ZoneView:
 
     def record_set(self, key: RecordKey) -> RecordSet:
         """Return a record set from the provider's list. dnsapi can never own the zone's known record (witness)."""
-        found = record_set_of(key, self.entries[key], self.txt)
+        found = record_set_of(key, self.entries[key], self.txt, self.origin)
         return replace(found, foreign=WITNESS) if key == self.witness else found
 
     @property

@@ -1,4 +1,4 @@
-"""The scenarios of all adapters, against the fake provider: a careful one, and one that overwrites and has no TTLs."""
+"""The scenarios of all adapters, against the fake provider: a careful one, a rough one, and one with final dots."""
 
 from pathlib import Path
 
@@ -19,6 +19,7 @@ TYPES = declared_types(Path(__file__).parents[2] / "providers/bridge_controller/
 KINDS = {
     "careful": {"txt": "Quoted", "added_settings": {"proxied": "false"}},
     "rough": {"txt": "Bare", "overwrites": True, "lists_ttl": False},
+    "final dots": {"txt": "Quoted", "keeps_dots": True},
 }
 
 

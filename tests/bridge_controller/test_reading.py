@@ -11,6 +11,7 @@ from bridge_controller.filters import read_filter
 from e2e.interop.bridge_adapter import adapter, identity, zone
 from libdnsapi.engine.adapter import RecordKey, RecordSet
 from libdnsapi.engine.errors import Failure, ServiceError
+from libdnsapi.testing.items import DOMAIN
 from tests.bridge_controller.builders import provider_with_zone, service
 
 WITNESS = {"dnsName": "_dnsapi.example.com", "recordType": "TXT", "targets": ['"x"']}
@@ -89,6 +90,26 @@ async def test_names_become_canonical(listed: str, name: str | None) -> None:
 )
 async def test_targets_become_values_of_zone_files(type_: str, target: str, txt: str, value: str) -> None:
     found = await read([WITNESS, entry(type_, target)], txt=txt)
+    assert found == [RecordSet(RecordKey(WWW, type_), 60, (value,))]
+
+
+@pytest.mark.parametrize(
+    ("type_", "target", "value"),
+    [
+        ("CNAME", "LB.example.net.", "lb.example.net."),
+        ("CNAME", "lb", f"lb.{DOMAIN}."),
+        ("CNAME", "@", f"{DOMAIN}."),
+        ("MX", "10 mx.example.net", f"10 mx.example.net.{DOMAIN}."),
+        ("MX", "0 .", "0 ."),
+        ("MX", "0 ", "0 ."),
+        ("PTR", "host", f"host.{DOMAIN}."),
+        ("SRV", "1 2 443 sip", f"1 2 443 sip.{DOMAIN}."),
+        ("A", "192.0.2.1", "192.0.2.1"),
+    ],
+)
+async def test_beside_final_dots_a_target_without_one_is_relative(type_: str, target: str, value: str) -> None:
+    dotted = {"dnsName": "other.example", "recordType": "NS", "targets": ["ns.example.net."]}
+    found = await read([WITNESS, dotted, entry(type_, target)])
     assert found == [RecordSet(RecordKey(WWW, type_), 60, (value,))]
 
 

@@ -6,5 +6,6 @@ Each rule names its source, or says "assumed":
 - inmemory, pdns, rfc2136: these providers of ExternalDNS. `make interop` runs the first and the last.
 - adguard: muhlba91/external-dns-provider-adguard.
 - designate: inovex/external-dns-openstack-webhook.
+- hetzner: hetzner/external-dns-hetzner-webhook.
 - unifi: kashalls/external-dns-unifi-webhook.
 """

@@ -1,4 +1,4 @@
-"""The zones as the DNS port serves them. It has only addresses and CNAMEs, whose form no switch changes."""
+"""The zones as the DNS port serves them. It has only addresses and CNAMEs."""
 
 from collections.abc import Iterator
 
@@ -20,5 +20,5 @@ def _list_records(world: World, domain: str) -> Iterator[tuple[str, str, int, st
     for (name, type_), endpoint in world.records.items():
         is_in_zone = f".{name}".endswith(f".{domain}")
         if is_in_zone and type_ in _TYPES:
-            for target in endpoint["targets"]:
+            for target in world.answers(name, type_):
                 yield name, type_, endpoint.get("recordTTL", 300), target

@@ -83,6 +83,9 @@ def _adjusted(world: World, entries: list[Json]) -> list[Json]:
     for entry in entries if world.added_settings else ():
         settings = world.added_settings | {one["name"]: one["value"] for one in entry.get("providerSpecific", ())}
         entry["providerSpecific"] = [{"name": name, "value": value} for name, value in settings.items()]
+    for entry in entries:
+        if world.keeps_dots and entry["recordType"] == "CNAME":
+            entry["targets"] = [target.removesuffix(".") + "." for target in entry["targets"]]
     return [entry for entry in entries if entry["recordType"] not in world.dropped_types]
 
 

@@ -10,6 +10,7 @@ Key = tuple[str, str]
 """A name in lower case without a final dot, and a type."""
 WITNESS = "_dnsapi"
 """The relative name of the TXT record that `add_zone` creates."""
+_ENDS_WITH_NAME = ("CNAME", "MX", "NS", "PTR", "SRV")
 
 
 @dataclass
@@ -56,6 +57,9 @@ class World:
     txt: str = "Quoted"
     """Quoted: TXT is taken and listed in quotes (pdns). Bare: quotes are content (adguard). QuotedWrites: it is taken
     as in a zone file and listed bare (rfc2136)."""
+    keeps_dots: bool = False
+    """Targets are stored and listed as given, and each zone lists its own NS with final dots. `/adjustendpoints` adds
+    a dot only to CNAMEs. A name without one is relative to the zone. Source: hetzner."""
     overwrites: bool = False
     """Creating replaces what exists, and old entries are not compared (pdns). Otherwise that is an error (inmemory)."""
     appends: bool = False
@@ -77,10 +81,20 @@ class World:
         """Create a zone with its witness."""
         self.zones.add(domain)
         self.put(f"{WITNESS}.{domain}", "TXT", ["witness"])
+        if self.keeps_dots:
+            self.put(domain, "NS", ["ns1.example.net.", "ns2.example.net."])
 
     def put(self, name: str, type_: str, targets: list[str], ttl: int = 300, **more: object) -> None:
         """Write a record set, whatever is there."""
         self.records[name, type_] = {"dnsName": name, "recordType": type_, "targets": targets, "recordTTL": ttl, **more}
+
+    def answers(self, name: str, type_: str) -> list[str]:
+        """Return the targets of a record set as DNS has them."""
+        targets: list[str] = self.records[name, type_]["targets"]
+        if not self.keeps_dots or type_ not in _ENDS_WITH_NAME:
+            return targets
+        zone = max((domain for domain in self.zones if f".{name}".endswith(f".{domain}")), key=len)
+        return [target if target.endswith(".") else f"{target}.{zone}." for target in targets]
 
     def accepts(self, name: str) -> bool:
         """Return True if a name is in a zone and in the domain filter."""

@@ -12,8 +12,9 @@ from tests.simulation.actors import contents
 from tests.simulation.world.bridge import RETRY, SimulatedBridge
 from tests.simulation.world.network import Accident, Network, Request
 from tests.simulation.world.process import CONTROLLER_NAME, Process, assemble_instance
-from tests.simulation.world.records import Record
+from tests.simulation.world.records import Record, at, remove
 from tests.simulation.world.world import CLASS, World
+from tests.simulation.world.zone import Write
 
 OTHER_CONTROLLER = f"{CONTROLLER_NAME}-b"
 
@@ -79,6 +80,23 @@ class Bridge:
     def delete_first(self) -> None:
         """From now on, delete all old entries of a call before anything is created."""
         self._server.deletes_first = True
+
+    def keep_dots(self) -> None:
+        """From now on, list targets with final dots, and read one without a dot as relative to the zone."""
+        self._server.keeps_dots = True
+
+    def drop_dots(self, name: str, type_: str) -> None:
+        """Write the targets of a record set again without their final dots, as ExternalDNS and release 0.9.0 do."""
+        zone, key = self._world.zone, contents.key(name, type_)
+        complete = [record for record in at(zone.records, key) if record.id not in self._server.relative]
+        if not complete:
+            return
+        after = dict(zone.records)
+        remove(after, complete)
+        for record in complete:
+            self._server.add(after, key, record.value)
+        zone.store(Write(False, zone.now, zone.records, after))
+        self._world.wait(0)
 
     def reject_edits(self, seconds: float) -> None:
         """Fail to write the new content of each edit. The next try may come much later."""

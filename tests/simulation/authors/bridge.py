@@ -19,8 +19,11 @@ class BridgeAuthor(Author):
         self._rejects_successors = seed % 5 == 4
         self._splits_texts = seed % 7 == 5
         self._deletes_first = seed % 5 in (1, 3)
+        self._keeps_dots = seed % 11 in (2, 6, 7)
 
     def _opening(self) -> Iterator[Step]:
+        if self._keeps_dots:
+            yield step("bridge.keep_dots")
         if self._deletes_first:
             yield step("bridge.delete_first")
         if self._splits_texts:
@@ -45,6 +48,8 @@ class BridgeAuthor(Author):
             yield self._edit()
         if self._splits_texts and self._random.random() < 0.3:
             yield from self._text_with_spaces()
+        if self._keeps_dots and self._random.random() < 0.3:
+            yield from self._target_without_dot()
         yield from super()._events(objects)
 
     def _text_with_spaces(self) -> Iterator[Step]:
@@ -58,6 +63,16 @@ class BridgeAuthor(Author):
             step("tenants.replace", self._claim, "TXT", series=WORDS),
         )
         yield step("time.wait", one(0, 5, 40))
+
+    def _target_without_dot(self) -> Iterator[Step]:
+        """A record has lost its final dot, perhaps just before an upgrade."""
+        one = self.one
+        name, type_ = self._name, one("CNAME", "NS", "SRV") if "NS" in self._types else "CNAME"
+        yield step("tenants.create", one(*NAMESPACES), name, type_, size=one(1, 3))
+        yield step("time.wait", one(0, 5, 60))
+        yield step("bridge.drop_dots", name, type_)
+        if one(False, True):
+            yield step("machine.kill", "engine")
 
     def _failing_change_of_type(self) -> Iterator[Step]:
         one = self.one

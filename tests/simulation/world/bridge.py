@@ -22,6 +22,9 @@ Json = dict[str, Any]
 WITNESS = Key(f"watch.{DOMAIN}", "TXT")
 WITNESS_TEXT = "heritage=external-dns,external-dns/owner=blue"
 """The witness is also a marker, so that a removal of markers meets it."""
+ENDS_WITH_NAME = ("CNAME", "MX", "NS", "SRV")
+OTHER_ZONE = {"dnsName": "other.example", "recordType": "NS", "targets": ["ns.example.net."]}
+"""What a provider with final dots lists of its own."""
 TTL = 300
 """The TTL of all records in the provider's log. The real ones are in `SimulatedBridge.ttls`."""
 PAIRED = 5.5
@@ -40,6 +43,8 @@ class SimulatedBridge:
 
     deletes_first = False
     """True: a call deletes all its old entries before it creates any."""
+    keeps_dots = False
+    """True: targets are listed as they were written, and one without a final dot is relative to the zone."""
 
     def __init__(self, calls: Calls) -> None:
         self._calls, self._zone = calls, calls.zone
@@ -72,6 +77,8 @@ class SimulatedBridge:
         """Until when the bridge may wait with a change that it has taken back."""
         self.pieces: set[str] = set()
         """The ids of the records in record sets that were split."""
+        self.relative: set[str] = set()
+        """The ids of the records that were written without a final dot, although the provider needs it."""
         self.witness_returns_in = 40.0
         self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
         self._change: tuple[float, list[Key]] = (0, [])
@@ -126,7 +133,8 @@ class SimulatedBridge:
         shown = self._cut(whole) if at(whole, WITNESS) else whole
         if at(whole, WITNESS):
             self._tell_judge(whole, shown)
-        return [self._entry(at(shown, key)) for key in sorted({each.key for each in shown.values()})]
+        entries = [self._entry(at(shown, key)) for key in sorted({each.key for each in shown.values()})]
+        return [*entries, OTHER_ZONE] if self.keeps_dots and shown and shown == whole else entries
 
     def _cut(self, whole: Records) -> Records:
         """No promise covers what two lists in a row lack, so a whole list follows each short one."""
@@ -150,8 +158,24 @@ class SimulatedBridge:
 
     def _entry(self, records: list[Record]) -> Json:
         key, ttl = records[0].key, self.stored_ttl(records[0])
-        targets = [f'"{each.value}"' if key.type == "TXT" and not self.txt else each.value for each in records]
+        targets = [self._target(record) for record in records]
         return {"dnsName": key.name, "recordType": key.type, "targets": targets, "recordTTL": ttl}
+
+    def _target(self, record: Record) -> str:
+        if record.id in self.relative:
+            return record.value.removesuffix(f".{DOMAIN}")
+        if self.keeps_dots and record.key.type in ENDS_WITH_NAME:
+            return f"{record.value}."
+        return f'"{record.value}"' if record.key.type == "TXT" and not self.txt else record.value
+
+    def add(self, records: Records, key: Key, target: str) -> str:
+        """Add a record with the meaning that the provider gives a target. Return its id."""
+        is_relative = self.keeps_dots and key.type in ENDS_WITH_NAME and not target.endswith(".")
+        self._zone.add(records, key, TTL, [f"{target}.{DOMAIN}" if is_relative else plain(target)])
+        id_ = next(reversed(records))
+        if is_relative:
+            self.relative.add(id_)
+        return id_
 
     def _apply(self, changes: Json, began: float, records: Records) -> None:
         if self._zone.now < self.ignores_until:
@@ -207,8 +231,8 @@ class SimulatedBridge:
         yield from _delete(key, records)
         targets = [piece for target in entry["targets"] for piece in self._split(key, target)]
         for target in targets:
-            self._zone.add(records, key, TTL, [plain(target)])
-            self.ttls[id_ := next(reversed(records))] = ttl, max(ttl, self.min_ttl)
+            id_ = self.add(records, key, target)
+            self.ttls[id_] = ttl, max(ttl, self.min_ttl)
             self.pieces.update([id_] if targets != entry["targets"] else ())
             yield
 

@@ -20,11 +20,11 @@ COMPARISON = timedelta(minutes=10)
 class BridgedZone(ZoneWorld):
     """`switches` are those of the fake. It overwrites on creation, so only the engine protects strangers."""
 
-    def __init__(self, **switches: object) -> None:
+    def __init__(self, types: list[str] | None = None, **switches: object) -> None:
         self.fake = provider_with_zone(overwrites=True, **switches)
         self.call_takes, self.crashes_in_write = timedelta(), False
         self._transport = InProcess(self.fake)
-        spec = {"instance": "home", "zones": [zone()]}
+        spec = {"instance": "home", "zones": [zone()], "types": types}
         super().__init__(DIALECT, adapter(self), identities=BRIDGE_IDENTITY_KIND, identity=spec)
         self.claim("www")  # only a RecordSet that exists gets Events
 
