@@ -88,7 +88,7 @@ class Bridge:
     def drop_dots(self, name: str, type_: str) -> None:
         """Write the targets of a record set again without their final dots, as ExternalDNS and release 0.9.0 do."""
         zone, key = self._world.zone, contents.key(name, type_)
-        complete = [record for record in at(zone.records, key) if record.id not in self._server.relative]
+        complete = [record for record in at(zone.records, key) if not self._server.is_relative(record)]
         if not complete:
             return
         after = dict(zone.records)

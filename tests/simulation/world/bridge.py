@@ -77,8 +77,8 @@ class SimulatedBridge:
         """Until when the bridge may wait with a change that it has taken back."""
         self.pieces: set[str] = set()
         """The ids of the records in record sets that were split."""
-        self.relative: set[str] = set()
-        """The ids of the records that were written without a final dot, although the provider needs it."""
+        self._relative: set[tuple[str, str]] = set()
+        """Id and value of the records that were written without a final dot. An edit in place keeps only the id."""
         self.witness_returns_in = 40.0
         self._last_list: tuple[float, Records, bool] = (-inf, {}, False)
         self._change: tuple[float, list[Key]] = (0, [])
@@ -162,19 +162,23 @@ class SimulatedBridge:
         return {"dnsName": key.name, "recordType": key.type, "targets": targets, "recordTTL": ttl}
 
     def _target(self, record: Record) -> str:
-        if record.id in self.relative:
+        if self.is_relative(record):
             return record.value.removesuffix(f".{DOMAIN}")
         if self.keeps_dots and record.key.type in ENDS_WITH_NAME:
             return f"{record.value}."
         return f'"{record.value}"' if record.key.type == "TXT" and not self.txt else record.value
 
+    def is_relative(self, record: Record) -> bool:
+        return (record.id, record.value) in self._relative
+
     def add(self, records: Records, key: Key, target: str) -> str:
         """Add a record with the meaning that the provider gives a target. Return its id."""
         is_relative = self.keeps_dots and key.type in ENDS_WITH_NAME and not target.endswith(".")
-        self._zone.add(records, key, TTL, [f"{target}.{DOMAIN}" if is_relative else plain(target)])
+        value = f"{target}.{DOMAIN}" if is_relative else plain(target)
+        self._zone.add(records, key, TTL, [value])
         id_ = next(reversed(records))
         if is_relative:
-            self.relative.add(id_)
+            self._relative.add((id_, value))
         return id_
 
     def _apply(self, changes: Json, began: float, records: Records) -> None:
