@@ -45,7 +45,9 @@ def value_of(type_: str, target: str, txt: TxtForm, origin: str = "") -> str:
     """Return a listed target as a zone file writes it. With an `origin`, a name without a final dot is below that."""
     if type_ in _ENDS_WITH_NAME:
         numbers, space, name = target.rpartition(" ")
-        if origin and name and not name.endswith("."):
+        # Each webhook takes ExternalDNS's CNAMEs, which have no final dot, so some remove it from this type alone.
+        is_full_cname = type_ == "CNAME" and "." in name
+        if origin and name and not name.endswith(".") and not is_full_cname:
             name = origin if name == "@" else f"{name}.{origin}"
         return f"{numbers}{space}{canonical_name(name)}."
     if type_ != "TXT" or (txt == "Quoted" and is_quoted(target)):

@@ -98,6 +98,7 @@ async def test_targets_become_values_of_zone_files(type_: str, target: str, txt:
     [
         ("CNAME", "LB.example.net.", "lb.example.net."),
         ("CNAME", "lb", f"lb.{DOMAIN}."),
+        ("CNAME", "lb.example.net", "lb.example.net."),
         ("CNAME", "@", f"{DOMAIN}."),
         ("MX", "10 mx.example.net", f"10 mx.example.net.{DOMAIN}."),
         ("MX", "0 .", "0 ."),

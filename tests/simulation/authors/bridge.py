@@ -48,7 +48,7 @@ class BridgeAuthor(Author):
             yield self._edit()
         if self._splits_texts and self._random.random() < 0.3:
             yield from self._text_with_spaces()
-        if self._keeps_dots and self._random.random() < 0.3:
+        if self._keeps_dots and "NS" in self._types and self._random.random() < 0.3:
             yield from self._target_without_dot()
         yield from super()._events(objects)
 
@@ -67,7 +67,7 @@ class BridgeAuthor(Author):
     def _target_without_dot(self) -> Iterator[Step]:
         """A record has lost its final dot, perhaps just before an upgrade."""
         one = self.one
-        name, type_ = self._name, one("CNAME", "NS", "SRV") if "NS" in self._types else "CNAME"
+        name, type_ = self._name, one("NS", "SRV")
         yield step("tenants.create", one(*NAMESPACES), name, type_, size=one(1, 3))
         yield step("time.wait", one(0, 5, 60))
         yield step("bridge.drop_dots", name, type_)

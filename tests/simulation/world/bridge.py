@@ -173,7 +173,8 @@ class SimulatedBridge:
 
     def add(self, records: Records, key: Key, target: str) -> str:
         """Add a record with the meaning that the provider gives a target. Return its id."""
-        is_relative = self.keeps_dots and key.type in ENDS_WITH_NAME and not target.endswith(".")
+        needs_dot = key.type in ENDS_WITH_NAME and key.type != "CNAME"  # Hetzner's webhook adds that of a CNAME
+        is_relative = self.keeps_dots and needs_dot and not target.endswith(".")
         value = f"{target}.{DOMAIN}" if is_relative else plain(target)
         self._zone.add(records, key, TTL, [value])
         id_ = next(reversed(records))

@@ -47,12 +47,20 @@ async def test_dns_has_the_target_that_was_asked_for(type_: str) -> None:
     await check_silence(world)
 
 
-@pytest.mark.parametrize("type_", ["CNAME", "MX", "NS"])
+@pytest.mark.parametrize("type_", ["MX", "NS"])
 async def test_a_record_without_its_dot_is_repaired(type_: str) -> None:
     world = await written_without_dot(type_)
     await world.run_for(COMPARISON)
 
     assert world.fake.answers(NAME, type_) == [BODIES[type_][1]]
+    await check_silence(world)
+
+
+async def test_a_provider_that_removes_only_the_dot_of_a_cname_keeps_its_record() -> None:
+    world = BridgedZone(TYPES)
+    await world.publish(claim("CNAME"))
+    world.fake.put("other.example", "NS", ["ns.example.net."])
+
     await check_silence(world)
 
 

@@ -301,8 +301,8 @@ def test_a_failed_repair_proves_nothing_for_a_new_record_set_of_the_same_name() 
         assert answers(s, "www", "A") == ["192.0.9.1"]
 
 
-@pytest.mark.parametrize(("type_", "target"), [("CNAME", "host-1-1.example.net"), ("NS", "ns-1-1.example.net")])
-def test_a_target_that_lost_its_final_dot_gets_it_back(type_: str, target: str) -> None:
+def test_a_target_that_lost_its_final_dot_gets_it_back() -> None:
+    type_, target = "NS", "ns-1-1.example.net"
     with Simulation("bridge") as s:
         s.bridge.keep_dots()
         s.tenants.create("dns", "www", type_)
