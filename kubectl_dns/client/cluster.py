@@ -1,6 +1,7 @@
 """A small client for the API server. It sends plain JSON and returns plain JSON with warnings."""
 
 import contextlib
+import importlib
 import re
 import time
 from collections.abc import Iterator, Sequence
@@ -34,7 +35,7 @@ KIND_SECONDS = 20
 """The time for a kind of another project. With a dead conversion webhook, the server asks for retries for minutes."""
 SIGN_IN_SECONDS = 600
 """The time for a command's first request. kubectl signs in during it, which may need a person."""
-MOST_READ_AHEAD = 32
+MOST_READ_AHEAD = 48
 """Each early request needs a socket, and macOS allows a process only 256 open files."""
 _SHORTEST_WAIT = 0.1
 """A socket with the timeout 0 would not wait at all."""
@@ -59,6 +60,8 @@ class Cluster:
     """True until the first response, if kubectl may need a person for it."""
     has_answered = False
     """True once a request has succeeded. So the server's address and the user's credentials are right."""
+    _likely_imports: Sequence[str] = ()
+    """The modules of `import_while_waiting` that are left."""
 
     def __init__(self, path: Path, first_timeout: float = ANSWER_SECONDS) -> None:
         """Connect at the first request, which may take `first_timeout` seconds."""
@@ -162,6 +165,18 @@ class Cluster:
                 if path in self._early:
                     self._early.pop(path).abandon()
 
+    def import_while_waiting(self, *modules: str) -> None:
+        """Import these modules, one after the other, whenever an answer is on its way.
+
+        The code that needs one still imports it. So a near server costs no import that turns out to be needless.
+        """
+        self._likely_imports = modules
+
+    def _import_until_answered(self) -> None:
+        while self._likely_imports and self._connection.is_waiting():
+            module, *self._likely_imports = self._likely_imports
+            importlib.import_module(module)
+
     def drop_early_answers(self) -> None:
         """Forget what was read ahead, because a write or a pause has made it stale."""
         while self._early:
@@ -229,6 +244,7 @@ class Cluster:
             if not was_sent_early:
                 content = None if body is None else orjson.dumps(body)
                 self._connection.request(method, path, content, _make_headers(path, content_type))
+            self._import_until_answered()
             response = self._connection.getresponse()
             self._may_sign_in = False
             # An early answer may have waited for us, so its date would set the clock back.

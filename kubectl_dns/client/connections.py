@@ -1,6 +1,7 @@
 """HTTP over the Unix socket of `kubectl proxy`."""
 
 import contextlib
+import select
 import socket
 import threading
 from http.client import HTTPConnection, HTTPException
@@ -28,6 +29,11 @@ class UnixConnection(HTTPConnection):
         self.sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         self.sock.settimeout(self.seconds)
         self.sock.connect(str(self._path))
+
+    def is_waiting(self) -> bool:
+        """Return True if the answer to the request that was sent has not begun."""
+        readable, _, _ = select.select([self.sock], [], [], 0)
+        return not readable
 
     def abandon(self) -> None:
         """Close the connection once its answer begins, without waiting. Before that, kubectl would print an error."""

@@ -42,6 +42,10 @@ class ForwardingCluster(Cluster):
         with self._cluster.read_ahead(*paths):
             yield
 
+    def import_while_waiting(self, *modules: str) -> None:
+        """Import these modules whenever an answer is on its way."""
+        self._cluster.import_while_waiting(*modules)
+
     def drop_early_answers(self) -> None:
         """Forget what was read ahead."""
         self._cluster.drop_early_answers()

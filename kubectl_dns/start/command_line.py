@@ -6,7 +6,7 @@ from itertools import pairwise
 
 from kubectl_dns.start.program import COMMANDS, GROUPS, HANDED_OVER, command_in
 
-_OFTEN_WITHOUT_CLUSTER = {"init", "import", "migrate external-dns", *GROUPS}
+_OFTEN_WITHOUT_CLUSTER = {"init", "migrate external-dns", *GROUPS}
 _WORDS_WITHOUT_CLUSTER = {"--offline", "--dry-run=client", "client", "-h", "--help"}
 
 
@@ -45,4 +45,16 @@ def needs_cluster(arguments: list[str]) -> bool:
     is_command = bool(arguments) and arguments[0] in COMMANDS
     if not is_command or command_in(arguments) in _OFTEN_WITHOUT_CLUSTER:
         return False
+    if arguments[0] == "import" and not _looks_up_zone(arguments):
+        return False
     return _WORDS_WITHOUT_CLUSTER.isdisjoint(arguments)
+
+
+def _looks_up_zone(arguments: Sequence[str]) -> bool:
+    """Return True if `import` must read its Zone: for --protect, or because --zone has no namespace."""
+    zone = ""
+    for word, following in pairwise([*arguments, ""]):
+        name, _, value = word.partition("=")
+        if name == "--zone":
+            zone = value or following
+    return bool(zone) and ("/" not in zone or "--protect" in arguments)

@@ -7,6 +7,7 @@ from kubectl_dns.objects.reading import make_list_path
 from kubectl_dns.shared.diagnosis.view import list_view_paths
 from kubectl_dns.shared.installation import pods
 from kubectl_dns.shared.installation.kinds import Pod, Provider, WebhookConfiguration
+from kubectl_dns.shared.sources.reading import list_source_paths
 
 
 def list_paths(namespace: str) -> list[str]:
@@ -18,6 +19,7 @@ def list_paths(namespace: str) -> list[str]:
         make_list_path(DNSProvider),
         make_list_path(WebhookConfiguration),
         *list_view_paths(namespace),
+        *list_source_paths(""),
         "/apis",
         f"/apis/{DNSProvider.resource.api_version}",
         solver.DISCOVERY_PATH,

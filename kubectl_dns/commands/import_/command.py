@@ -8,12 +8,12 @@ import click
 from click.core import ParameterSource
 
 from kubectl_dns.client.cluster import Cluster
-from kubectl_dns.commands.import_ import FORMATS, formats, unmanaged
+from kubectl_dns.commands.import_ import FORMATS, formats
 from kubectl_dns.commands.import_.run import read_content, run
 from kubectl_dns.inputs import typed_names
 from kubectl_dns.inputs.options import ZONE, ConnectionOptions, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import claims, grants, inventory, reading
+from kubectl_dns.objects import claims, grants, reading
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.objects.zone_contents import ZoneContents, read_contents
 from kubectl_dns.readers import files
@@ -154,7 +154,10 @@ def _choose_table_options(record_sets: list[RecordSet], *, is_export: bool, adop
 
 
 def _read_unmanaged(text: str, connection: ConnectionOptions, default_ttl: int | None) -> tuple[Zone, Read]:
-    with connection.open() as cluster:
+    from kubectl_dns.commands.import_ import unmanaged  # noqa: PLC0415 — slow imports that a file does not need
+    from kubectl_dns.objects import inventory  # noqa: PLC0415 — the same
+
+    with connection.open() as cluster, cluster.read_ahead(reading.make_list_path(RecordSet)):
         key = typed_names.find_zone(cluster, text, namespace_of(connection))
         zone = reading.get_object(cluster, Zone, key)
         record_sets = reading.list_visible(cluster, RecordSet, key.namespace)

@@ -10,13 +10,11 @@ from kubectl_dns.commands.import_ import (
     FORMATS,
     backups,
     bind,
-    dnsendpoint,
     folders,
     octodns,
     recordsets,
     route53,
     table_cells,
-    tables,
     terraform,
 )
 from kubectl_dns.commands.import_.encodings import Texts
@@ -62,7 +60,7 @@ _READERS: Mapping[str, Callable[[Documents, ReadOptions, str], Read]] = {
     "route53": lambda found, options, _: route53.read(found[0], options.domain),
     "octodns": lambda found, options, name: octodns.read(found[0], options, name),
     "terraform": lambda found, options, _: terraform.read(found[0], options),
-    "dnsendpoint": lambda found, options, _: dnsendpoint.read(found, options),
+    "dnsendpoint": lambda found, options, _: _read_endpoints(found, options),
     "manifests": lambda found, options, _: recordsets.read(found, options),
     backups.KIND: lambda found, options, _: backups.read(found[0], options.domain),
 }
@@ -104,6 +102,8 @@ def _file(text: str, name: str, options: ReadOptions, form: str | None) -> Read:
     if not text.strip():
         raise CommandError(f"{name} is empty")
     if header := find_table(text, form):
+        from kubectl_dns.commands.import_ import tables  # noqa: PLC0415 — slow imports that only a table needs
+
         with named(name):
             return tables.read(text, header, options)
     if form in _TABLES:
@@ -150,6 +150,12 @@ def _read_documents(found: Documents, name: str, options: ReadOptions, form: str
         raise CommandError(f"{name}: {error}") from error
     except (AttributeError, LookupError, TypeError) as error:
         raise CommandError(f"{name} does not have the structure of a {form} file") from error
+
+
+def _read_endpoints(found: Documents, options: ReadOptions) -> Read:
+    from kubectl_dns.commands.import_ import dnsendpoint  # noqa: PLC0415 — slow imports that only manifests need
+
+    return dnsendpoint.read(found, options)
 
 
 def _is_zone_file(text: str) -> bool:

@@ -4,7 +4,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from kubectl_dns.commands.import_ import dnsendpoint
 from kubectl_dns.commands.import_.shapes import Part, check_parts, naming
 from kubectl_dns.objects import zone_facts
 from kubectl_dns.objects.names import canonical
@@ -51,6 +50,8 @@ def read(documents: Sequence[Document], options: ReadOptions) -> Read:
     domain = _read_domain(zone, zones.index(zone) + 1, options) if zone else options.domain
     if not domain:
         raise CommandError("the file does not have the Zone of its records: give the domain with --domain")
+
+    from kubectl_dns.commands.import_ import dnsendpoint  # noqa: PLC0415 — slow imports that only manifests need
 
     taken = []
     found = []

@@ -17,6 +17,7 @@ from libdnsapi.api.status.followers import COPY_LABEL
 if TYPE_CHECKING:
     from kubectl_dns.shared.problems.model import ProblemList
 
+ANY_RECORD_SET_PATH = f"{collection('recordsets', '')}?limit=1"
 KEPT_UNSEEN = "Records that were kept without a RecordSet are not listed. The Zone's owner sees them."
 
 
@@ -123,7 +124,7 @@ def keep_problems(found: RecordList, troubles: ProblemList) -> RecordList:
 def has_others(cluster: Cluster, namespace: str) -> bool:
     """Return True if the user may list all namespaces, and this one is not known to have all the RecordSets."""
     try:
-        first = cluster.request("GET", f"{collection('recordsets', '')}?limit=1").document
+        first = cluster.request("GET", ANY_RECORD_SET_PATH).document
     except RequestError:
         return False
     is_cut = bool((first.get("metadata") or {}).get("continue"))

@@ -14,10 +14,10 @@ from kubectl_dns.inputs.options import output as output_option
 from kubectl_dns.objects import active_passive, grants
 from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.objects.zone_rules import describe_names
-from kubectl_dns.shared.diagnosis.view import list_view_paths, read_view
+from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.problems.finding import find_problems
+from kubectl_dns.shared.problems.first_reads import LIKELY_IMPORTS, list_problem_paths
 from kubectl_dns.shared.problems.model import ProblemList
-from kubectl_dns.shared.sources.reading import list_pipeline_paths
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -46,13 +46,22 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     object.
     """
     namespace = namespace_of(connection, everywhere=all_namespaces)
-    with connection.open() as opened, opened.read_ahead(*_list_first_paths(namespace, shape)):
+    needs_problems = shape != "name"
+    home = namespace
+    first_paths = _list_first_paths(namespace)
+    if needs_problems:
+        home = namespace or namespace_of(connection)
+        first_paths += list_problem_paths(home, namespace)
+
+    with connection.open() as opened, opened.read_ahead(*first_paths):
         cluster = RememberingCluster(opened)
+        if needs_problems:
+            cluster.import_while_waiting(*LIKELY_IMPORTS)
         listed = listing.read_zones(cluster, namespace, ask=ask)
         granted = listing.read_granted(cluster, namespace) if namespace else []
         found = ProblemList()
-        if shape != "name":
-            found = _read_problems(cluster, namespace or namespace_of(connection), namespace, listed, ask=ask)
+        if needs_problems:
+            found = _read_problems(cluster, home, namespace, listed, ask=ask)
             listed = listing.with_problems(listed, found)
     code = ExitCode.UNKNOWN if found.failures else ExitCode.DONE
     if shape == "json":
@@ -73,12 +82,10 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
     return code
 
 
-def _list_first_paths(namespace: str, shape: str) -> list[str]:
+def _list_first_paths(namespace: str) -> list[str]:
     paths = [list_path("zones", namespace), list_path("recordsets")]
     if namespace:
         paths += [list_path("zonegrants", namespace), list_path("recordsets", namespace)]
-    if shape != "name":
-        paths += [*list_view_paths(namespace), *list_pipeline_paths()]
     return paths
 
 

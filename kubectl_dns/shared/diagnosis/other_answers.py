@@ -2,15 +2,17 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.objects.availability import Place
 from kubectl_dns.objects.claimed_record import as_reference
-from kubectl_dns.shared.diagnosis import dns_queries
-from kubectl_dns.shared.diagnosis.dns_queries import NameAnswer
 from kubectl_dns.shared.diagnosis.lookup import Origin, Prediction, describe
 from kubectl_dns.shared.diagnosis.view import View
 from libdnsapi.contract.content import Content, read_shown_content
+
+if TYPE_CHECKING:
+    from kubectl_dns.shared.diagnosis.dns_queries import NameAnswer
 
 _HIDDEN = "a record that you cannot see"
 
@@ -124,6 +126,8 @@ def find_answer(view: View, place: Place, name: str, type_: str, servers: Sequen
     """Predict the answer of a Zone. Unless `servers` is None, also ask them, or else the Zone's own."""
     heard = None
     if servers is not None and place.zone not in view.silent_zones:
+        from kubectl_dns.shared.diagnosis import dns_queries  # noqa: PLC0415 — slow imports that only a query needs
+
         heard = dns_queries.look_up(servers or place.name_servers, name, type_, recursive=place.private)
         if heard is None:
             view.silent_zones.add(place.zone)

@@ -282,7 +282,7 @@ def list_pipeline_paths() -> list[str]:
 
 
 def list_source_paths(namespace: str) -> list[str]:
-    """Return the paths of those source objects of a namespace whose versions are known without discovery."""
+    """Return the paths of those source objects whose versions need no discovery, for a namespace or for all ("")."""
     paths = [_make_list_path(kind.resource, namespace, _FIXED_VERSIONS[kind.group]) for kind in (INGRESS, SERVICE)]
     return [*paths, _make_list_path(DNS_ENDPOINT.resource, namespace, _OUR_VERSION)]
 

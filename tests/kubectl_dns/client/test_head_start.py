@@ -169,7 +169,18 @@ def test_the_flag_replaces_the_variable_and_a_pipe_is_not_read(home: Home, tmp_p
     assert not has_only_stored_credentials([f"--kubeconfig={tmp_path / 'pipe'}"])
 
 
-@pytest.mark.parametrize("typed", ["records", "--context prod wait www", "plan -f x", "migrate status old"])
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "records",
+        "--context prod wait www",
+        "plan -f x",
+        "migrate status old",
+        "import example.com.zone --zone example.com",
+        "import --zone=example.com",
+        "import example.com.zone --zone dns/example.com --protect",
+    ],
+)
 def test_these_need_a_cluster(typed: str) -> None:
     assert needs_cluster(normalise(typed.split()))
 
@@ -182,6 +193,8 @@ def test_these_need_a_cluster(typed: str) -> None:
         "recrods",
         "init example.com",
         "import example.com.zone",
+        "import example.com.zone --zone dns/example.com",
+        "import example.com.zone --zone=dns/example.com --zone-id Z1",
         "plan -f x --offline",
         "create www.example.com A 192.0.2.1 --dry-run client",
         "create www.example.com A 192.0.2.1 --dry-run=client",

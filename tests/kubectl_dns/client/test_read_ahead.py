@@ -2,12 +2,14 @@
 
 import contextlib
 import json
+import select
 import tempfile
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 from socketserver import ThreadingUnixStreamServer
+from unittest.mock import Mock
 
 import pytest
 
@@ -29,6 +31,8 @@ class Handler(BaseHTTPRequestHandler):
                 document["details"] = {"name": "absent"}
             body = json.dumps(document).encode()
             api.changed.notify_all()
+        if self.path == "/held":
+            api.may_answer.acquire(timeout=30)
         if self.path == "/silent":
             api.has_ended.wait()
             return
@@ -58,6 +62,7 @@ class Api(ThreadingUnixStreamServer):
         self.paths: list[str] = []
         self.statuses: dict[str, list[int]] = {}
         self.changed = threading.Condition()
+        self.may_answer = threading.Semaphore(0)
         self.has_ended = threading.Event()
 
     def await_requests(self, count: int) -> None:
@@ -149,6 +154,23 @@ def test_requests_beyond_the_limit_are_sent_when_they_are_needed(api: Api) -> No
         api.await_requests(MOST_READ_AHEAD)
         assert paths[-1] not in api.paths
         assert {count(api.cluster, path) for path in paths} == {1}
+
+
+def test_likely_modules_are_imported_once_and_only_while_an_answer_is_on_its_way(
+    api: Api, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    imported = []
+
+    def import_until_the_answer_begins(module: str) -> None:
+        imported.append(module)
+        api.may_answer.release()
+        select.select([api.cluster._connection.sock], [], [], 30)
+
+    monkeypatch.setattr("kubectl_dns.client.cluster.importlib", Mock(import_module=import_until_the_answer_begins))
+    api.cluster.import_while_waiting("first", "second", "third")
+
+    assert (count(api.cluster, "/held"), imported) == (1, ["first"])
+    assert (count(api.cluster, "/held"), imported) == (2, ["first", "second"])
 
 
 def test_a_missing_socket_is_reported_by_the_read(tmp_path: Path) -> None:

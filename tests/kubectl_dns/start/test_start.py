@@ -4,10 +4,12 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 import pytest
 
 from kubectl_dns.client.proxy import Proxy
+from kubectl_dns.shared.problems.first_reads import LIKELY_IMPORTS
 from kubectl_dns.start.help_requests import subject
 from kubectl_dns.start.program import COMMANDS, PRINTING
 from kubectl_dns.terminal.errors import CommandError
@@ -88,6 +90,28 @@ def test_no_command_loads_chardet_before_it_reads_a_file() -> None:
 
     assert "kubectl_dns.readers.files" in done.stdout.split()
     assert "chardet" not in done.stdout.split()
+
+
+@pytest.mark.slow
+def test_source_objects_need_all_likely_imports_and_no_dns_client() -> None:
+    code = "import sys, kubectl_dns.shared.diagnosis.sources.verdicts, kubectl_dns.shared.sources.forecasts"
+    done = subprocess.run([sys.executable, "-c", f"{code}; print(*sys.modules)"], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    modules = set(done.stdout.split())
+
+    assert modules.issuperset(LIKELY_IMPORTS)
+    assert "dns.query" not in modules
+
+
+@pytest.mark.slow
+def test_the_import_of_a_zone_file_loads_no_reader_of_tables_or_source_objects(tmp_path: Path) -> None:
+    file = tmp_path / "example.com.zone"
+    file.write_text("$ORIGIN example.com.\nwww 300 IN A 192.0.2.7\n")
+    arguments = ["import", str(file), "--zone", "dns/example.com"]
+    done = subprocess.run([sys.executable, "-c", ASKED, *arguments], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    status, *modules = done.stderr.splitlines()[-1].split()
+
+    assert status == "0"
+    assert {"kubectl_dns.commands.import_.tables", "libdnsapi.sources.templates"}.isdisjoint(modules)
 
 
 def test_help_names_every_command() -> None:
