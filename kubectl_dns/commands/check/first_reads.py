@@ -4,9 +4,9 @@ from kubectl_dns.commands.check import acme_tokens, solver
 from kubectl_dns.objects.models import RecordSet, ZoneClass
 from kubectl_dns.objects.pipelines import ClusterDNSProvider, DNSProvider
 from kubectl_dns.objects.reading import make_list_path
-from kubectl_dns.shared.diagnosis.view import list_view_paths
 from kubectl_dns.shared.installation import pods
 from kubectl_dns.shared.installation.kinds import Pod, Provider, WebhookConfiguration
+from kubectl_dns.shared.problems.first_reads import list_problem_paths
 from kubectl_dns.shared.sources.reading import list_source_paths
 
 
@@ -18,10 +18,10 @@ def list_paths(namespace: str) -> list[str]:
         make_list_path(ClusterDNSProvider),
         make_list_path(DNSProvider),
         make_list_path(WebhookConfiguration),
-        *list_view_paths(namespace),
-        *list_source_paths(""),
-        "/apis",
-        f"/apis/{DNSProvider.resource.api_version}",
+        # It is not known yet whether the user may read all namespaces.
+        *list_problem_paths(namespace, ""),
+        *list_source_paths(namespace),
+        make_list_path(RecordSet, namespace),
         solver.DISCOVERY_PATH,
         make_list_path(RecordSet, selector=acme_tokens.SELECTOR),
         make_list_path(Pod, selector=pods.SELECTOR),

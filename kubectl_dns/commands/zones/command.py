@@ -7,17 +7,20 @@ from itertools import compress
 import click
 
 from kubectl_dns.client.cluster import Cluster, list_path
+from kubectl_dns.client.kind_reader import MOST_NARROW_REQUESTS
 from kubectl_dns.commands.zones import listing
 from kubectl_dns.commands.zones.listing import Grant, ListedZone, Rule
 from kubectl_dns.inputs.options import ConnectionOptions, all_namespaces, connected, namespace_of
 from kubectl_dns.inputs.options import output as output_option
-from kubectl_dns.objects import active_passive, grants
+from kubectl_dns.objects import active_passive, grants, reading
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.objects.remembering import RememberingCluster
 from kubectl_dns.objects.zone_rules import describe_names
 from kubectl_dns.shared.diagnosis.view import read_view
 from kubectl_dns.shared.problems.finding import find_problems
 from kubectl_dns.shared.problems.first_reads import LIKELY_IMPORTS, list_problem_paths
 from kubectl_dns.shared.problems.model import ProblemList
+from kubectl_dns.shared.sources.reading import list_source_paths
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -57,12 +60,14 @@ def command(connection: ConnectionOptions, *, all_namespaces: bool, ask: bool, s
         cluster = RememberingCluster(opened)
         if needs_problems:
             cluster.import_while_waiting(*LIKELY_IMPORTS)
-        listed = listing.read_zones(cluster, namespace, ask=ask)
-        granted = listing.read_granted(cluster, namespace) if namespace else []
-        found = ProblemList()
-        if needs_problems:
-            found = _read_problems(cluster, home, namespace, listed, ask=ask)
-            listed = listing.with_problems(listed, found)
+        zones = reading.list_requested(cluster, Zone, namespace)
+        with cluster.read_ahead(*_list_owner_paths(zones, needs_problems=needs_problems)):
+            listed = listing.read_zones(cluster, namespace, ask=ask)
+            granted = listing.read_granted(cluster, namespace) if namespace else []
+            found = ProblemList()
+            if needs_problems:
+                found = _read_problems(cluster, home, namespace, listed, ask=ask)
+                listed = listing.with_problems(listed, found)
     code = ExitCode.UNKNOWN if found.failures else ExitCode.DONE
     if shape == "json":
         lists = {"items": [zone.as_json() for zone in listed], "grants": [grant.as_json() for grant in granted]}
@@ -86,6 +91,18 @@ def _list_first_paths(namespace: str) -> list[str]:
     paths = [list_path("zones", namespace), list_path("recordsets")]
     if namespace:
         paths += [list_path("zonegrants", namespace), list_path("recordsets", namespace)]
+    return paths
+
+
+def _list_owner_paths(zones: Sequence[Zone], *, needs_problems: bool) -> list[str]:
+    """Return the paths that these Zones add: the ledgers for their quotas, and the source objects of their teams."""
+    paths = []
+    with_quotas = {zone.key.namespace for zone in zones if zone.spec.quotas}
+    if len(with_quotas) <= MOST_NARROW_REQUESTS:
+        for namespace in sorted(with_quotas):
+            paths += [list_path("zoneunits", namespace), list_path("zoneunitslices", namespace)]
+    if zones and needs_problems:
+        paths += list_source_paths("")
     return paths
 
 

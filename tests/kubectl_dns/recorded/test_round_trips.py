@@ -17,7 +17,9 @@ from tests.kubectl_dns.recorded.server import HOMES, OWNER, Recording, Server, W
 from tests.kubectl_dns.recorded.transcribing import connect_to
 
 MOST_ROUNDS = {
-    "check --no-dns": {"owner": 6, "tenant": 6},
+    "check --no-dns": {"owner": 5, "tenant": 3},
+    "zones": {"owner": 4, "tenant": 1},
+    "records --problems": {"owner": 1, "tenant": 2},
     "history": {"owner": 4, "tenant": 5},
     "history www.example.com": {"owner": 2, "tenant": 4},
     "undo team-a/www": {"owner": 10, "tenant": 8},

@@ -9,8 +9,8 @@ from tests.kubectl_dns.recorded.transcribing import transcribe_commands, transcr
 
 MOST_ROUNDS = {
     "records": 2,
-    "records --problems": 4,
-    "zones": 3,
+    "records --problems": 2,
+    "zones": 2,
     "explain --no-dns www.example.com": 2,
     "explain --no-dns rset/www": 2,
     "explain --no-dns shop.apps.example.com": 3,

@@ -73,6 +73,9 @@ class Relay:
     def limit(self, seconds: float) -> None:
         self.seconds = seconds
 
+    def is_waiting(self) -> bool:
+        return False
+
     def abandon(self) -> None:
         """The request is only answered when its answer is taken."""
 

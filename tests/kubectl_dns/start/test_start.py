@@ -94,8 +94,9 @@ def test_no_command_loads_chardet_before_it_reads_a_file() -> None:
 
 @pytest.mark.slow
 def test_source_objects_need_all_likely_imports_and_no_dns_client() -> None:
-    code = "import sys, kubectl_dns.shared.diagnosis.sources.verdicts, kubectl_dns.shared.sources.forecasts"
-    done = subprocess.run([sys.executable, "-c", f"{code}; print(*sys.modules)"], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
+    imported = "kubectl_dns.shared.diagnosis.sources.verdicts, kubectl_dns.shared.sources.forecasts"
+    code = f"import sys, {imported}; print(*sys.modules)"
+    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)  # noqa: S603 — this very Python
     modules = set(done.stdout.split())
 
     assert modules.issuperset(LIKELY_IMPORTS)
