@@ -5,9 +5,10 @@ from contextlib import suppress
 
 from kubectl_dns.client.cluster import Document
 from kubectl_dns.generated.built_in import PROVIDERS
+from kubectl_dns.generated.rule_trees import TREES
 from libdnsapi.api.dns.provider import Provider
 from libdnsapi.api.meta import is_object_name
-from libdnsapi.contract.cel import default_engine
+from libdnsapi.contract.cel.interpreter import InterpretingEngine
 from libdnsapi.contract.versions import Contract, compile_contract
 
 
@@ -24,7 +25,7 @@ class ProviderContracts:
         if name not in self._contracts:
             found = self._provider_of(name) if is_object_name(name) else None  # the name becomes part of a URL
             provider = _modelled(found) or _modelled(PROVIDERS.get(name))
-            self._contracts[name] = compile_contract(provider, default_engine()) if provider else None
+            self._contracts[name] = compile_contract(provider, InterpretingEngine(TREES)) if provider else None
         return self._contracts[name]
 
 

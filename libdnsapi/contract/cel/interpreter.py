@@ -12,8 +12,7 @@ from libdnsapi.contract.cel.compile.scope import Eval, Frame, Scope, Slots
 from libdnsapi.contract.cel.engine import CelFailure, CelProblem, CelValue, Deadline, Environment, unlimited
 from libdnsapi.contract.cel.functions.libraries import CONVERSION, STANDARD
 from libdnsapi.contract.cel.functions.text import to_text
-from libdnsapi.contract.cel.syntax.nodes import CompileError
-from libdnsapi.contract.cel.syntax.parse import parse
+from libdnsapi.contract.cel.syntax.nodes import CompileError, Node
 from libdnsapi.contract.cel.types import DYN
 from libdnsapi.contract.cel.values import CelError, Omitted, Opt, StoppedError, Value
 
@@ -23,19 +22,30 @@ _UNEXPECTED = (ArithmeticError, AttributeError, LookupError, RecursionError, Typ
 class InterpretingEngine:
     """Compiles to Python functions. Never raises."""
 
+    def __init__(self, trees: Mapping[str, Node] | None = None) -> None:
+        """Take the trees of expressions that were parsed before. Only other expressions load the parser."""
+        self._trees = trees or {}
+
     def compile(self, expression: str, environment: Environment) -> InterpretedProgram | CelProblem:
         """Parse and type-check an expression in an environment."""
         slots = Slots()
         names = {name: (slots.take(), DYN) for name in environment.variables}
         scope = Scope(CONVERSION if environment.omit else STANDARD, slots, build, names)
         try:
-            typed = scope.compile(parse(expression))
+            typed = scope.compile(self._parse(expression))
         except CompileError as error:
             return CelProblem(error.position, error.message)
         except RecursionError:
             return CelProblem(0, "the expression is nested too deeply")
         variables = {name: slot for name, (slot, _) in names.items()}
         return InterpretedProgram(typed.run, str(typed.type), variables, slots.count)
+
+    def _parse(self, expression: str) -> Node:
+        if expression in self._trees:
+            return self._trees[expression]
+        from libdnsapi.contract.cel.syntax.parse import parse  # noqa: PLC0415 — slow imports that known trees do not need
+
+        return parse(expression)
 
 
 class InterpretedProgram:

@@ -104,7 +104,7 @@ def test_source_objects_need_all_likely_imports_and_no_dns_client() -> None:
 
 
 @pytest.mark.slow
-def test_the_import_of_a_zone_file_loads_no_reader_of_tables_or_source_objects(tmp_path: Path) -> None:
+def test_the_import_of_a_zone_file_loads_no_other_reader_and_no_parser_of_rules(tmp_path: Path) -> None:
     file = tmp_path / "example.com.zone"
     file.write_text("$ORIGIN example.com.\nwww 300 IN A 192.0.2.7\n")
     arguments = ["import", str(file), "--zone", "dns/example.com"]
@@ -112,7 +112,7 @@ def test_the_import_of_a_zone_file_loads_no_reader_of_tables_or_source_objects(t
     status, *modules = done.stderr.splitlines()[-1].split()
 
     assert status == "0"
-    assert {"kubectl_dns.commands.import_.tables", "libdnsapi.sources.templates"}.isdisjoint(modules)
+    assert {"kubectl_dns.commands.import_.tables", "libdnsapi.sources.templates", "chardet", "lark"}.isdisjoint(modules)
 
 
 def test_help_names_every_command() -> None:
