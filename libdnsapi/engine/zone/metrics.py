@@ -1,8 +1,9 @@
 """The metrics of zones. The label `zone` is `namespace/name` of the ZoneUnit."""
 
 from collections import Counter as Tally
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from functools import partial
+from typing import NamedTuple
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram
 
@@ -18,10 +19,10 @@ from libdnsapi.engine.zone.model.actions import Plan, SubmitChanges
 from libdnsapi.engine.zone.model.failing_calls import find_failures
 from libdnsapi.engine.zone.model.items import ConditionValue, Item
 from libdnsapi.engine.zone.model.observation import Observation
-from libdnsapi.engine.zone.model.outcomes import claims_programmed
-from libdnsapi.engine.zone.model.problems import RESTORE_UNFINISHED, Problem, problems
+from libdnsapi.engine.zone.model.outcomes import RecordOutcome, claims_programmed
+from libdnsapi.engine.zone.model.problems import RESTORE_UNFINISHED, Problem, find_refusals, problems
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
-from libdnsapi.engine.zone.model.unsettled import is_served, matching, summaries
+from libdnsapi.engine.zone.model.unsettled import is_served, matching
 from libdnsapi.engine.zone.model.work import is_paused_by_owner, previewed
 from libdnsapi.rules.zones.children import has_wrong_ds, with_vanity_servers
 
@@ -86,10 +87,10 @@ class ZoneMetrics:
     def note(self, snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -> None:
         """Update a zone's metrics after a round."""
         zone = str(snapshot.unit.key)
-        counts = states(snapshot, plan)
-        for state, count in counts.items():
-            self.record_sets.labels(zone, state).set(count)
-        found = problems(snapshot, observation, plan, _failed(snapshot, plan) if counts["failed"] else ())
+        counts = _count(snapshot, plan, find_refusals(snapshot, observation, plan))
+        for state in STATES:
+            self.record_sets.labels(zone, state).set(counts.states[state])
+        found = problems(snapshot, observation, plan, counts.failures)
         self._show(zone, found)
         self._note_failing_calls(zone, snapshot, observation, found)
         changes = plan.status.state.pending_record_set_changes
@@ -166,18 +167,47 @@ class ZoneMetrics:
             _remove(metric, zone)
 
 
-def states(snapshot: ZoneSnapshot, plan: Plan) -> dict[str, int]:
-    """Count a zone's record sets by state."""
-    decided = (key for key in plan.status.items if key not in snapshot.unsettled_items)
-    tally = Tally(_state(snapshot, plan, key) for key in snapshot.select_unsettled(decided, is_served))
-    for part in summaries(snapshot.unsettled_items, _unserved_states):
-        tally.update(part)
-    tally["programmed"] += len(snapshot.items) - tally.total()
-    return {state: tally[state] for state in STATES}
+class _Counts(NamedTuple):
+    """How many record sets are in each state, and how many have each problem."""
+
+    states: Tally[str]
+    failures: Tally[Problem]
 
 
-def _unserved_states(items: Iterable[Item]) -> Tally[str]:
-    return Tally(_unserved_state(item) for item in items if not is_served(item))
+def _count(snapshot: ZoneSnapshot, plan: Plan, refused: Mapping[ObjectKey, str]) -> _Counts:
+    """Count a zone's record sets. For the `refused` ones, this reason counts instead of that in the status."""
+    status = plan.status
+    changed, unchanged = snapshot.split_unsettled(status.items, status.in_bulk.union(refused), _count_stored)
+    states, failures = _count_items(changed.values(), status.items, status.in_bulk, refused)
+    for part in unchanged:
+        for state, count in part.states.items():
+            states[state] += count
+        for problem, count in part.failures.items():
+            failures[problem] += count
+    states["programmed"] += len(snapshot.items) - states.total()
+    return _Counts(states, failures)
+
+
+def _count_stored(items: Iterable[Item]) -> _Counts:
+    return _count_items(items, {}, frozenset(), {})
+
+
+def _count_items(
+    items: Iterable[Item],
+    results: Mapping[ObjectKey, RecordOutcome],
+    in_bulk: frozenset[ObjectKey],
+    refused: Mapping[ObjectKey, str],
+) -> _Counts:
+    counts = _Counts(Tally(), Tally())
+    for item in items:
+        result = results.get(item.key)
+        state = _state(item, result, is_in_bulk=item.key in in_bulk)
+        counts.states[state] += 1
+        if item.key in refused:
+            counts.failures[Problem(str(refused[item.key]), item.key.namespace)] += 1
+        elif state == "failed" and (fact := _programmed(item, result)):
+            counts.failures[Problem(str(fact.reason), item.key.namespace)] += 1
+    return counts
 
 
 def _unserved_state(item: Item) -> str:
@@ -192,24 +222,16 @@ def _is_rejected(item: Item) -> bool:
     return bool(item.facts.rejected)
 
 
-def _failed(snapshot: ZoneSnapshot, plan: Plan) -> Iterator[tuple[ObjectKey, str]]:
-    for key in snapshot.select_unsettled(plan.status.items, is_served):
-        if _state(snapshot, plan, key) == "failed" and (fact := _programmed(snapshot, plan, key)):
-            yield key, fact.reason
+def _programmed(item: Item, result: RecordOutcome | None) -> ConditionValue | None:
+    return (result.programmed if result is not None else None) or item.facts.programmed
 
 
-def _programmed(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> ConditionValue | None:
-    result = plan.status.items.get(key)
-    return (result.programmed if result is not None else None) or snapshot.items[key].facts.programmed
-
-
-def _state(snapshot: ZoneSnapshot, plan: Plan, key: ObjectKey) -> str:
-    item, result = snapshot.items[key], plan.status.items.get(key)
+def _state(item: Item, result: RecordOutcome | None, *, is_in_bulk: bool) -> str:
     if item.waiting or not is_served(item):
         return _unserved_state(item)
-    if result is None and key in plan.status.in_bulk:
+    if result is None and is_in_bulk:
         return "pending"
-    fact = _programmed(snapshot, plan, key)
+    fact = _programmed(item, result)
     if fact is None or fact.status == ConditionStatus.UNKNOWN:
         return "unknown"
     if fact.status == ConditionStatus.TRUE:

@@ -22,6 +22,7 @@ from libdnsapi.engine.zone.model.marker_index import MarkerIndex
 from libdnsapi.engine.zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.zone.model.name_index import NameIndex
 from libdnsapi.engine.zone.model.observation import ObservedZone
+from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.unowned import Unowned
 
@@ -54,6 +55,7 @@ class ZoneContent:
     """Names that may have shown old or wrong data, and when to read them again."""
     attention: Attention = field(default_factory=Attention)
     """Finds the names that need a decision."""
+    resting: RestingNames = field(default_factory=RestingNames, kw_only=True)
     lists: TwoLists | None = None
     """Reads all record sets if the provider's lists can be incomplete (`Traits.best_effort`)."""
     markers: MarkerSurvey | None = None
@@ -159,6 +161,10 @@ class ZoneContent:
         self.losses.note_read(records, found)
         self.neighbours |= self.hosts.note_read(records, found)
         self.name_index.note_read(found)
+        # A page also has names that nobody has asked for. They need a decision only if they have changed.
+        self.attention.note_read(
+            [name for name in found if name in self.stale_names or found[name] != records.get(name, ())]
+        )
         new_or_gone = [name for name, record_sets in found.items() if bool(record_sets) != (name in records)]
         for name, record_sets in found.items():
             if record_sets:
@@ -170,7 +176,6 @@ class ZoneContent:
         for name in new_or_gone:
             if self._ends_wildcard_gap(name, records):
                 self.neighbours.update(self.name_index.list_names_below(name.removeprefix("*.")))
-        self.attention.note_read(found)
 
     def _ends_wildcard_gap(self, name: str, records: Records) -> bool:
         """Return True if a name that has just come or gone may end the warning ParentUnanswered below it."""
@@ -213,6 +218,8 @@ class ZoneContent:
             self.markers, self.unowned = plan.status.markers, plan.status.unowned
             self.left_markers = plan.left_markers
             self.known_stale_names, self.neighbours = frozenset(self.stale_names), set()
+        if plan.resting is not None:
+            self.resting.take(plan.resting)
         self.receipts.note_survey(plan.receipts)
         self.rechecks.note_edits(snapshot)
         self.rereads.schedule(plan.read_again, snapshot.now, snapshot.settings.unconfirmed_wait)

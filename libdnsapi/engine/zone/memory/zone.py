@@ -276,6 +276,7 @@ class ZoneMemory:
             neighbours=frozenset(self.content.neighbours),
             marker_index=self.content.marker_index,
             name_index=self.content.name_index,
+            resting=self.content.resting,
             suspects_first=self.attempts.bulk.suspects_first,
             members_edited_at=self.ledger_cache.member_edits.recent(now),
             copies_asked_at=self.ledger_cache.copy_requests.recent(now),

@@ -19,6 +19,7 @@ from libdnsapi.engine.zone.model.dnssec import SigningCall
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome
+from libdnsapi.engine.zone.model.resting import RestingUpdate
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.model.unowned import Unowned
 
@@ -223,6 +224,8 @@ class Plan:
     """The batch that may be sent now."""
     open_names: frozenset[str] | None
     """The owner names that are not settled. None: there was no decision about records."""
+    resting: RestingUpdate | None = field(default=None, compare=False)
+    """Which names rest from now on. They are not among `open_names`."""
     read_again: ReadAgain
     left_markers: frozenset[str] = frozenset()
     """The names of the markers that deleted records have left, and that are still to be removed."""

@@ -18,6 +18,7 @@ from libdnsapi.engine.zone.model.hosts import HostIndex, Parents
 from libdnsapi.engine.zone.model.marker_index import MarkerIndex
 from libdnsapi.engine.zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.zone.model.name_index import NameIndex
+from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.unowned import Unowned
 
 LASTING = 3
@@ -162,6 +163,7 @@ class Observation:
     """What the last decision about records knew about ExternalDNS's markers."""
     marker_index: MarkerIndex = field(compare=False)
     name_index: NameIndex = field(compare=False)
+    resting: RestingNames = field(compare=False)
     suspects_first: bool
     """With `Traits.bulk`: True if it is the turn of the record sets from failed batches."""
     deleted_targets: Mapping[str, DeletedTargets] | None = None

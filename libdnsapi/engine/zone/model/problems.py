@@ -1,7 +1,7 @@
 """What is wrong in a zone, by cause and by team, so that one problem never hides another from alerts. Pure."""
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
@@ -35,22 +35,17 @@ DISPLACED = Problem(WarningReason.DISPLACED.value)
 
 
 def problems(
-    snapshot: ZoneSnapshot, observation: Observation, plan: Plan, failed: Iterable[tuple[ObjectKey, str]]
+    snapshot: ZoneSnapshot, observation: Observation, plan: Plan, failures: Mapping[Problem, int]
 ) -> Counter[Problem]:
-    """Count a zone's problems. `failed` are its failed items with their reasons.
+    """Count a zone's problems. `failures` are those of its items.
 
     Items that fail for the same reason as their zone are left out: they are not their teams' problem.
     """
     of_zone = _zone_reason(snapshot, observation, plan)
-    reasons = dict(failed)
-    for key, rejection in find_rejections(snapshot, observation).items():  # the status says "pending" during a new try
-        reasons[key] = QUOTA_REACHED if rejection.over_quota else rejection.reason
-    without_room = [*find_waiting_for_room(snapshot, plan.status.items)]
-    reasons.update(dict.fromkeys(without_room, QUOTA_REACHED))
-    found = Counter(Problem(str(reason), key.namespace) for key, reason in reasons.items() if reason != of_zone)
+    found = Counter({problem: count for problem, count in failures.items() if problem.reason != of_zone})
     if of_zone:
         found[Problem(ZONE_MISSING if _is_lost(snapshot, of_zone) else str(of_zone))] = 1
-    if without_room:
+    if any(find_waiting_for_room(snapshot, plan.status.items)):
         found[Problem(WaitCause.ZONE_FULL.value)] = 1
     if _is_restoring(snapshot):
         found[RESTORE_UNFINISHED] = 1
@@ -58,6 +53,15 @@ def problems(
     if role is not None and role.displaced is not None:
         found[DISPLACED] = 1
     return found
+
+
+def find_refusals(snapshot: ZoneSnapshot, observation: Observation, plan: Plan) -> dict[ObjectKey, str]:
+    """Return why the provider does not take these items. Their status says "pending" during a new try."""
+    reasons = {}
+    for key, rejection in find_rejections(snapshot, observation).items():
+        reasons[key] = QUOTA_REACHED if rejection.over_quota else rejection.reason
+    reasons.update(dict.fromkeys(find_waiting_for_room(snapshot, plan.status.items), QUOTA_REACHED))
+    return reasons
 
 
 def find_rejections(snapshot: ZoneSnapshot, observation: Observation) -> dict[ObjectKey, Rejection]:

@@ -1,6 +1,6 @@
 """The frozen input of a plan from the cluster: the ledger, and the objects that it refers to. Pure."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -25,7 +25,7 @@ from libdnsapi.engine.zone.model.dnssec import RelatedZone
 from libdnsapi.engine.zone.model.items import Item, LedgerObject, Mark
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.model.tenancy import Tenancy
-from libdnsapi.engine.zone.model.unsettled import ItemTest, matching
+from libdnsapi.engine.zone.model.unsettled import ItemTest, matching, split
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
 
 
@@ -142,6 +142,17 @@ class ZoneSnapshot:
             self.unsettled_items if test is None else {item.key: item for item in matching(self.unsettled_items, test)}
         )
         return {**found, **{key: self.items[key] for key in said}}
+
+    def split_unsettled[T](
+        self, said: Collection[ObjectKey], others: frozenset[ObjectKey], summarise: Callable[[Collection[Item]], T]
+    ) -> tuple[dict[ObjectKey, Item], list[T]]:
+        """Return the items to look at one by one, and summaries of the rest that need attention.
+
+        Among the former are all that have a new result (`said`), and those of the `others` that need attention.
+        """
+        changed, unchanged = split(self.unsettled_items, others.union(said), summarise)
+        changed.update((key, self.items[key]) for key in said)
+        return changed, unchanged
 
     @property
     def foreign(self) -> tuple[ObjectKey, ...]:

@@ -7,6 +7,7 @@ Results are stored by function. So pass a function of a module, never a lambda, 
 """
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Set as AbstractSet
 from itertools import chain
 from typing import cast
 
@@ -27,9 +28,25 @@ class UnsettledItems(dict[ObjectKey, Item]):
             self.update(ledger_object.unsettled_by_key)
 
 
-def summaries[T](unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> Iterator[T]:
-    """Split the items into parts, and yield a summary of each. The caller must not change it."""
+def summaries[T](unsettled_items: Items, summarise: Callable[[Collection[Item]], T]) -> list[T]:
+    """Split the items into parts, and return a summary of each. The caller must not change it."""
     return _once(unsettled_items, summarise, summarise)
+
+
+def split[T](
+    unsettled_items: Items, changed: AbstractSet[ObjectKey], summarise: Callable[[Collection[Item]], T]
+) -> tuple[dict[ObjectKey, Item], list[T]]:
+    """Return the items of the ledger objects that have a `changed` one, and a summary of each other object."""
+    if not isinstance(unsettled_items, UnsettledItems):
+        return dict(unsettled_items), []
+    near_changes: dict[ObjectKey, Item] = {}
+    others = []
+    for ledger_object in unsettled_items.objects:
+        if changed and not ledger_object.unsettled_by_key.keys().isdisjoint(changed):
+            near_changes.update(ledger_object.unsettled_by_key)
+        else:
+            others.append(ledger_object)
+    return near_changes, _find_in_each(others, summarise, summarise)
 
 
 def matching(unsettled_items: Items, test: ItemTest) -> Iterator[Item]:
@@ -47,14 +64,17 @@ def short_hashes(unsettled_items: Items, test: ItemTest) -> dict[ObjectKey, str]
     return found
 
 
-def _once[T](unsettled_items: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> Iterator[T]:
+def _once[T](unsettled_items: Items, key: Hashable, compute: Callable[[Collection[Item]], T]) -> list[T]:
     if not isinstance(unsettled_items, UnsettledItems):
-        yield compute(unsettled_items.values())
-        return
-    for ledger_object in unsettled_items.objects:
+        return [compute(unsettled_items.values())]
+    return _find_in_each(unsettled_items.objects, key, compute)
+
+
+def _find_in_each[T](objects: list[LedgerObject], key: Hashable, compute: Callable[[Collection[Item]], T]) -> list[T]:
+    for ledger_object in objects:
         if key not in ledger_object.findings:
             ledger_object.findings[key] = compute(ledger_object.unsettled_by_key.values())
-        yield cast("T", ledger_object.findings[key])
+    return cast("list[T]", [ledger_object.findings[key] for ledger_object in objects])
 
 
 def is_leaving(item: Item) -> bool:

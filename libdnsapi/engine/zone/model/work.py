@@ -21,6 +21,7 @@ from libdnsapi.engine.zone.model.ledger import fact
 from libdnsapi.engine.zone.model.marker_survey import MarkerSurvey
 from libdnsapi.engine.zone.model.observation import ObservedZone
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome, while_unaccepted
+from libdnsapi.engine.zone.model.resting import RestingUpdate
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.model.unowned import Unowned
@@ -45,6 +46,7 @@ class ZoneWork:
     """The batch that may be sent now."""
     open_names: frozenset[str] | None = None
     """The names that are not settled. None: there was no decision about records."""
+    resting: RestingUpdate | None = field(default=None, kw_only=True)
     held: HeldDeletions | None = None
     """Deletions that wait until the Zone's owner confirms them."""
     open_removals: bool = False

@@ -1,7 +1,7 @@
 """Finds the provider reads that an unsent change needs. These get the change's priority; other reads can wait. Pure."""
 
-from collections.abc import Container, Iterator
-from itertools import chain
+from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Set as AbstractSet
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.dns.fields.notices import REQUEST_MAX_LENGTH
@@ -12,14 +12,15 @@ from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.outcomes import claims_programmed, may_follow_child
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot
 from libdnsapi.engine.zone.model.state import NOTHING, Answer
-from libdnsapi.engine.zone.model.unsettled import ItemTest, matching
+from libdnsapi.engine.zone.model.unsettled import matching, summaries
 from libdnsapi.engine.zone.model.work import paused, zone_condition
 from libdnsapi.engine.zone.plan.evidence.markers import needed_markers
+from libdnsapi.rules.ownership.markers import marker_names
 
 
 def change_waits(snapshot: ZoneSnapshot) -> bool:
     """Return True if an item is not sent yet, and no conflict or failure is known that stops it."""
-    return any(_unsent(snapshot, _has_no_obstacle))
+    return any(_unsent(snapshot, matching(snapshot.unsettled_items, _has_no_obstacle)))
 
 
 def _has_no_obstacle(item: Item) -> bool:
@@ -34,11 +35,29 @@ def touches_records(snapshot: ZoneSnapshot, records: Records) -> bool:
     return any(records.get(item.name) for item in _unsent(snapshot))
 
 
-def priority_of(names: Container[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
+def priority_of(names: AbstractSet[str], snapshot: ZoneSnapshot, records: Records) -> Priority:
     """Return the priority of a call about these DNS names: USER if an unsent change needs one of them, else VERIFY."""
-    items = chain(_unsent(snapshot, _has_no_obstacle), _unsent(snapshot))  # the likely ones first
-    needed = (name for item in items for name in (item.name, *needed_markers(item, records, snapshot.dialect)))
-    return Priority.USER if any(name in names for name in needed) else Priority.VERIFY
+    candidates: list[Item] = []
+    for items_by_name in summaries(snapshot.unsettled_items, _group_by_possible_needs):
+        for name in items_by_name.keys() & names:
+            candidates += items_by_name[name]
+    for item in _unsent(snapshot, candidates):
+        if not names.isdisjoint((item.name, *needed_markers(item, records, snapshot.dialect))):
+            return Priority.USER
+    return Priority.VERIFY
+
+
+def _group_by_possible_needs(items: Collection[Item]) -> dict[str, list[Item]]:
+    """Return the items by their names, and by each name where their markers can be."""
+    items_by_name: dict[str, list[Item]] = {}
+    for item in items:
+        names = {item.name}
+        if item.marker is not None:
+            for is_alias in (False, True):
+                names.update(marker_names(item.name, item.type, item.marker, alias=is_alias))
+        for name in names:
+            items_by_name.setdefault(name, []).append(item)
+    return items_by_name
 
 
 def is_settled(snapshot: ZoneSnapshot, *, read_failed: bool) -> bool:
@@ -58,13 +77,13 @@ def is_settled(snapshot: ZoneSnapshot, *, read_failed: bool) -> bool:
     )
 
 
-def _unsent(snapshot: ZoneSnapshot, test: ItemTest | None = None) -> Iterator[Item]:
+def _unsent(snapshot: ZoneSnapshot, among: Iterable[Item] | None = None) -> Iterator[Item]:
     """Yield the items whose wanted state is neither reached nor accepted by the provider."""
     sent: dict[bytes, bytes] = {}
     for change in snapshot.state.pending_record_set_changes:
         if change.answer in (Answer.WITH_ID, Answer.COMPLETE):
             sent.update(change.contents)
-    for item in snapshot.unsettled_items.values() if test is None else matching(snapshot.unsettled_items, test):
+    for item in snapshot.unsettled_items.values() if among is None else among:
         if item.leaving:
             is_done = item.facts.deletion_completed
             wanted = NOTHING

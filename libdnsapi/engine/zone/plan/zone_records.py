@@ -16,6 +16,7 @@ from libdnsapi.engine.zone.model.ledger import at_names
 from libdnsapi.engine.zone.model.marker_survey import is_marker
 from libdnsapi.engine.zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome, says_nothing_new
+from libdnsapi.engine.zone.model.resting import RestingUpdate
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone.model.unsettled import is_leaving
 from libdnsapi.engine.zone.model.work import ZoneWork, has_unclear_role, is_shared
@@ -36,6 +37,7 @@ from libdnsapi.engine.zone.plan.names.events import note_adoptions, note_deletio
 from libdnsapi.engine.zone.plan.names.other_types import offer_other_types
 from libdnsapi.engine.zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine.zone.plan.names.records import RecordPlan, decide_records
+from libdnsapi.engine.zone.plan.names.resting import describe_rules, find_next_wake, find_rests, find_woken_names
 from libdnsapi.engine.zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
 from libdnsapi.engine.zone.plan.sending.choice import send
 from libdnsapi.engine.zone.plan.sending.full_zone import find_resting_names, wake_names
@@ -76,6 +78,9 @@ def work_on_records(
     work.in_bulk, due = unreported(snapshot, observation)
     due |= wake_names(snapshot, observation, work, serving=serving)
     names = _open_names(snapshot, observation, leaving, due)
+    context = zone_context(snapshot, observation, work, serving=serving, leaving=leaving)
+    if names is not None:
+        names |= find_woken_names(names, observation.resting, context)
     by_name = at_names(names, snapshot.objects, snapshot.items)
     found, previews = without_previews(by_name)
     items = [item for at_name in found.values() for item in at_name]
@@ -83,7 +88,7 @@ def work_on_records(
     changes = confirm_by_reads(snapshot, observation, items)
     snapshot = replace(snapshot, state=snapshot.state.with_changes(changes))
     work.state = work.state.with_changes(changes)
-    context = replace(zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving), items=by_name)
+    context = replace(add_evidence(context, snapshot, observation, items), items=by_name)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
 
     plan = decide_records(found, context)
@@ -101,7 +106,7 @@ def work_on_records(
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan) | left.items)
     drop_replaced(snapshot, context, work)
     work.items.update(plan.outcomes)
-    work.wake_at = earliest(plan.retry_at, work.rest_at)
+    work.wake_at = earliest(plan.retry_at, work.rest_at, find_next_wake(observation.resting, names))
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
     work.open_removals = _has_open_removals(snapshot, plan, leaving)
@@ -121,8 +126,11 @@ def work_on_records(
     note_neighbours(snapshot, observation, context, (*items, *previews), work, shared_names)
     # That warning advises a removal, so the status that it writes must offer it.
     offer_other_types((item for item in items if item.key in shared_names), work.items, context)
-    resting = set(find_resting_names(found, work)) - {item.name for item in previews}
-    work.open_names = _keep_open(plan, with_writes, resting)
+    without_room = set(find_resting_names(found, work)) - {item.name for item in previews}
+    open_names = _keep_open(plan, with_writes, without_room)
+    rests = find_rests(open_names, plan, context, work)
+    work.open_names = open_names.difference(rests)
+    work.resting = RestingUpdate(names, rests, describe_rules(snapshot, context), context.attempts)
     work.unowned = find_unowned(snapshot, observation, work, names, items)
 
 
@@ -202,12 +210,11 @@ def zone_context(
     snapshot: ZoneSnapshot,
     observation: Observation,
     work: ZoneWork,
-    items: Collection[Item],
     *,
     serving: bool,
     leaving: frozenset[ObjectKey],
 ) -> ZoneContext:
-    """Return the common input for decisions about these items."""
+    """Return the common input for decisions. `add_evidence` adds what concerns only certain items."""
     may_adopt = not is_shared(snapshot, observation.zone) or snapshot.allows_adoption
     records = observation.records or {}
     return ZoneContext(
@@ -215,8 +222,6 @@ def zone_context(
         dialect=snapshot.dialect,
         zone_id=snapshot.state.zone_id,
         records=records,
-        stale_names=observation.stale_names | names_in_removal(snapshot, observation, items),
-        evidence=read_evidence(snapshot, observation, items),
         attempts=_attempts(snapshot, observation),
         replaced=usable_replaced(snapshot),
         leaving=leaving,
@@ -246,6 +251,17 @@ def zone_context(
             find_inheritance(snapshot, observation),
             written_markers=WrittenMarkers(snapshot),
         ),
+    )
+
+
+def add_evidence(
+    context: ZoneContext, snapshot: ZoneSnapshot, observation: Observation, items: Collection[Item]
+) -> ZoneContext:
+    """Return the input for decisions about these items: with their stored writes, and the names to read again."""
+    return replace(
+        context,
+        stale_names=observation.stale_names | names_in_removal(snapshot, observation, items),
+        evidence=read_evidence(snapshot, observation, items),
     )
 
 

@@ -4,6 +4,8 @@ from unittest.mock import patch
 
 import pytest
 
+from core_controller.zoneunit import reconciler
+from core_controller.zoneunit.plan.passes import plan
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.source_metadata.names import MANAGED_BY, MANAGED_BY_LABEL
@@ -42,3 +44,18 @@ async def test_only_record_sets_of_the_sources_lose_their_managed_fields(manager
 
     (body,) = (call.args[2] for call in patches.call_args_list if call.args[0] is RECORD_SETS)
     assert body["metadata"].get("managedFields") == sent
+
+
+async def test_an_edit_plans_no_name_that_is_in_conflict() -> None:
+    world = World()
+    contested = [record_set(f"x{number}") for number in range(3)]
+    world.put(*platform(), zone(), record_set("www"), *contested)
+    await world.settle()
+    world.put(*(renamed(body, f"rival-{number}") for number, body in enumerate(contested)))
+    await world.settle()
+    await world.edit(RECORD_SETS, WWW, {"spec": {"ttl": 61}})
+
+    with patch.object(reconciler, "plan", wraps=plan) as plans:
+        await world.settle()
+
+    assert {group.name for call in plans.call_args_list for group in call.args[0].groups} == {"www"}

@@ -17,10 +17,21 @@ from libdnsapi.engine.zone.plan import planner
 def plans_are_those_made_from_all_names(monkeypatch: pytest.MonkeyPatch) -> None:
     def checked(snapshot: ZoneSnapshot, observation: Observation) -> Plan:
         plan = planner.make_plan(snapshot, observation)
-        assert plan == planner.make_plan(_without_short_cuts(snapshot), replace(observation, fresh=None))
+        whole = planner.make_plan(_without_short_cuts(snapshot), replace(observation, fresh=None))
+        assert plan == whole
+        assert _list_resting(plan, observation) == _list_resting(whole, observation)
         return plan
 
     monkeypatch.setattr(reconciler, "make_plan", checked)
+
+
+def _list_resting(plan: Plan, observation: Observation) -> set[str]:
+    """Return the names that rest after a plan."""
+    if plan.resting is None:
+        return set()
+    decided = plan.resting.decided
+    left_alone = () if decided is None else observation.resting.rests.keys() - decided
+    return {*left_alone, *plan.resting.rests}
 
 
 def _without_short_cuts(snapshot: ZoneSnapshot) -> ZoneSnapshot:

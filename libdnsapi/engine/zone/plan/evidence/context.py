@@ -37,7 +37,7 @@ class AdoptionRules:
     """False in a shared zone, unless its owner allows adoption."""
     restored: frozenset[str] = frozenset()
     """Short hashes of the items that a restore may adopt if they match (annotation restore: adopt-matching)."""
-    own_markers: Container[RecordKey] = frozenset()
+    own_markers: Container[RecordKey] = field(default=frozenset(), compare=False)
     """The TXT record sets that come from RecordSets, so that a marker there proves nothing."""
     tenancy: Tenancy = field(default_factory=Tenancy)
     removable_tokens: frozenset[str] = frozenset()
@@ -50,13 +50,16 @@ class AdoptionRules:
     """The namespace of the Zone, for the commands in messages."""
     inheritance: Inheritance | None = None
     """After a rebuild: the receipts of the lost cluster."""
-    written_markers: Container[RecordKey] = field(default=frozenset(), kw_only=True)
+    written_markers: Container[RecordKey] = field(default=frozenset(), kw_only=True, compare=False)
     """Those of `own_markers` that are certain, so that a marker there stops no adoption."""
 
 
 @dataclass(frozen=True)
 class ZoneContext:
-    """The facts about the whole zone for one plan. `state_of` returns the facts about one item."""
+    """The facts about the whole zone for one plan. `state_of` returns the facts about one item.
+
+    A new field that a refusal depends on also belongs into `names.resting.describe_rules`.
+    """
 
     now: datetime
     dialect: Dialect

@@ -46,6 +46,8 @@ class RecordPlan:
     open_names: set[str] = field(default_factory=set)
     """Names that are not settled."""
     retry_at: datetime | None = None
+    retries: dict[str, datetime] = field(default_factory=dict)
+    """The same for each name that has such a time."""
     unsure: set[str] = field(default_factory=set)
     """Names whose decision waits for a second read."""
 
@@ -68,7 +70,9 @@ def decide_records(items: Mapping[str, Sequence[Item]], context: ZoneContext) ->
         group = draft.group(context.dialect)
         if group is not None:
             plan.groups.append(group)
-        plan.retry_at = earliest(draft.retry_at, plan.retry_at)
+        if draft.retry_at is not None:
+            plan.retries[name] = draft.retry_at
+            plan.retry_at = earliest(draft.retry_at, plan.retry_at)
     return plan
 
 

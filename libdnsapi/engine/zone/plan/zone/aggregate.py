@@ -3,7 +3,8 @@
 It is True if the zone and all records are programmed; False wins over Unknown.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from libdnsapi.api.conditions import ConditionStatus, ConditionType
 from libdnsapi.api.meta import ObjectKey
@@ -15,6 +16,7 @@ from libdnsapi.engine.zone.model.outcomes import RecordOutcome
 from libdnsapi.engine.zone.model.unsettled import is_served
 
 _TRUE = ConditionStatus.TRUE.value
+_WORST_FIRST = (ConditionStatus.FALSE.value, ConditionStatus.UNKNOWN.value)
 _ZONE = ObjectKey("", "")
 """The key for the zone itself. It sorts before all record sets."""
 _OPEN = ConditionValue(ConditionStatus.UNKNOWN, Reason.RECONCILING, "not known yet.", 0)
@@ -24,26 +26,51 @@ _PENDING = ConditionValue(
 ALL_MESSAGE = "The zone and all its record sets are live as desired."
 
 
-def aggregate(
+class Failing(NamedTuple):
+    """The first of some record sets whose conditions have the same status, and their number."""
+
+    key: ObjectKey
+    fact: ConditionValue
+    number: int
+
+
+def summarise_results(items: Collection[Item]) -> dict[str, Failing]:
+    """Return the items that are not programmed, by their stored status."""
+    return _group_by_status(dict(_record_targets({item.key: item for item in items}, {})))
+
+
+def _group_by_status(targets: Mapping[ObjectKey, ConditionValue]) -> dict[str, Failing]:
+    groups = {}
+    for status in _WORST_FIRST:
+        if keys := [key for key, fact in targets.items() if fact.status == status]:
+            first = min(keys)
+            groups[status] = Failing(first, targets[first], len(keys))
+    return groups
+
+
+def aggregate(  # noqa: PLR0913 — the zone, and three sorts of items
     zone: ZoneOutcome,
     zone_programmed: ConditionValue | None,
     items: Mapping[ObjectKey, Item],
     outcomes: Mapping[ObjectKey, RecordOutcome],
     generation: int,
     in_bulk: frozenset[ObjectKey] = frozenset(),
+    unchanged: Sequence[Mapping[str, Failing]] = (),
 ) -> ConditionValue:
     """Return the unit's Programmed condition.
 
     `zone_programmed` and `outcomes` are the new conditions of the zone and of changed items. `items` needs to contain
-    only items that may not be programmed. `in_bulk` are pending items without a status.
+    only items that may not be programmed. `in_bulk` are pending items without a status. `unchanged` are from
+    `summarise_results`, for further items.
     """
     targets = dict.fromkeys(in_bulk.difference(outcomes), _PENDING)
     targets[_ZONE] = _zone_fact(zone, zone_programmed)
     targets.update(_record_targets({key: items[key] for key in set(items).difference(targets)}, outcomes))
-    for wanted in (ConditionStatus.FALSE.value, ConditionStatus.UNKNOWN.value):
-        if failing := [key for key, fact in targets.items() if fact.status == wanted]:
-            key = min(failing)
-            return _summary(key, targets[key], len(failing) - 1, generation)
+    parts = (_group_by_status(targets), *unchanged)
+    for status in _WORST_FIRST:
+        if groups := [part[status] for part in parts if status in part]:
+            first = min(groups)
+            return _summary(first.key, first.fact, sum([group.number for group in groups]) - 1, generation)
     return ConditionValue(ConditionStatus.TRUE, Reason.PROGRAMMED, ALL_MESSAGE, generation)
 
 

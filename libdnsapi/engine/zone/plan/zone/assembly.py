@@ -18,10 +18,9 @@ from libdnsapi.engine.zone.model.active_passive_roles import SECOND_COMPARISON
 from libdnsapi.engine.zone.model.items import ConditionValue
 from libdnsapi.engine.zone.model.observation import LASTING, Observation, RetryAfter
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
-from libdnsapi.engine.zone.model.unsettled import is_served
 from libdnsapi.engine.zone.model.work import ZoneWork, is_shared, is_used_by_others, zone_condition
 from libdnsapi.engine.zone.plan.zone.active_passive_status import report_role
-from libdnsapi.engine.zone.plan.zone.aggregate import aggregate
+from libdnsapi.engine.zone.plan.zone.aggregate import aggregate, summarise_results
 from libdnsapi.engine.zone.plan.zone.follower_apex import apex_report
 from libdnsapi.engine.zone.plan.zone.unmanaged import keeps_programmed
 
@@ -93,8 +92,8 @@ def assemble(
         role=report_role(snapshot, observation, news, receipts),
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
-    served = snapshot.select_unsettled(news, is_served)
-    total = aggregate(zone, programmed, served, news, snapshot.unit.metadata.generation, work.in_bulk)
+    changed, unchanged = snapshot.split_unsettled(news, work.in_bulk, summarise_results)
+    total = aggregate(zone, programmed, changed, news, snapshot.unit.metadata.generation, work.in_bulk, unchanged)
     if snapshot.is_passive and total.status == ConditionStatus.TRUE:
         message = "This cluster is passive, and has nothing left to write."
         total = ConditionValue(total.status, total.reason, message, total.generation)
@@ -122,6 +121,7 @@ def assemble(
         again=again,
         waiting=work.waiting,
         open_names=work.open_names,
+        resting=work.resting,
         left_markers=work.left_markers,
         read_again=work.read_again,
         receipts=receipts if snapshot.role is not None and snapshot.role.effective is Role.ACTIVE else None,

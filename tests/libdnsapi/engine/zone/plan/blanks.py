@@ -8,6 +8,7 @@ from libdnsapi.engine.zone.model.actions import Plan, ReadAgain, StatusPlan, Zon
 from libdnsapi.engine.zone.model.hosts import HostIndex, Parents
 from libdnsapi.engine.zone.model.items import Item, ItemFacts
 from libdnsapi.engine.zone.model.marker_index import MarkerIndex
+from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.name_index import NameIndex
 from libdnsapi.engine.zone.model.observation import (
     Observation,
@@ -87,6 +88,7 @@ def blank_observation(**fields: object) -> Observation:
         markers=None,
         marker_index=MarkerIndex(),
         name_index=NameIndex(),
+        resting=RestingNames(),
         suspects_first=False,
         copies_asked_at={},
         members_edited_at={},

@@ -16,7 +16,7 @@ from libdnsapi.engine.zone.plan.evidence.fingerprints import with_fingerprints
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
 from libdnsapi.engine.zone.plan.names.draft import NameDraft
 from libdnsapi.engine.zone.plan.sending.choice import intent
-from libdnsapi.engine.zone.plan.zone_records import work_on_records, zone_context
+from libdnsapi.engine.zone.plan.zone_records import add_evidence, work_on_records, zone_context
 from route53_controller.dialect import Route53Dialect
 from tests.libdnsapi.engine.zone.plan.blanks import blank_observation
 from tests.libdnsapi.engine.zone.plan.builders import NOW, ZONE_ID, item, record_set
@@ -91,7 +91,8 @@ class Case:
     @property
     def context(self) -> ZoneContext:
         work = ZoneWork(self.snapshot.state, {}, [], [])
-        context = zone_context(self.snapshot, self.observation, work, [self.item], serving=True, leaving=frozenset())
+        context = zone_context(self.snapshot, self.observation, work, serving=True, leaving=frozenset())
+        context = add_evidence(context, self.snapshot, self.observation, [self.item])
         in_own_zone = replace(context.adoption, tenancy=Tenancy(self.item.key.namespace))
         return replace(context, is_shared=self.is_shared, adoption=in_own_zone)
 
