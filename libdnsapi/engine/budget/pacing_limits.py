@@ -48,6 +48,17 @@ An edit waits for these polls only if at least this many changes are pending.
 CHANGES_PER_READ = 4
 """A zone with late polls makes one read before its next batch, plus one per this many unverified changes."""
 
+# Results of a flood, where changes are complete at once
+
+FLOOD_END = timedelta(seconds=3)
+"""A flood's batches are verified when none has followed for this long. Core delays a bulk's statuses as long."""
+LONGEST_UNVERIFIED = timedelta(seconds=30)
+"""The longest that a batch waits for that. It must be shorter than `OVERDUE`."""
+VERIFIED_TOGETHER = 500
+"""How many of these names one round verifies, so that an edit waits no longer for it than for a large batch."""
+AFTER_OTHER_WORK = timedelta(seconds=0.2)
+"""How long a due batch waits while the zone has a change to send, or other results to write."""
+
 # Statuses and Events
 
 PENDING_QUIET = timedelta(seconds=3)

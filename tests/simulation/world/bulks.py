@@ -7,6 +7,8 @@ from unittest.mock import patch
 from core_controller import watches
 from core_controller.zoneunit import apply, reconciler
 from core_controller.zoneunit.pacing import collector, dirty_names, edits
+from libdnsapi.engine.zone.memory import floods
+from libdnsapi.engine.zone.observe import floods as observed_floods
 from libdnsapi.engine.zone.plan.sending import pacing
 from libdnsapi.runtime import lines
 from sources_controller.records.bulks import Bulks
@@ -20,6 +22,8 @@ def small_bulks() -> Iterator[None]:
         patch.multiple(collector, AT_ONCE=1, ONE_OBJECT=1, LONG_SERIES=1, FULL_TURN=2),
         patch.multiple(dirty_names, AT_ONCE=1),
         patch.multiple(pacing, SMALL=1),
+        patch.multiple(floods, SMALL=1, FLOOD=1),
+        patch.multiple(observed_floods, SMALL=1, VERIFIED_TOGETHER=3),
         patch.multiple(lines, FLOOD=1),
         patch.multiple(edits, AT_ONCE=1),
         patch.multiple(reconciler, NAMES_A_PASS=3),

@@ -200,16 +200,18 @@ class ZoneContent:
         self.rechecks.schedule(None)
         self.stale_names = listing.left_in_doubt(self.stale_names)
 
-    def change_ended(self, names: frozenset[str], *, confirmed: bool) -> None:
+    def change_ended(self, names: frozenset[str], *, confirmed: bool, put_off: set[str]) -> None:
         """Schedule a read of a finished change's names.
 
-        If a confirmed change needs a read, all other names that we have changed are read with it.
+        If a confirmed change needs a read, all other names that we have changed are read with it, except those
+        that are `put_off`.
         """
         if not confirmed:
             self.stale_names |= names
         elif not names.isdisjoint(self.changed):
-            self.stale_names |= self.changed
-            self.changed.clear()
+            due = self.changed - (put_off - names)
+            self.stale_names |= due
+            self.changed -= due
 
     def planned(self, snapshot: ZoneSnapshot, plan: Plan) -> None:
         """Note which names need another decision or another read."""

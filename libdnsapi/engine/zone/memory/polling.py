@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from libdnsapi.engine.zone.memory.floods import Floods
 from libdnsapi.engine.zone.model.snapshot import earliest
 from libdnsapi.engine.zone.model.state import ZONE_CHANGE, UnitState
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
@@ -26,6 +27,7 @@ class Polling:
     """When the controller began to postpone a due poll, or the read that follows the poll."""
     had_turn: bool = False
     """True if overdue polls were already made ahead of the next batch."""
+    floods: Floods = field(default_factory=Floods)
 
     def went_first(self) -> None:
         """Note that overdue polls were made ahead of the next batch."""

@@ -217,7 +217,7 @@ class ZoneMemory:
     def settle(self, ref: str, names: frozenset[str], *, confirmed: bool = True) -> None:
         """Note that a change is complete, and schedule the read of its names."""
         self.polling.settle(ref, names)
-        self.content.change_ended(names, confirmed=confirmed)
+        self.content.change_ended(names, confirmed=confirmed, put_off=self.polling.floods.names)
 
     # What plans see
 
@@ -304,6 +304,7 @@ class ZoneMemory:
             self.content.active_record.read_at,
             self.content.rechecks.read_at,
             self.polling.ask_at,
+            self.polling.floods.look_at,
             self.content.rereads.due_at,
             *self.polling.decided_at.values(),
         ]

@@ -18,6 +18,7 @@ from libdnsapi.engine.zone.model.state import (
     UnitState,
     item_hash,
 )
+from libdnsapi.engine.zone.observe.floods import put_off_floods
 from libdnsapi.engine.zone.observe.needs import change_waits, priority_of, touches_records
 from libdnsapi.engine.zone.settings import ZoneUnitSettings
 from libdnsapi.runtime.backoff import Random
@@ -34,10 +35,12 @@ async def see_changes(
     Return False if polling stopped early because an edit waits. Raises DeferredError.
     """
     _count_lost_answers(snapshot, memory)
+    put_off_floods(snapshot, memory)
     if memory.polling.ask_at is not None and snapshot.now < memory.polling.ask_at:
         return True
     settings = snapshot.settings
-    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in memory.polling.settled]
+    needs_no_poll = {*memory.polling.settled, *memory.polling.floods.batches}
+    pending = [(ref, change) for ref, change in _in_flight(snapshot.state) if ref not in needs_no_poll]
     memory.polling.began(pending=bool(pending))
     for ref, change in pending:
         priority = _priority(change, snapshot, memory)
