@@ -18,7 +18,10 @@ MARKED: JsonObject = {"enabled": True, "marker": {"txtOwnerId": "old"}}
 REFUSALS: dict[str, Callable[[str], tuple[RecordSet, JsonObject]]] = {
     "taken": lambda name: (by_hand(name), a(name)),
     "pointed to": lambda name: (pointer(f"to-{name}", name), a(name)),
-    "preview": lambda name: (pointer(f"to-{name}", name), a(name, adoption={"enabled": True, "whenMissing": "Create", "preview": True})),
+    "preview": lambda name: (
+        pointer(f"to-{name}", name),
+        a(name, adoption={"enabled": True, "whenMissing": "Create", "preview": True}),
+    ),
     "not marked": lambda name: (by_hand(name), a(name, adoption=MARKED)),
     "other type": lambda name: (by_hand(name), cname(name)),
     "withheld": lambda name: (by_hand(name), a(name, allowed=False)),

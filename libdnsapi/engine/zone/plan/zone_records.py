@@ -77,10 +77,8 @@ def work_on_records(
     # Only names that may have changed get a decision, so that the work does not grow with the zone.
     work.in_bulk, due = unreported(snapshot, observation)
     due |= wake_names(snapshot, observation, work, serving=serving)
-    names = _open_names(snapshot, observation, leaving, due)
     context = zone_context(snapshot, observation, work, serving=serving, leaving=leaving)
-    if names is not None:
-        names |= find_woken_names(names, observation.resting, context)
+    names = _open_names(snapshot, observation, context, due)
     by_name = at_names(names, snapshot.objects, snapshot.items)
     found, previews = without_previews(by_name)
     items = [item for at_name in found.values() for item in at_name]
@@ -127,11 +125,22 @@ def work_on_records(
     # That warning advises a removal, so the status that it writes must offer it.
     offer_other_types((item for item in items if item.key in shared_names), work.items, context)
     without_room = set(find_resting_names(found, work)) - {item.name for item in previews}
-    open_names = _keep_open(plan, with_writes, without_room)
+    _let_names_rest(_keep_open(plan, with_writes, without_room), names, snapshot, plan, context, work)
+    work.unowned = find_unowned(snapshot, observation, work, names, items)
+
+
+def _let_names_rest(
+    open_names: frozenset[str],
+    decided: frozenset[str] | None,
+    snapshot: ZoneSnapshot,
+    plan: RecordPlan,
+    context: ZoneContext,
+    work: ZoneWork,
+) -> None:
+    """Divide the names that are not settled into those that rest, and those that the next round plans again."""
     rests = find_rests(open_names, plan, context, work)
     work.open_names = open_names.difference(rests)
-    work.resting = RestingUpdate(names, rests, describe_rules(snapshot, context), context.attempts)
-    work.unowned = find_unowned(snapshot, observation, work, names, items)
+    work.resting = RestingUpdate(decided, rests, describe_rules(snapshot, context), context.attempts)
 
 
 def _find_writers(with_writes: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
@@ -149,16 +158,16 @@ def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContex
 
 
 def _open_names(
-    snapshot: ZoneSnapshot, observation: Observation, leaving: frozenset[ObjectKey], due: frozenset[str]
+    snapshot: ZoneSnapshot, observation: Observation, context: ZoneContext, due: frozenset[str]
 ) -> frozenset[str] | None:
     """Return the names that may need a decision. None: all."""
-    if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
+    if snapshot.open_names is None or observation.fresh is None or context.leaving or context.denied:
         return None
     names = snapshot.open_names | observation.fresh | (observation.stale_names - observation.known_stale_names) | due
     names |= {old.name for old in snapshot.state.replaced_records} | observation.neighbours
-    if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
-        return names
-    return names.union(item.name for item in snapshot.unsettled_items.values() if len(item.places) > 1)
+    if len(snapshot.items) != sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
+        names = names.union(item.name for item in snapshot.unsettled_items.values() if len(item.places) > 1)
+    return names | find_woken_names(names, observation.resting, context)
 
 
 def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: set[str]) -> frozenset[str]:

@@ -55,6 +55,7 @@ def aggregate(  # noqa: PLR0913 — the zone, and three sorts of items
     outcomes: Mapping[ObjectKey, RecordOutcome],
     generation: int,
     in_bulk: frozenset[ObjectKey] = frozenset(),
+    *,
     unchanged: Sequence[Mapping[str, Failing]] = (),
 ) -> ConditionValue:
     """Return the unit's Programmed condition.

@@ -93,7 +93,8 @@ def assemble(
     )
     programmed = zone.programmed or zone_condition(snapshot, ConditionType.PROGRAMMED)
     changed, unchanged = snapshot.split_unsettled(news, work.in_bulk, summarise_results)
-    total = aggregate(zone, programmed, changed, news, snapshot.unit.metadata.generation, work.in_bulk, unchanged)
+    generation = snapshot.unit.metadata.generation
+    total = aggregate(zone, programmed, changed, news, generation, work.in_bulk, unchanged=unchanged)
     if snapshot.is_passive and total.status == ConditionStatus.TRUE:
         message = "This cluster is passive, and has nothing left to write."
         total = ConditionValue(total.status, total.reason, message, total.generation)

@@ -38,7 +38,7 @@ def reads(monkeypatch: pytest.MonkeyPatch) -> list[int]:
     look_up = MemoryProvider.look_up
     sizes = []
 
-    async def counted(  # noqa: PLR0913, PLR0917 — those of the provider
+    async def counted(
         self: MemoryProvider,
         zone_id: str,
         names: Collection[str],

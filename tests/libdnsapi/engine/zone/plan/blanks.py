@@ -8,7 +8,6 @@ from libdnsapi.engine.zone.model.actions import Plan, ReadAgain, StatusPlan, Zon
 from libdnsapi.engine.zone.model.hosts import HostIndex, Parents
 from libdnsapi.engine.zone.model.items import Item, ItemFacts
 from libdnsapi.engine.zone.model.marker_index import MarkerIndex
-from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.name_index import NameIndex
 from libdnsapi.engine.zone.model.observation import (
     Observation,
@@ -18,6 +17,7 @@ from libdnsapi.engine.zone.model.observation import (
     ObservedReceipts,
     ObservedZone,
 )
+from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.plan.sending.deletions import GuardCase
 
