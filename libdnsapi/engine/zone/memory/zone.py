@@ -217,7 +217,7 @@ class ZoneMemory:
     def settle(self, ref: str, names: frozenset[str], *, confirmed: bool = True) -> None:
         """Note that a change is complete, and schedule the read of its names."""
         self.polling.settle(ref, names)
-        self.content.change_ended(names, confirmed=confirmed)
+        self.content.change_ended(names, confirmed=confirmed, put_off=self.polling.floods.names)
 
     # What plans see
 
@@ -276,6 +276,7 @@ class ZoneMemory:
             neighbours=frozenset(self.content.neighbours),
             marker_index=self.content.marker_index,
             name_index=self.content.name_index,
+            resting=self.content.resting,
             suspects_first=self.attempts.bulk.suspects_first,
             members_edited_at=self.ledger_cache.member_edits.recent(now),
             copies_asked_at=self.ledger_cache.copy_requests.recent(now),
@@ -303,6 +304,7 @@ class ZoneMemory:
             self.content.active_record.read_at,
             self.content.rechecks.read_at,
             self.polling.ask_at,
+            self.polling.floods.look_at,
             self.content.rereads.due_at,
             *self.polling.decided_at.values(),
         ]

@@ -16,6 +16,7 @@ from libdnsapi.engine.zone.model.ledger import at_names
 from libdnsapi.engine.zone.model.marker_survey import is_marker
 from libdnsapi.engine.zone.model.observation import Observation, RetryAfter
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome, says_nothing_new
+from libdnsapi.engine.zone.model.resting import RestingUpdate
 from libdnsapi.engine.zone.model.snapshot import ZoneSnapshot, earliest
 from libdnsapi.engine.zone.model.unsettled import is_leaving
 from libdnsapi.engine.zone.model.work import ZoneWork, has_unclear_role, is_shared
@@ -36,6 +37,7 @@ from libdnsapi.engine.zone.plan.names.events import note_adoptions, note_deletio
 from libdnsapi.engine.zone.plan.names.other_types import offer_other_types
 from libdnsapi.engine.zone.plan.names.previews import decide_previews, is_decided, without_previews
 from libdnsapi.engine.zone.plan.names.records import RecordPlan, decide_records
+from libdnsapi.engine.zone.plan.names.resting import describe_rules, find_next_wake, find_rests, find_woken_names
 from libdnsapi.engine.zone.plan.names.restores import covered_by_restore, with_restore, without_saved_consent
 from libdnsapi.engine.zone.plan.sending.choice import send
 from libdnsapi.engine.zone.plan.sending.full_zone import find_resting_names, wake_names
@@ -75,7 +77,8 @@ def work_on_records(
     # Only names that may have changed get a decision, so that the work does not grow with the zone.
     work.in_bulk, due = unreported(snapshot, observation)
     due |= wake_names(snapshot, observation, work, serving=serving)
-    names = _open_names(snapshot, observation, leaving, due)
+    context = zone_context(snapshot, observation, work, serving=serving, leaving=leaving)
+    names = _open_names(snapshot, observation, context, due)
     by_name = at_names(names, snapshot.objects, snapshot.items)
     found, previews = without_previews(by_name)
     items = [item for at_name in found.values() for item in at_name]
@@ -83,7 +86,7 @@ def work_on_records(
     changes = confirm_by_reads(snapshot, observation, items)
     snapshot = replace(snapshot, state=snapshot.state.with_changes(changes))
     work.state = work.state.with_changes(changes)
-    context = replace(zone_context(snapshot, observation, work, items, serving=serving, leaving=leaving), items=by_name)
+    context = replace(add_evidence(context, snapshot, observation, items), items=by_name)
     with_writes = [context.state_of(snapshot.items[key]) for key in context.evidence]
 
     plan = decide_records(found, context)
@@ -101,7 +104,7 @@ def work_on_records(
     drop_settled(snapshot, observation, work, _needs_changes(with_writes, plan) | left.items)
     drop_replaced(snapshot, context, work)
     work.items.update(plan.outcomes)
-    work.wake_at = earliest(plan.retry_at, work.rest_at)
+    work.wake_at = earliest(plan.retry_at, work.rest_at, find_next_wake(observation.resting, names))
     note_adoptions(snapshot, context, work)
     note_deletions(snapshot, context, work)
     work.open_removals = _has_open_removals(snapshot, plan, leaving)
@@ -121,9 +124,23 @@ def work_on_records(
     note_neighbours(snapshot, observation, context, (*items, *previews), work, shared_names)
     # That warning advises a removal, so the status that it writes must offer it.
     offer_other_types((item for item in items if item.key in shared_names), work.items, context)
-    resting = set(find_resting_names(found, work)) - {item.name for item in previews}
-    work.open_names = _keep_open(plan, with_writes, resting)
+    without_room = set(find_resting_names(found, work)) - {item.name for item in previews}
+    _let_names_rest(_keep_open(plan, with_writes, without_room), names, snapshot, plan, context, work)
     work.unowned = find_unowned(snapshot, observation, work, names, items)
+
+
+def _let_names_rest(
+    open_names: frozenset[str],
+    decided: frozenset[str] | None,
+    snapshot: ZoneSnapshot,
+    plan: RecordPlan,
+    context: ZoneContext,
+    work: ZoneWork,
+) -> None:
+    """Divide the names that are not settled into those that rest, and those that the next round plans again."""
+    rests = find_rests(open_names, plan, context, work)
+    work.open_names = open_names.difference(rests)
+    work.resting = RestingUpdate(decided, rests, describe_rules(snapshot, context), context.attempts)
 
 
 def _find_writers(with_writes: Iterable[RecordState], plan: RecordPlan) -> set[ObjectKey]:
@@ -141,16 +158,16 @@ def _compare_only(items: list[Item], snapshot: ZoneSnapshot, context: ZoneContex
 
 
 def _open_names(
-    snapshot: ZoneSnapshot, observation: Observation, leaving: frozenset[ObjectKey], due: frozenset[str]
+    snapshot: ZoneSnapshot, observation: Observation, context: ZoneContext, due: frozenset[str]
 ) -> frozenset[str] | None:
     """Return the names that may need a decision. None: all."""
-    if snapshot.open_names is None or observation.fresh is None or leaving or _denied(observation.reading):
+    if snapshot.open_names is None or observation.fresh is None or context.leaving or context.denied:
         return None
     names = snapshot.open_names | observation.fresh | (observation.stale_names - observation.known_stale_names) | due
     names |= {old.name for old in snapshot.state.replaced_records} | observation.neighbours
-    if len(snapshot.items) == sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
-        return names
-    return names.union(item.name for item in snapshot.unsettled_items.values() if len(item.places) > 1)
+    if len(snapshot.items) != sum(len(ledger_object.items) for ledger_object in snapshot.objects.values()):
+        names = names.union(item.name for item in snapshot.unsettled_items.values() if len(item.places) > 1)
+    return names | find_woken_names(names, observation.resting, context)
 
 
 def _keep_open(plan: RecordPlan, with_writes: Collection[RecordState], resting: set[str]) -> frozenset[str]:
@@ -202,12 +219,11 @@ def zone_context(
     snapshot: ZoneSnapshot,
     observation: Observation,
     work: ZoneWork,
-    items: Collection[Item],
     *,
     serving: bool,
     leaving: frozenset[ObjectKey],
 ) -> ZoneContext:
-    """Return the common input for decisions about these items."""
+    """Return the common input for decisions. `add_evidence` adds what concerns only certain items."""
     may_adopt = not is_shared(snapshot, observation.zone) or snapshot.allows_adoption
     records = observation.records or {}
     return ZoneContext(
@@ -215,8 +231,6 @@ def zone_context(
         dialect=snapshot.dialect,
         zone_id=snapshot.state.zone_id,
         records=records,
-        stale_names=observation.stale_names | names_in_removal(snapshot, observation, items),
-        evidence=read_evidence(snapshot, observation, items),
         attempts=_attempts(snapshot, observation),
         replaced=usable_replaced(snapshot),
         leaving=leaving,
@@ -246,6 +260,17 @@ def zone_context(
             find_inheritance(snapshot, observation),
             written_markers=WrittenMarkers(snapshot),
         ),
+    )
+
+
+def add_evidence(
+    context: ZoneContext, snapshot: ZoneSnapshot, observation: Observation, items: Collection[Item]
+) -> ZoneContext:
+    """Return the input for decisions about these items: with their stored writes, and the names to read again."""
+    return replace(
+        context,
+        stale_names=observation.stale_names | names_in_removal(snapshot, observation, items),
+        evidence=read_evidence(snapshot, observation, items),
     )
 
 

@@ -17,6 +17,7 @@ from libdnsapi.engine.zone.model.observation import (
     ObservedReceipts,
     ObservedZone,
 )
+from libdnsapi.engine.zone.model.resting import RestingNames
 from libdnsapi.engine.zone.model.state import UnitState
 from libdnsapi.engine.zone.plan.sending.deletions import GuardCase
 
@@ -87,6 +88,7 @@ def blank_observation(**fields: object) -> Observation:
         markers=None,
         marker_index=MarkerIndex(),
         name_index=NameIndex(),
+        resting=RestingNames(),
         suspects_first=False,
         copies_asked_at={},
         members_edited_at={},
