@@ -69,7 +69,7 @@ def test_entries_of_all_types_are_published_and_a_refused_one_stops_no_other(
     await_records(cluster, {domain: {}})
 
 
-def test_helm_does_not_wait_for_the_generation_that_external_dns_has_left(
+def test_helm_does_not_wait_for_the_status_that_external_dns_has_left(
     cluster: Cluster, team: str, domain: str, tmp_path: Path
 ) -> None:
     kubeconfig, host = cluster.kube.kubeconfig, f"www.{domain}"

@@ -67,7 +67,7 @@ traefik-proxy:
   verbs: [list, watch]
 {{- end }}
 {{- if has "crd" .Values.settings.source }}
-# Helm and Flux wait while the observedGeneration that ExternalDNS has left in a DNSEndpoint is behind.
+# The sources clear the status that ExternalDNS has left in a DNSEndpoint, because Helm and Flux would wait for it.
 - apiGroups: [externaldns.k8s.io]
   resources: [dnsendpoints/status]
   verbs: [patch]

@@ -1,6 +1,7 @@
-"""Keeps `status.observedGeneration` of a DNSEndpoint up to date, if ExternalDNS has left that number there.
+"""Clears the status that ExternalDNS has left in a DNSEndpoint.
 
-Helm and Flux wait while it differs from `metadata.generation`. They do not wait if it is absent, so it is never added.
+Helm and Flux wait while `observedGeneration` differs from `metadata.generation`, or while `Ready` is false. They do not
+wait if both are absent.
 """
 
 from collections.abc import Callable
@@ -24,14 +25,20 @@ class _WithStatus(PartialObject):
 
     status: JsonValue = None
 
-    @property
-    def is_behind(self) -> bool:
-        observed = self.status.get("observedGeneration") if isinstance(self.status, dict) else None
-        return isinstance(observed, int) and observed != self.metadata.generation
+    def plan_clearing(self) -> JsonObject:
+        """Return the merge patch that clears the status. It is empty if ExternalDNS has left nothing."""
+        status = self.status if isinstance(self.status, dict) else {}
+        patch: JsonObject = {}
+        if isinstance(status.get("observedGeneration"), int):
+            patch["observedGeneration"] = None
+        if status.get("conditions"):
+            # ExternalDNS's CRD fills a missing list with "Waiting for external-dns". It leaves an empty one alone.
+            patch["conditions"] = []
+        return patch
 
 
-class ObservedGenerations:
-    """Writes the number as ExternalDNS does: once the object is read, whether or not its records are live."""
+class EndpointStatusCleaner:
+    """Clears the status once a pipeline publishes the object, whether or not its records are live."""
 
     def __init__(
         self,
@@ -48,7 +55,9 @@ class ObservedGenerations:
         self._table = table
         self._enqueue = enqueue
         self._unpublished: set[SourceKey] = set()
-        """The objects whose number is behind, but that no pipeline publishes."""
+        """The objects that have a status, but that no pipeline publishes."""
+        self._cleared: dict[SourceKey, tuple[str, int]] = {}
+        """The uid and generation of each object at the time when its status was cleared."""
 
     def note_evaluated(self, source: SourceKey) -> None:
         """Queue an object that was just evaluated, if it is a DNSEndpoint."""
@@ -61,25 +70,29 @@ class ObservedGenerations:
             self._enqueue(source)
 
     async def reconcile(self, source: SourceKey) -> Result:
-        """Set the number of one object, if it is behind."""
+        """Clear the status of one object, if it has one."""
         self._unpublished.discard(source)
         key = ObjectKey(source.namespace, source.name)
         raw = self._watch.raw(key)
         if raw is None or self._watch.resource is None:
+            self._cleared.pop(source, None)
             return Result()
         found = _WithStatus.model_validate_json(raw)
-        if not found.is_behind:
+        status = found.plan_clearing()
+        if not status:
+            return Result()
+        # An ExternalDNS that still reads the object writes its status again. The two must not take turns for ever.
+        version = (found.metadata.uid, found.metadata.generation)
+        if self._cleared.get(source) == version:
             return Result()
         if not self._is_published(source):
             self._unpublished.add(source)
             return Result()
 
-        patch: JsonObject = {
-            "metadata": {"resourceVersion": found.metadata.resource_version},
-            "status": {"observedGeneration": found.metadata.generation},
-        }
+        patch: JsonObject = {"metadata": {"resourceVersion": found.metadata.resource_version}, "status": status}
         with suppress(ConflictError, NotFoundError):  # the watch brings the newer version
             await self._client.merge_patch(self._watch.resource, key, patch, subresource="status")
+            self._cleared[source] = version
         return Result()
 
     def _is_published(self, source: SourceKey) -> bool:
