@@ -549,7 +549,8 @@ spec:
                       internal IPv6 addresses.'
                   excludeUnschedulable:
                     type: boolean
-                    description: 'False: NodePort Services also publish cordoned nodes. The default is true.'
+                    description: 'False: NodePort Services also publish nodes that are cordoned or being removed.
+                      The default is true.'
                 type: object
               activePassive:
                 description: The spec.activePassive of the Zones that the controller makes. Not with spec.zones.

@@ -78,7 +78,7 @@ def node(draft: Draft, internal: str, external: str = "", *, ready: bool = True)
     given = {"InternalIP": internal, "ExternalIP": external}
     addresses = [{"type": type_, "address": one} for type_, some in given.items() for one in some.split()]
     status = {"addresses": addresses, "conditions": [{"type": "Ready", "status": str(ready)}]}
-    return [draft.document("v1", "Node", {}, status) | {"metadata": {"name": draft.name}}]
+    return [draft.document("v1", "Node", {}, status) | {"metadata": {"name": draft.name, "labels": draft.labels}}]
 
 
 def _service(draft: Draft, status: Document | None = None, **spec: object) -> Document:

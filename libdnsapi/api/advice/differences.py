@@ -159,8 +159,10 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
         ("A", "AAAA"),
     ),
     Difference.UNREADY_NODES: Explanation(
-        "prefers nodes that are ready and not cordoned, and needs a ready pod with the traffic policy `Local`",
-        "also takes unready nodes and pods, and never falls back to cordoned nodes",
+        "prefers nodes that are ready, and not cordoned, being removed or excluded from load balancers; the traffic "
+        "policy `Local` needs a ready pod",
+        "also takes unready nodes and pods, up to v0.24 also excluded nodes and those being removed, and never falls "
+        "back to a node that it skips",
         "Repair the nodes and pods",
         _ANY,
         ("A", "AAAA"),
@@ -173,7 +175,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     ),
     Difference.LISTENER_NAME: Explanation(
         "publishes a listener's host name only for a route that has no other name",
-        "publishes it for every route without `spec.hostnames`",
+        "publishes it, up to v0.22, for every route without `spec.hostnames`",
         "Add it to the route's annotation `hostname`",
         Effect.OMITS,
     ),
@@ -204,7 +206,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     ),
     Difference.OWN_ANNOTATIONS: Explanation(
         "reads `target-from`, `alias-hosted-zone-id`, `provider`, a type in `alias`, and choices in any case",
-        "ignores them",
+        "ignores them; after v0.24 it reads a type in `alias`, and `target-from` on Ingresses, Istio and Traefik",
         "Remove the annotation",
         _ANY,
     ),
@@ -270,7 +272,7 @@ DIFFERENCES: Mapping[Difference, Explanation] = {
     ),
     Difference.TEMPLATE_NAMES: Explanation(
         "uses the FQDN template for objects without a name in their spec or in `hostname`",
-        "also uses it beside a route's `hostname`, but not beside `internal-hostname`",
+        "does not use it beside `internal-hostname`, and up to v0.22 also uses it beside a route's `hostname`",
         "Write the names into `hostname`",
         Effect.ADDS | Effect.OMITS,
     ),

@@ -16,7 +16,7 @@ class Compatibility(WireModel):
     expose_internal_ipv6: bool | None = Field(default=None, alias="exposeInternalIPv6")
     """True: Services that publish the external addresses of nodes also publish their internal IPv6 addresses."""
     exclude_unschedulable: bool | None = None
-    """False: NodePort Services also publish cordoned nodes. The default is true."""
+    """False: NodePort Services also publish nodes that are cordoned or being removed. The default is true."""
 
 
 class OmittedName(WireModel):

@@ -29,7 +29,7 @@ def _of_node_port(view: ServiceView, *, is_internal: bool) -> Iterator[Differenc
     yield Difference.NODE_PORT_SRV
     if is_internal:
         yield Difference.NODE_PORT_INTERNAL
-    if any(node.spec.unschedulable or not node.status.is_ready for node in view.nodes):
+    if any(node.is_leaving or node.is_excluded or not node.status.is_ready for node in view.nodes):
         yield Difference.UNREADY_NODES
 
 

@@ -7,6 +7,9 @@ from libdnsapi.sources.objects.targets import Targets, outside, sort_targets
 
 SERVICE_NAME_LABEL = "kubernetes.io/service-name"
 NODE_READY = "Ready"
+EXCLUSION_LABEL = "node.kubernetes.io/exclude-from-external-load-balancers"
+REMOVAL_TAINTS = ("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")
+"""The cluster autoscaler and Karpenter set these before they drain and delete a node."""
 
 
 class LoadBalancerIngress(WireModel):
@@ -149,10 +152,17 @@ class NodeStatus(WireModel):
         return all(condition.status == "True" for condition in self.conditions if condition.type == NODE_READY)
 
 
+class NodeTaint(WireModel):
+    """One taint of a node."""
+
+    key: str = ""
+
+
 class NodeSpec(WireModel):
-    """Whether a node is cordoned, as during an upgrade."""
+    """Whether a node is cordoned, as during an upgrade, and its taints."""
 
     unschedulable: bool = False
+    taints: tuple[NodeTaint, ...] = ()
 
 
 class KubernetesNode(KubernetesObject):
@@ -160,3 +170,16 @@ class KubernetesNode(KubernetesObject):
 
     spec: NodeSpec = Field(default_factory=NodeSpec)
     status: NodeStatus = Field(default_factory=NodeStatus)
+
+    @property
+    def is_leaving(self) -> bool:
+        """True if the node is cordoned, is being deleted, or an autoscaler is about to remove it."""
+        if self.spec.unschedulable or self.metadata.deletion_timestamp is not None:
+            return True
+        return any(taint.key in REMOVAL_TAINTS for taint in self.spec.taints)
+
+    @property
+    def is_excluded(self) -> bool:
+        """True if a label keeps outside traffic away. As in Kubernetes, every value but a false one counts."""
+        value = self.metadata.labels.get(EXCLUSION_LABEL)
+        return value is not None and value not in {"0", "f", "F", "false", "False", "FALSE"}

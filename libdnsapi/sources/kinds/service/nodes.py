@@ -10,9 +10,12 @@ PUBLIC, PRIVATE = "public", "private"
 
 
 def available(nodes: Sequence[KubernetesNode], reading: Reading) -> Sequence[KubernetesNode]:
-    """Leave out the nodes that are not ready or are cordoned, unless there are no others."""
+    """Leave out the nodes that are not ready, are excluded or are leaving, unless there are no others."""
     ready = [node for node in nodes if node.status.is_ready] or nodes
-    return [node for node in ready if reading.cordoned_nodes or not node.spec.unschedulable] or ready
+    wanted = [node for node in ready if not node.is_excluded]
+    if not reading.cordoned_nodes:
+        wanted = [node for node in wanted if not node.is_leaving]
+    return wanted or ready
 
 
 def node_targets(nodes: Sequence[KubernetesNode], access: str = "", reading: Reading = DEFAULT) -> Targets:
@@ -28,7 +31,7 @@ def node_targets(nodes: Sequence[KubernetesNode], access: str = "", reading: Rea
 
 def depend_on_reading(nodes: Sequence[KubernetesNode]) -> bool:
     """Return True if pipelines can get different addresses from these nodes."""
-    return any(node.spec.unschedulable for node in nodes) or bool(_internal_ipv6(nodes))
+    return any(node.is_leaving for node in nodes) or bool(_internal_ipv6(nodes))
 
 
 def _internal_ipv6(nodes: Iterable[KubernetesNode]) -> list[str]:

@@ -8,7 +8,9 @@ from pydantic import JsonValue
 from libdnsapi.api.meta import JsonObject, ObjectKey
 from libdnsapi.sources.kinds.service.evaluation import evaluate_service, needs_nodes
 from libdnsapi.sources.kinds.service.model import (
+    EXCLUSION_LABEL,
     NODE_READY,
+    REMOVAL_TAINTS,
     SERVICE_NAME_LABEL,
     EndpointSlice,
     KubernetesNode,
@@ -70,7 +72,7 @@ class _Services:
     def _node_changed(self, change: Change[KubernetesNode]) -> None:
         """Queue the Services that use node addresses, if a node's addresses or availability changed."""
         old, new = change.old, change.new
-        if old is None or new is None or (old.status, old.spec) != (new.status, new.spec):
+        if old is None or new is None or _list_facts(old) != _list_facts(new):
             self._sources.evaluate(self._services, self._services.by_index(BY_NODES, AT_NODES))
 
     def _evaluate(self, claimant: Claimant, service: KubernetesService, rules: Rules) -> SourceEvaluation:
@@ -114,6 +116,11 @@ class _Services:
         return tuple(slices), tuple(nodes)
 
 
+def _list_facts(node: KubernetesNode) -> tuple[object, ...]:
+    """Return all that Services read of a node."""
+    return node.status, node.is_leaving, node.is_excluded
+
+
 def _slice_service(piece: EndpointSlice) -> Iterable[str]:
     name = piece.metadata.labels.get(SERVICE_NAME_LABEL)
     return (f"{piece.metadata.namespace}/{name}",) if name else ()
@@ -130,8 +137,27 @@ def _trim_node(document: JsonObject) -> None:
     addresses = status.get("addresses") if isinstance(status, dict) else None
     conditions = status.get("conditions") if isinstance(status, dict) else None
     document["status"] = {"addresses": addresses or [], "conditions": _readiness(conditions)}
+
     spec = document.get("spec")
-    document["spec"] = {"unschedulable": isinstance(spec, dict) and spec.get("unschedulable") is True}
+    spec = spec if isinstance(spec, dict) else {}
+    document["spec"] = {
+        "unschedulable": spec.get("unschedulable") is True,
+        "taints": _removal_taints(spec.get("taints")),
+    }
+
+    metadata = document.get("metadata")
+    if isinstance(metadata, dict):
+        metadata.pop("annotations", None)
+        labels = metadata.pop("labels", None)
+        if isinstance(labels, dict) and EXCLUSION_LABEL in labels:
+            metadata["labels"] = {EXCLUSION_LABEL: labels[EXCLUSION_LABEL]}
+
+
+def _removal_taints(taints: JsonValue) -> list[JsonValue]:
+    """Return the keys of the taints that announce a node's removal."""
+    listed = taints if isinstance(taints, list) else []
+    keys = [taint.get("key") for taint in listed if isinstance(taint, dict)]
+    return [{"key": key} for key in REMOVAL_TAINTS if key in keys]
 
 
 def _readiness(conditions: JsonValue) -> list[JsonValue]:
