@@ -3,7 +3,13 @@
 import re
 from dataclasses import dataclass
 
-from libdnsapi.rules.alias_zones._canonical import CLOUDFRONT, CLOUDFRONT_CHINA, GLOBAL_ACCELERATOR, LOAD_BALANCERS
+from libdnsapi.rules.alias_zones._canonical import (
+    CLOUDFRONT,
+    CLOUDFRONT_CHINA,
+    GLOBAL_ACCELERATOR,
+    LOAD_BALANCERS,
+    SOVEREIGN_LOAD_BALANCERS,
+)
 from libdnsapi.rules.alias_zones._endpoints import API_GATEWAYS, VPC_ENDPOINTS
 
 DUALSTACK = "dualstack"
@@ -11,17 +17,19 @@ _API_GATEWAYS = {f"execute-api.{region}.amazonaws.com": zone for region, zone in
 _CUSTOM_DOMAIN = "d-"
 """The prefix of API Gateway's custom domains. An API's own name cannot be the target of an alias."""
 _CLOUDFRONT = (CLOUDFRONT, CLOUDFRONT_CHINA)
+_PARTITION_DOMAINS = {"cn": "amazonaws.com.cn", "eusc": "amazonaws.eu"}
+"""By the first word of a region, for the regions that are not below amazonaws.com."""
 
 
 def _suffixes() -> dict[str, str]:
-    """Return the domains below which each service names its endpoints; China has a top level of its own."""
+    """Return the domains below which each service names its endpoints."""
     zones = {
         "cloudfront.net": CLOUDFRONT,
         "cloudfront.cn": CLOUDFRONT_CHINA,
         "awsglobalaccelerator.com": GLOBAL_ACCELERATOR,
     }
-    for region, application, network in LOAD_BALANCERS:
-        top = "amazonaws.com.cn" if region.startswith("cn-") else "amazonaws.com"
+    for region, application, network in (*LOAD_BALANCERS, *SOVEREIGN_LOAD_BALANCERS):
+        top = _PARTITION_DOMAINS.get(region.partition("-")[0], "amazonaws.com")
         zones[f"{region}.elb.{top}"] = application
         zones[f"elb.{region}.{top}"] = network
     zones |= {f"{region}.vpce.amazonaws.com": zone for region, zone in VPC_ENDPOINTS}

@@ -175,6 +175,8 @@ ALIAS_ZONES = [
     ("lb.us-east-1.elb.amazonaws.com", "Z35SXDOTRQ7X7K"),
     ("nlb-1.elb.us-east-1.amazonaws.com", "Z26RNL4JYFTOTI"),
     ("lb.cn-north-1.elb.amazonaws.com.cn", "Z1GDH35T77C1KE"),
+    ("lb.eusc-de-east-1.elb.amazonaws.eu", "Z0848868QWAJZ5VHWSVJ"),
+    ("lb.elb.eusc-de-east-1.amazonaws.eu", "Z083927214YZ13IELVBCU"),
     ("lb.cn-north-1.elb.amazonaws.com", None),
     ("a1.awsglobalaccelerator.com", "Z2BJ6XQ5FK7U4H"),
     ("d1.cloudfront.net", "Z2FDTNDATAQYW2"),
