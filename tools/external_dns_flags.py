@@ -4,7 +4,9 @@ import sys
 from collections.abc import Iterable
 
 from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.reading.chart_versions import NEWEST
 from kubectl_dns.commands.migrate.external_dns.report import PAGE
+from kubectl_dns.commands.migrate.external_dns.request import OFFICIAL
 from kubectl_dns.commands.migrate.external_dns.table import providers
 from kubectl_dns.commands.migrate.external_dns.table.bridge import SERVED
 from kubectl_dns.commands.migrate.external_dns.table.lookup import SECTIONS
@@ -93,7 +95,8 @@ has one rule, so every admitted namespace may ask for these, in each of its Zone
 `migrate status` lists a name that the pattern lacks as blocked. Its record stays, and gets no updates. The report warns
 of three causes:
 
-- The objects are not known. Run the command with the right to list them, or pass them with `--filename`.
+- The objects are not known. Run the command with the right to list them, or pass them with `--filename`,
+  as `kubectl get --output yaml` prints them.
 - It has assumed the wrong zone, whose domain a pattern leaves out. Run the command again while the preview exists.
 - The pattern, of at most 1,024 characters, has no room. Write Zones with
   [a rule for each team](../how-to/many-teams.md), and add `--zone`.
@@ -130,6 +133,7 @@ The version of ExternalDNS comes from the image's tag, the exact version of the 
 
 | before | ExternalDNS, and so the pipeline | if the version is not known |
 | --- | --- | --- |
+| v0.25 | ignores record types in lower case, or with commas between them | they count; warning |
 | v0.21 | ignores `--regex-domain-exclusion` alone, and keeps `--domain-filter` | both apply; warning |
 | v0.21 | ignores `--regex-domain-filter` beside `--regex-domain-exclusion` | both apply; warning |
 | v0.21 | publishes unschedulable nodes for NodePort Services | as the flag says |
@@ -138,6 +142,8 @@ The version of ExternalDNS comes from the image's tag, the exact version of the 
 | v0.13.5 | manages only A and CNAME by default | also AAAA |
 
 A value that an older official chart does not read, such as `annotationFilter` before 1.19, is named and not translated.
+The tables describe that chart up to {".".join(map(str, NEWEST[OFFICIAL]))}.
+With a newer one, an unknown value gives a **warning**.
 
 ## Defaults
 

@@ -3,11 +3,12 @@
 import ipaddress
 
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
-from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome
+from kubectl_dns.commands.migrate.external_dns.notes import SettingOutcome, setting
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.kubernetes.selector_text import parse_selector, selector_problem
 from libdnsapi.api.source_metadata.names import ORDINARY_NAMES
 from libdnsapi.rules.pipeline_filters import SOURCE_NAMES
+from libdnsapi.sources.templates import TemplateError, parse
 
 _GATEWAYS = ("gateway-name", "gateway-namespace", "gateway-label-filter")
 _NETWORKS = {"target-net-filter": "include", "exclude-target-net": "exclude"}
@@ -19,7 +20,7 @@ def translate(draft: Draft) -> None:
     _networks(draft)
     if draft.get_value("exclude-unschedulable"):  # only "false" has an effect
         draft.put("spec.compatibility", {"excludeUnschedulable": False})
-    draft.put("sources.settings.fqdnTemplate", ",".join(draft.get_values("fqdn-template")))
+    _template(draft)
     namespaces = [name.strip() for value in draft.get_values("namespace") for name in value.split(",")]
     draft.put("spec.namespaces", namespaces)
     chosen = {"operator": "In", "values": [*namespaces]} if namespaces else {"operator": "Exists"}
@@ -49,6 +50,18 @@ def sources(draft: Draft) -> None:
     draft.note(
         SettingOutcome.REMARK, "annotations", "ExternalDNS reads one prefix, dnsapi both: with and without `alpha`"
     )
+
+
+def _template(draft: Draft) -> None:
+    """Translate --fqdn-template. The sources would not start with a template that they cannot read."""
+    template = ",".join(draft.get_values("fqdn-template"))
+    try:
+        parse(template)
+    except TemplateError as error:
+        words = f"dnsapi cannot read this template: {error}. Write another with --set fqdn-template=TEMPLATE"
+        draft.revise("fqdn-template", SettingOutcome.REFUSED, words, setting("fqdn-template"))
+    else:
+        draft.put("sources.settings.fqdnTemplate", template)
 
 
 def _gateways(draft: Draft) -> None:

@@ -39,6 +39,8 @@ class SourceRequests:
     kinds: Mapping[str, frozenset[str]]
     """The kinds of objects, by their names in the pipeline's `spec.sources`."""
     unread_kinds: Collection[str]
+    kinds_from_files: Collection[str]
+    """The kinds that were not listed in the cluster, and whose objects the user has passed instead."""
 
 
 @dataclass(slots=True)
@@ -49,6 +51,7 @@ class _Published:
     """For each full name, the name without its zone's domain."""
     assumed_zones: set[str] = field(default_factory=set)
     unread_kinds: set[str] = field(default_factory=set)
+    kinds_from_files: set[str] = field(default_factory=set)
 
 
 def admit_published(drafts: Sequence[Draft], target: Target, find_requests: Callable[[Draft], SourceRequests]) -> None:
@@ -71,6 +74,7 @@ def admit_published(drafts: Sequence[Draft], target: Target, find_requests: Call
 def _collect_names(published: _Published, owner: Draft, user: Draft, target: Target, requests: SourceRequests) -> None:
     """Add the names that the pipeline `user` publishes into the Zones of `owner`."""
     published.unread_kinds.update(requests.unread_kinds)
+    published.kinds_from_files.update(requests.kinds_from_files)
     pipeline = pipeline_of(ClusterDNSProvider.model_validate(manifest(user)), (), {}, user.home, requests.kinds)
     provider = ProviderRef(name=PIPELINE_PROVIDERS[owner.spec["type"]].group, version=VERSION)
     known_domains = zones.list_known_domains(owner, target)
@@ -170,11 +174,15 @@ def _report(draft: Draft, published: _Published, admitted: Sequence[str]) -> Non
         )
         draft.note(SettingOutcome.NARROWER, SUBJECT, words)
 
+    if published.kinds_from_files:
+        words = "were read only from your files. `migrate status` shows such a name of any other object as blocked"
+        draft.note(SettingOutcome.REMARK, f"the {', '.join(sorted(published.kinds_from_files))} objects", words)
+
     if published.unread_kinds:
         words = (
             f"the {', '.join(sorted(published.unread_kinds))} objects in the cluster are not known here. If one has "
             "such a name, its record stays, but gets no updates. Run this command where it may list these objects, or "
-            "pass them with --filename"
+            "pass them with --filename, with their status"
         )
         draft.note(SettingOutcome.NARROWER, SUBJECT, words)
 

@@ -1,5 +1,7 @@
 """Flags and defaults whose meaning depends on the version of ExternalDNS. Pure."""
 
+from dataclasses import replace
+
 from kubectl_dns.commands.migrate.external_dns.draft import Draft
 from kubectl_dns.commands.migrate.external_dns.flags import Given
 from kubectl_dns.commands.migrate.external_dns.installation import Version, version_of
@@ -16,6 +18,7 @@ def adjust(draft: Draft) -> None:
     """Drop the flags that this version ignored, and add its defaults. Without a version, use the narrower meaning."""
     version = draft.installation.version or version_of(f":{draft.request.variable(TAG)}")
     _expressions(draft, version)
+    _record_types(draft, version)
     _traefik(draft, version)
     _default_targets(draft, version)
     if "service" in draft.spec.get("sources", ()):
@@ -39,6 +42,27 @@ def _expressions(draft: Draft, version: Version) -> None:
     elif has_exclude and version < (0, 21):
         flag, when = (_INCLUDE, f"beside --{_EXCLUDE}") if has_include else (_EXCLUDE, f"without --{_INCLUDE}")
         _drop(draft, flag, SettingOutcome.REMARK, f"is left out: before v0.21, ExternalDNS ignored it {when}")
+
+
+def _record_types(draft: Draft, version: Version) -> None:
+    """Split the types at commas, and take any case. Up to v0.24, such values matched no type."""
+    risks = {"managed-record-types": SettingOutcome.WIDER, "exclude-record-types": SettingOutcome.NARROWER}
+    for flag, risk in risks.items():
+        written = draft.get_values(flag)
+        parts = [part.strip().upper() for part in ",".join(written).split(",")]
+        types = list(dict.fromkeys(filter(None, parts)))
+        if types == written or not types:
+            continue
+
+        is_from_user = flag in draft.request.flags
+        if version and version < (0, 25) and not is_from_user:
+            words = "are ignored, as by ExternalDNS up to v0.24. To use them, write the flag with --set"
+            draft.note(SettingOutcome.REMARK, f"lists and lower case in --{flag}", words)
+            continue
+        draft.flags[flag] = replace(draft.flags[flag], values=tuple(types))
+        if not version and not is_from_user:
+            words = f"are translated, but ExternalDNS up to v0.24 ignored them. {_ADVICE}"
+            draft.note(risk, f"lists and lower case in --{flag}", words)
 
 
 def _traefik(draft: Draft, version: Version) -> None:

@@ -4,6 +4,7 @@ from kubectl_dns.client.cluster import Document
 from kubectl_dns.commands.migrate.external_dns.installation import Version, version_of
 from kubectl_dns.commands.migrate.external_dns.notes import Note, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import at, merged, nested
+from kubectl_dns.commands.migrate.external_dns.request import BITNAMI, OFFICIAL
 
 _TAGS: dict[Version, str] = {
     (1, 2, 0): "v0.9.0",
@@ -29,9 +30,13 @@ _TAGS: dict[Version, str] = {
     (1, 19, 0): "v0.19.0",
     (1, 20, 0): "v0.20.0",
     (1, 21, 0): "v0.21.0",
+    (1, 22, 0): "v0.22.0",
+    (1, 23, 0): "v0.23.0",
+    (1, 24, 0): "v0.24.0",
 }
 """The default image tag, from each version on."""
-_NEWEST = (1, 21, 1)
+NEWEST: dict[str, Version] = {OFFICIAL: (1, 24, 0), BITNAMI: (9, 0, 4)}
+"""The newest version of each chart that the tables describe."""
 _SINCE = {
     "namespaced": (1, 12, 2),
     "excludeDomains": (1, 14, 5),
@@ -43,6 +48,8 @@ _SINCE = {
     "enableGatewayListenerSets": (1, 21, 0),
     "namespaceOverride": (1, 21, 0),
     "sourceNamespace": (1, 21, 0),
+    "eventsEmit": (1, 24, 0),
+    "fqdnTemplates": (1, 24, 0),
 }
 """The first version that reads a value."""
 _BITNAMI: dict[Version, Version] = {(6, 20, 4): (0, 13, 4), (9, 0, 4): (0, 18, 0)}
@@ -51,7 +58,7 @@ _BITNAMI: dict[Version, Version] = {(6, 20, 4): (0, 13, 4), (9, 0, 4): (0, 18, 0
 
 def convert_values(values: Document, version: Version, notes: list[Note]) -> Document:
     """Convert the Helm values for this chart version to values with the same effect in the newest chart."""
-    if not min(_TAGS) <= version <= _NEWEST:
+    if not min(_TAGS) <= version <= NEWEST[OFFICIAL]:
         return values
 
     values = dict(values)
@@ -80,4 +87,10 @@ def of_bitnami(version: Version) -> Version:
 
 def at_least(version: Version) -> Version:
     """Return the minimum ExternalDNS version of a chart that is newer than all known charts, or () for any other."""
-    return version_of(f":{_TAGS[max(_TAGS)]}") if version > _NEWEST else ()
+    if version <= NEWEST[OFFICIAL]:
+        return ()
+    last_known = version_of(f":{_TAGS[max(_TAGS)]}")
+    if version[:2] == NEWEST[OFFICIAL][:2]:
+        return last_known
+    # Since 1.14, each minor version of the chart has had the next minor version of ExternalDNS.
+    return (last_known[0], last_known[1] + 1, 0)

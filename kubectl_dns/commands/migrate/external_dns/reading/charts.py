@@ -28,6 +28,7 @@ _FLAGS = {
     "annotationFilter": "annotation-filter",
     "domainFilters": "domain-filter",
     "excludeDomains": "exclude-domains",
+    "fqdnTemplates": "fqdn-template",
     "interval": "interval",
     "labelFilter": "label-filter",
     "logFormat": "log-format",
@@ -50,6 +51,7 @@ CHARTS = {
             **_FLAGS,
             "annotationPrefix": "annotation-prefix",
             "enableGatewayListenerSets": "gateway-listener-sets",
+            "eventsEmit": "events-emit",
             "gatewayNamespace": "gateway-namespace",
             "managedRecordTypes": "managed-record-types",
         },
@@ -78,7 +80,6 @@ CHARTS = {
             "crd.apiversion": "crd-source-apiversion",
             "crd.kind": "crd-source-kind",
             "dryRun": "dry-run",
-            "fqdnTemplates": "fqdn-template",
             "ignoreHostnameAnnotation": "ignore-hostname-annotation",
             "ingressClassFilters": "ingress-class",
             "managedRecordTypesFilters": "managed-record-types",
@@ -113,6 +114,18 @@ CHARTS = {
         _DEFAULTS,
     ),
 }
+OFFICIAL_WITHOUT_FLAG = frozenset(
+    {
+        *("affinity", "automountServiceAccountToken", "commonLabels", "deploymentAnnotations", "deploymentStrategy"),
+        *("dnsConfig", "dnsPolicy", "enabled", "extraVolumes", "fullnameOverride", "global", "hostAliases"),
+        *("hostUsers", "image", "imagePullSecrets", "initContainers", "livenessProbe", "nameOverride"),
+        *("namespaceOverride", "nodeSelector", "podLabels", "podSecurityContext", "priorityClassName", "rbac"),
+        *("readinessProbe", "replicaCount", "resources", "revisionHistoryLimit", "securityContext", "service"),
+        *("serviceMonitor", "shareProcessNamespace", "terminationGracePeriodSeconds", "tolerations"),
+        "topologySpreadConstraints",
+    }
+)
+"""The other top-level keys of the official chart."""
 BITNAMI_DEFAULTS = {
     "cloudflare": {"cloudflare-proxied": ["true"]},
     "rfc2136": {

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from kubectl_dns.client.cluster import Document
-from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, Installation, version_of
+from kubectl_dns.commands.migrate.external_dns.installation import OF_POD, Installation, Version, version_of
 from kubectl_dns.commands.migrate.external_dns.notes import Note, Option, SettingOutcome
 from kubectl_dns.commands.migrate.external_dns.reading import bitnami, chart_versions, official
-from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS
+from kubectl_dns.commands.migrate.external_dns.reading.charts import BITNAMI_DEFAULTS, CHARTS, OFFICIAL_WITHOUT_FLAG
 from kubectl_dns.commands.migrate.external_dns.reading.object_finder import ObjectFinder
 from kubectl_dns.commands.migrate.external_dns.reading.origins import CHART_FILE, Origin
 from kubectl_dns.commands.migrate.external_dns.reading.shapes import as_text, at, mapping, objects, text, texts
@@ -68,6 +68,7 @@ def from_values(given: Document, origin: Origin, release: str, finder: ObjectFin
     tag = text(values, "image.tag")
     default = chart_versions.of_bitnami(origin.version) if chart == BITNAMI else chart_versions.at_least(version)
     found.version = found.version or (version_of(f":{tag}") if tag else default)
+    found.notes += _report_values(values, chart or OFFICIAL, origin.version)
     found.notes += notes
     return found
 
@@ -133,7 +134,6 @@ def _render_installation(
         found.defaults = _defaults(values, chart, provider)
     if chart == BITNAMI:
         found.gap = bitnami.GAP
-    found.notes += _report_values(values, chart)
     return found
 
 
@@ -193,31 +193,15 @@ def _words(value: object, path: str) -> list[str]:
     return [as_text(item, path) for item in (value if isinstance(value, list) else [value])]
 
 
-def _report_values(values: Document, chart: str) -> Iterator[Note]:
+def _report_values(values: Document, chart: str, version: Version) -> Iterator[Note]:
     """Yield which chart the values were read for, and which of them give no flag."""
-    own = CHARTS[chart]
-    other = CHARTS[BITNAMI if chart == OFFICIAL else OFFICIAL]
-    yield Note(
-        SettingOutcome.REMARK, "values", f"read as those of {own.title}, with its defaults; --chart chooses another"
-    )
+    words = f"read as those of {CHARTS[chart].title}, with its defaults; --chart chooses another"
+    yield Note(SettingOutcome.REMARK, "values", words)
+    yield from _report_unread_keys(values, chart, version)
 
-    read = own.keys | {"fullnameOverride", "nameOverride", "image"}
-    foreign = []
-    unneeded = []
-    for key in values:
-        if key in read:
-            continue
-        if key in other.keys:
-            foreign.append(key)
-        else:
-            unneeded.append(key)
-    if foreign:
-        words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
-        yield Note(SettingOutcome.UNSUPPORTED, f"values {', '.join(foreign)}", words)
-    if unneeded:
-        words = "the chart turns them into no flag that dnsapi could use"
-        yield Note(SettingOutcome.NOT_NEEDED, f"values {', '.join(unneeded)}", words)
-
+    if chart == OFFICIAL and not version and values.get("fqdnTemplates"):
+        words = "the chart reads this since 1.24.0. If yours is older, add --set fqdn-template="
+        yield Note(SettingOutcome.REMARK, "values fqdnTemplates", words)
     if at(values, "provider.webhook") and at(values, "provider.name") != official.WEBHOOK:
         yield Note(
             SettingOutcome.NOT_NEEDED, "values provider.webhook", "the chart reads them only for the provider webhook"
@@ -225,3 +209,41 @@ def _report_values(values: Document, chart: str) -> Iterator[Note]:
     if chart == BITNAMI:
         if unknown := list(bitnami.unknown(values)):
             yield Note(SettingOutcome.UNSUPPORTED, f"values {', '.join(unknown)}", "not known here, and not translated")
+
+
+def _report_unread_keys(values: Document, chart: str, version: Version) -> Iterator[Note]:
+    """Yield the keys that give no flag. A chart that is newer than the tables may read any key that they lack."""
+    own = CHARTS[chart]
+    other = CHARTS[BITNAMI if chart == OFFICIAL else OFFICIAL]
+    newest = chart_versions.NEWEST[chart]
+    newest_text = ".".join(map(str, newest))
+    read = own.keys | {"fullnameOverride", "nameOverride", "image"}
+
+    unknown = []
+    foreign = []
+    unneeded = []
+    for key in values:
+        if key in read:
+            continue
+        if chart == OFFICIAL and version > newest and key not in OFFICIAL_WITHOUT_FLAG:
+            unknown.append(key)
+        elif key in other.keys:
+            foreign.append(key)
+        else:
+            unneeded.append(key)
+
+    if unknown:
+        words = f"not known here: the chart is newer than {newest_text}, and may turn this into a flag. {_RENDER}"
+        yield Note(SettingOutcome.WIDER, f"values {', '.join(unknown)}", words)
+
+    is_known_version = () < version <= newest
+    if foreign:
+        words = f"only {other.title} reads this, so ExternalDNS never got it, and it is not translated"
+        if not is_known_version:
+            words = f"only {other.title} reads this, and {own.title} up to {newest_text} does not. It is not translated"
+        yield Note(SettingOutcome.UNSUPPORTED, f"values {', '.join(foreign)}", words)
+    if unneeded:
+        words = "the chart turns them into no flag that dnsapi could use"
+        if not is_known_version:
+            words += f", as of its version {newest_text}"
+        yield Note(SettingOutcome.NOT_NEEDED, f"values {', '.join(unneeded)}", words)

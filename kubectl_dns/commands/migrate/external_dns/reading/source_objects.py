@@ -43,7 +43,24 @@ class SourceFinder:
             unread |= self._objects.find_unlisted_kinds(namespace)
 
         endpoints = list(chain.from_iterable(evaluation.endpoints for evaluation in self._objects.evaluations))
-        return SourceRequests(endpoints, kinds, unread & frozenset().union(*kinds.values()))
+        unread &= frozenset().union(*kinds.values())
+        passed = unread & self._list_passed_kinds(draft)
+        return SourceRequests(endpoints, kinds, unread - passed, passed)
+
+    def _list_passed_kinds(self, draft: Draft) -> set[str]:
+        """Return the kinds whose objects are known well enough to tell their names."""
+        passed = set()
+        waiting = set()
+        for evaluation in self._objects.evaluations:
+            source = evaluation.source
+            # The output of `helm template` has the Service of ExternalDNS, which says nothing about the others.
+            is_named_like_it = source.name == draft.installation.name or "external-dns" in source.name
+            if not (source.kind == "Service" and is_named_like_it):
+                passed.add(source.kind)
+            # An object without an address, as from Git, gives no names to the pattern.
+            if evaluation.hold is not None:
+                waiting.add(source.kind)
+        return passed - waiting
 
 
 def _index_sources(documents: Sequence[Document]) -> Edits:

@@ -27,5 +27,5 @@ SERVED = {
     "skydns": "coredns-",
     "tencentcloud": "tencent-cloud-",
 }
-"""The providers of ExternalDNS 0.14 to 0.22 that ExternalDNS itself can serve, each with the prefix of its flags."""
+"""The providers of ExternalDNS 0.14 to 0.24 that ExternalDNS itself can serve, each with the prefix of its flags."""
 OTHER_NAMES = dict.fromkeys(SERVED, TYPE)

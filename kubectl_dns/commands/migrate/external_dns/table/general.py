@@ -75,7 +75,12 @@ SOURCES = (
         NOTHING,
         remark="dnsapi also publishes names whose load balancer has no address",
     ),
-    coded("fqdn-template", f"{_SETTINGS}.fqdnTemplate", MANY, remark="it cannot read ports or a route's rules"),
+    coded(
+        "fqdn-template",
+        f"{_SETTINGS}.fqdnTemplate",
+        MANY,
+        remark="it cannot read ports or a route's rules, and has no `isSource`",
+    ),
     copied("combine-fqdn-annotation", f"{_SETTINGS}.combineFqdnAnnotation", NOTHING),
     copied("ignore-hostname-annotation", f"{_SETTINGS}.ignoreHostnameAnnotation", NOTHING),
     copied("openshift-router-name", f"{_SETTINGS}.openshiftRouterName", only="openshift-route"),
@@ -83,6 +88,12 @@ SOURCES = (
     copied("traefik-disable-new", f"{_SETTINGS}.traefikDisableNew", NOTHING, "traefik-proxy"),
     Row("traefik-disable-legacy", _NOT_NEEDED, "dnsapi reads traefik.containo.us only on request", NOTHING),
     Row("enable-legacy-annotation-prefix", _NOT_NEEDED, "dnsapi always reads both standard prefixes", NOTHING),
+    Row(
+        "annotation-validation-mode",
+        _WIDER,
+        "dnsapi warns of an invalid annotation, and can still publish the object",
+        idle=("off", "warn"),
+    ),
     Row("gateway-listener-sets", _NOT_NEEDED, "dnsapi always reads ListenerSets", NOTHING),
     Row(
         "annotation-prefix",
@@ -154,7 +165,8 @@ SOURCES = (
     Row("ignore-non-host-network-pods", _NOT_NEEDED, "only for the source pod, which is not supported", NOTHING),
     Row(
         "cf-api-endpoint cf-password cf-username connector-source-server contour-load-balancer gloo-namespace "
-        "pod-source-domain skipper-routegroup-groupversion unstructured-resource",
+        "pod-source-domain skipper-routegroup-groupversion unstructured-resource webhook-source-max-body-size "
+        "webhook-source-timeout webhook-source-url",
         _NOT_NEEDED,
         "only for sources that are not supported",
         MANY,

@@ -8,7 +8,7 @@ FLAGS = (
     coded("google-project", "spec.config", only="google"),
     coded("google-zone-visibility", "spec.config", only="google", remark="a managed pipeline has one visibility"),
     Row(
-        "google-batch-change-interval google-batch-change-size",
+        "google-batch-change-interval google-batch-change-size google-request-timeout",
         SettingOutcome.NOT_NEEDED,
         "dnsapi sizes, paces and repeats its calls itself",
     ),

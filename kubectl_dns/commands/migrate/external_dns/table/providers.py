@@ -105,6 +105,13 @@ RFC2136 = (
         idle=("disabled",),
     ),
     Row("rfc2136-axfr rfc2136-tsig-axfr", _NOT_NEEDED, "dnsapi always reads zones by signed transfers", NOTHING),
+    Row(
+        "rfc2136-axfr-insecure",
+        _UNSUPPORTED,
+        "dnsapi signs its zone transfers, so the server must allow them for the key",
+        NOTHING,
+        "rfc2136",
+    ),
     Row("rfc2136-batch-change-size", _NOT_NEEDED, _PACES),
     Row("rfc2136-skip-tls-verify", _NOT_NEEDED, "dnsapi uses no TLS to DNS servers", NOTHING),
     Row("tls-ca tls-client-cert tls-client-cert-key", _NOT_NEEDED, "dnsapi uses no TLS to DNS servers"),
@@ -117,7 +124,7 @@ RFC2136 = (
 _OF_EXTERNAL_DNS = (
     *("akamai-", "alibaba-cloud-", "aws-sd-", "azure-", "bluecat-", "coredns-", "digitalocean-", "dyn-", "exoscale-"),
     *("godaddy-", "google-", "ibmcloud-", "infoblox-", "inmemory-", "ns1-", "oci-", "ovh-", "pdns-", "pihole-"),
-    *("plural-", "rcodezero-", "tencent-cloud-", "transip-", "zone-name-filter"),
+    *("plural-", "rcodezero-", "scaleway-", "tencent-cloud-", "transip-", "zone-name-filter"),
 )
 OTHER_PROVIDERS = tuple(
     name for name in _OF_EXTERNAL_DNS if name.removesuffix("-") not in {*clouds.NAMES, *clouds.FLAGS}

@@ -16,6 +16,7 @@ from tests.kubectl_dns.commands.migrate.external_dns.installations import (
     AWS,
     BASES,
     BIND,
+    NEWEST,
     WITNESS,
     Document,
     Translated,
@@ -148,6 +149,43 @@ def test_without_a_cluster_the_report_warns() -> None:
     done = translated(deployment(*AWS))
 
     assert (done.status, UNKNOWN in done.report, "could publish less" in done.report) == (0, True, True)
+
+
+def ingress(*addresses: str) -> Document:
+    status = {"loadBalancer": {"ingress": [{"ip": address} for address in addresses]}}
+    metadata = {"namespace": "shop", "name": "web"}
+    spec = {"rules": [{"host": "*.apps.example.com"}]}
+    return {
+        "apiVersion": "networking.k8s.io/v1",
+        "kind": "Ingress",
+        "metadata": metadata,
+        "spec": spec,
+        "status": status,
+    }
+
+
+def plain_service(name: str) -> Document:
+    return {"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": {"clusterIP": "10.0.0.1"}}
+
+
+@pytest.mark.parametrize(
+    ("source", "objects", "unknown"),
+    [
+        ("ingress", [ingress("192.0.2.1")], ""),
+        ("ingress", [ingress()], "Ingress"),
+        ("crd", [ingress("192.0.2.1"), endpoint("_dmarc.example.com")], ""),
+        ("crd", [ingress("192.0.2.1")], "DNSEndpoint"),
+        ("service", [ingress("192.0.2.1"), plain_service("kubernetes")], ""),
+        ("service", [ingress("192.0.2.1"), plain_service("external-dns")], "Service"),
+    ],
+)
+def test_without_a_cluster_only_kinds_whose_objects_were_not_passed_give_a_warning(
+    source: str, objects: list[Document], unknown: str
+) -> None:
+    done = translated(deployment(*AWS, f"--source={source}", "--domain-filter=example.com", image=NEWEST), *objects)
+
+    assert ("could publish less" in done.report, f"the {unknown} {UNKNOWN}" in done.report) == (bool(unknown),) * 2
+    assert ("were read only from your files" in done.report) is (unknown != "Ingress")
 
 
 def test_shared_zones_admit_the_names_of_both_deployments() -> None:
