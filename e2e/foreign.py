@@ -11,6 +11,7 @@ def fetch_definitions() -> None:
     gateway.definition_files()
     istio.definitions()
     externaldns.definitions()
+    externaldns.find_source()
 
 
 def main() -> int:

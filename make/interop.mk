@@ -1,11 +1,18 @@
 ##@ Tests with other projects' programs, and in real zones
 
-.PHONY: interop interop-sources interop-bridge interop-gitops interop-certificates live
+.PHONY: interop interop-tables interop-sources interop-bridge interop-gitops interop-certificates live
 
 NEEDS_EXTERNAL_DNS = command -v "$(EXTERNAL_DNS)" >/dev/null || { echo "error: name the binary of ExternalDNS: make interop EXTERNAL_DNS=PATH" >&2; exit 1; }
 interop: interop-bridge interop-sources ## the bridge, the sources, then a switch from a real ExternalDNS and back at Route 53, Cloudflare and BIND; EXTERNAL_DNS=PATH names its binary
 	$(call say,from ExternalDNS and back)
 	@EXTERNAL_DNS="$(EXTERNAL_DNS)" $(PY) -m e2e.stack run --directory .local/e2e -- $(PY) -m pytest -q $(E2E_ARGS) e2e/interop/test_external_dns.py
+
+# Tests reach no other host, so the source is fetched first.
+FIND_SOURCE = $(PY) -c 'import sys; from e2e.toolchain.externaldns import find_source; print(find_source(sys.argv[1]))'
+interop-tables: $(VENV) ## compare our tables with ExternalDNS's flags, chart and properties; SOURCE=latest, a version or an absolute path
+	$(call say,our tables beside the source of ExternalDNS)
+	@folder=$$($(FIND_SOURCE) "$(SOURCE)") && echo "$$folder" && \
+	  EXTERNAL_DNS_SOURCE="$$folder" $(PY) -m pytest -q tests/tools/test_external_dns_source.py
 
 interop-sources: $(VENV) ## that ExternalDNS and the sources read the objects of e2e/interop/table
 	$(call say,the sources beside ExternalDNS)

@@ -90,6 +90,23 @@ jobs:
           python-version: "3.15"
       - run: make demo
       - run: make unit-plugin
+  # The other jobs compare our tables with a pinned release of ExternalDNS. This one notices what a new release changes.
+  newest-external-dns:
+    if: github.workflow == 'ci' && (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-python@ece7cb06caefa5fff74198d8649806c4678c61a1 # v6.3.0
+        with:
+          python-version: "3.14"
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: "1.27"
+          cache: false
+      - run: make interop-tables SOURCE=latest
   # What an image holds: known vulnerabilities, and licences. The lock file pins every package by hash.
   supply-chain:
     runs-on: ubuntu-24.04

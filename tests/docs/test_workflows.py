@@ -209,6 +209,13 @@ def test_the_demo_and_the_plugin_run_each_night_on_the_newest_python_that_the_pa
     assert [step["run"] for step in job["steps"] if "run" in step] == ["make demo", "make unit-plugin"]
 
 
+def test_our_tables_are_compared_with_the_latest_external_dns_each_night() -> None:
+    job = jobs(ROOT / ".github/workflows/ci.yaml")["newest-external-dns"]
+
+    assert "github.event_name == 'schedule'" in job["if"]
+    assert {"run": "make interop-tables SOURCE=latest"} in job["steps"]
+
+
 def test_what_an_image_holds_is_checked_and_silence_is_no_answer() -> None:
     (file,) = [one for one in FILES if one.name == "ci.yaml"]
     text = "\n".join(scripts(file))
