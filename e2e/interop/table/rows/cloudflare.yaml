@@ -16,9 +16,13 @@ cf-property-comment:
   both: $ A 192.0.2.1 comment=shop proxied=true ttl=auto
 cf-property-alpha:
   DNSEndpoint: {properties: {external-dns.alpha.kubernetes.io/cloudflare-proxied: "false"}}
-  external-dns: $ A 192.0.2.1 proxied=true ttl=auto
-  dnsapi: $ A 192.0.2.1 ttl=auto
-  difference: either-prefix
+  both: $ A 192.0.2.1 ttl=auto
+cf-property-current:
+  DNSEndpoint: {properties: {cloudflare/proxied: "false", cloudflare/record-comment: shop, cloudflare/tags: "a:1,b:2"}}
+  both: $ A 192.0.2.1 comment=shop tags=a:1/b:2 ttl=auto
+cf-property-twice:
+  DNSEndpoint: {properties: {cloudflare/proxied: "false", external-dns.kubernetes.io/cloudflare-proxied: "true"}}
+  both: $ A 192.0.2.1 ttl=auto
 cf-crd-annotation:
   DNSEndpoint: {cloudflare-proxied: "false"}
   external-dns: $ A 192.0.2.1 proxied=true ttl=auto

@@ -49,9 +49,7 @@ rt-nohost:
 rt-nohost-ann:
   Gateway: {listeners: [{hostname: "*.$"}]}
   HTTPRoute: {hosts: "", hostname: a.$}
-  external-dns: a.$ A 192.0.2.1; *.$ A 192.0.2.1
-  dnsapi: a.$ A 192.0.2.1
-  difference: listener-name
+  both: a.$ A 192.0.2.1
 rt-below-wildcard: {Gateway: {listeners: [{hostname: "*.$"}]}, HTTPRoute: {hosts: $ a.b.$}, both: a.b.$ A 192.0.2.1}
 rt-narrowed: {Gateway: {listeners: [{hostname: a.$}]}, HTTPRoute: {hosts: "*.$"}, both: a.$ A 192.0.2.1}
 rt-section:

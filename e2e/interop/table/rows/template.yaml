@@ -14,7 +14,5 @@ tpl-route: {Gateway: {}, HTTPRoute: {hosts: ""}, both: apps.$ A 192.0.2.1 ttl=12
 tpl-route-named:
   Gateway: {}
   HTTPRoute: {hosts: "", hostname: $}
-  external-dns: $ A 192.0.2.1 ttl=120; apps.$ A 192.0.2.1 ttl=120
-  dnsapi: $ A 192.0.2.1 ttl=120
-  difference: template-names
+  both: $ A 192.0.2.1 ttl=120
 below-min-ttl: {Ingress: {ttl: 60}, both: $ A 192.0.2.1 ttl=60}
