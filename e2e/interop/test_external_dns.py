@@ -19,6 +19,7 @@ from e2e.suite.endpoint_chart import upgrade_and_wait
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import LOAD_BALANCER, NAME, Installation
 from e2e.switch.providers import PROVIDERS
+from e2e.switch.proxy import SOURCES, publish_with_options, switch_and_move, without_default_proxy
 from e2e.switch.queries import same_answers
 from e2e.switch.reader import Reader
 from e2e.switch.steps import (
@@ -123,6 +124,20 @@ def test_a_host_comes_back_by_itself_and_the_status_lists_what_external_dns_does
     assert listed == not_resumed == {"new", "wiki"}
 
 
+@pytest.mark.parametrize("installation", ["cloudflare"], indirect=True)
+@pytest.mark.parametrize("has_default_proxy", [True, False])
+def test_no_record_loses_its_proxy_comment_or_tags(
+    applied: Applied, team: str, installation: Installation, reader: Reader, *, has_default_proxy: bool
+) -> None:
+    if not has_default_proxy:
+        installation = without_default_proxy(installation)
+    ours = publish_with_options(applied, team, installation, "192.0.2.1")
+    run_once(installation, applied.cluster.kube.kubeconfig, *SOURCES)
+    assert {key: record for key, record in installation.zone.records().items() if key[1] != "TXT"} == ours
+
+    switch_and_move(applied, team, installation, reader, ours)
+
+
 def test_helm_finishes_an_edit_of_a_migrated_dnsendpoint(
     cluster: Cluster, team: str, installation: Installation, reader: Reader
 ) -> None:
@@ -137,6 +152,7 @@ def test_helm_finishes_an_edit_of_a_migrated_dnsendpoint(
     preview(cluster, reader, {("www", "A"): "False/WouldAdopt"})
     reader.follow("Switch")
     await_verdicts(cluster, {("www", "A"): PROGRAMMED})
+    eventually(lambda: not cluster.get(read).get("status"), what="no status of ExternalDNS")
 
     upgrade_and_wait(kubeconfig, reader.folder, team, f"www.{zone.domain}", "192.0.2.2")
     eventually(lambda: zone.records()["www", "A"].value, "192.0.2.2".__eq__, what="the new address")

@@ -16,6 +16,7 @@ from e2e.suite.sources import EXTERNAL_DNS, Implementer, document
 from e2e.suite.sources_examples import Applied
 from e2e.switch.installation import NAME, OWNER, Installation, marker_text
 from e2e.switch.providers import HOME, PROVIDERS, bind, withdraw
+from e2e.switch.proxy import publish_with_options, switch_and_move
 from e2e.switch.queries import same_answers
 from e2e.switch.reader import Reader
 from e2e.switch.steps import (
@@ -85,6 +86,16 @@ def test_the_switch_changes_no_answer_and_leaves_other_owners_alone(
     www = [("www", "A"), ("www", "AAAA")]
     now = lambda: [answer.removesuffix(" proxied") for answer in zone.answers(www).values()]  # noqa: E731 — used once
     eventually(now, ["192.0.2.99", ""].__eq__, what="records that follow their Ingress")
+
+
+@pytest.mark.parametrize("installation", ["cloudflare"], indirect=True)
+def test_no_record_loses_its_proxy_comment_or_tags(
+    applied: Applied, team: str, installation: Installation, reader: Reader
+) -> None:
+    ours = publish_with_options(applied, team, installation, "192.0.2.1")
+    installation.zone.put(installation.marked(ours))
+
+    switch_and_move(applied, team, installation, reader, ours)
 
 
 def test_an_apex_without_a_marker_is_taken_over_by_the_printed_step_and_follows_its_ingress(

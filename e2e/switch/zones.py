@@ -30,11 +30,13 @@ _UPDATE = re.compile(r"updating zone '[^']+': (?:adding|deleting) (?:an RR|rrset
 
 @dataclass(frozen=True, slots=True)
 class Record:
-    """A record set with one value, without a final dot. An alias has no TTL."""
+    """A record set with one value, without a final dot. An alias has no TTL. Only Cloudflare has the others."""
 
     value: str
     ttl: int | None
     proxied: bool = False
+    comment: str = ""
+    tags: tuple[str, ...] = ()
 
 
 Records = dict[Key, Record]
@@ -113,7 +115,8 @@ class CloudflareZone:
     def put(self, records: Mapping[Key, Record]) -> None:
         """Add records."""
         for (name, type_), one in records.items():
-            self.emulator.put(self.id, name=name, type=type_, content=one.value, ttl=one.ttl, proxied=one.proxied)
+            options = {"proxied": one.proxied, "comment": one.comment or None, "tags": list(one.tags)}
+            self.emulator.put(self.id, name=name, type=type_, content=one.value, ttl=one.ttl, **options)
 
     def records(self) -> Records:
         """Return all records."""
@@ -122,7 +125,8 @@ class CloudflareZone:
         for one in zone["records"]:
             key = _key(one["name"], one["type"], self)
             values = [one["content"], *([found[key].value] if key in found else [])]
-            found[key] = Record(_joined(values), one["ttl"], one["proxied"])
+            tags = tuple(sorted(one["tags"]))
+            found[key] = Record(_joined(values), one["ttl"], one["proxied"], one["comment"] or "", tags)
         return found
 
     def answers(self, keys: Iterable[Key]) -> dict[Key, str]:
