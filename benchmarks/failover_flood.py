@@ -10,19 +10,19 @@ import time
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
 from functools import partial
+from itertools import cycle
 
-from benchmarks import rig
-from benchmarks.arrivals import Arrivals
-from benchmarks.failover import SOURCE, Shape, prepare
-from benchmarks.failover_run import Failover
+from benchmarks import rig, routes
+from benchmarks.arrivals import Arrivals, await_programmed
+from benchmarks.bulks import MAIN, Routes, Shape
 from benchmarks.machine import describe_machine, facts
 from benchmarks.runs import summary
 from benchmarks.teams.shared_zone import add_namespace, await_statuses
 from benchmarks.trial import build_aws_settings, shorten
-from e2e.bulk_objects import NAMESPACE
+from e2e.bulk_objects import NAMESPACE, platform
 from e2e.claims import DNS
 from e2e.kube import Document, Kube
-from e2e.stack import sources
+from e2e.stack import Stack, sources
 from e2e.toolchain.endings import make_orderly
 from libdnsapi.api.meta import JsonObject
 
@@ -31,6 +31,28 @@ FLOOD_ADDRESS = "198.51.100.1"
 PAUSE_SECONDS = shorten(5.0, trial=0.5)
 """Before each failover. It refills what the last one took of the account's budget."""
 FAILOVERS_AT_REST = shorten(2, trial=1)
+
+
+class Failover:
+    """A stack with one Zone, and a Gateway with a team's routes."""
+
+    def __init__(self, found: Stack, kube: Kube, count: int) -> None:
+        """Create the Zone, the Gateway and so many routes."""
+        self.found = found
+        self.kube = kube
+        self._addresses = cycle(f"192.0.2.{last}" for last in range(1, 255))
+        self._routes = Routes(found, kube, Shape(count, 1))
+        routes.install_gateway_api(kube)
+        kube.apply_all([*platform("z0", "z0.example.com"), routes.pipeline()])
+        self._routes.create(None)
+        await_programmed(kube, "Zone")
+
+    def time_main(self) -> float:
+        """Give the Gateway a new address, and return the seconds until Route 53 has it for all routes."""
+        address, arrivals = next(self._addresses), Arrivals(self.found.emulator)
+        started = time.time()
+        routes.set_address(self.kube, MAIN, address)
+        return round(max(arrivals.of(self._routes.expect_records(address).items())) - started, 2)
 
 
 def admit_teams(kube: Kube) -> None:
@@ -96,10 +118,10 @@ def main() -> None:
     rig.emit(facts())
     with rig.deadline(60 * options.minutes), rig.stack({}) as found, closing(found.kube()) as kube:
         rig.with_defaults(found)
-        failover = Failover(found, kube, prepare(kube, Shape(options.routes, 1)))
+        failover = Failover(found, kube, options.routes)
         admit_teams(kube)
-        with sources.sources(found, found.layout.pids, SOURCE, "--source=ingress"):
-            failover.publish()
+        with sources.sources(found, found.layout.pids, "--source=gateway-httproute", "--source=ingress"):
+            failover.time_main()
             found.emulator.settings(**build_aws_settings())
             rows = []
             for run in range(options.runs):

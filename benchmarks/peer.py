@@ -10,7 +10,7 @@ import os
 import shlex
 import statistics
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from shutil import which
@@ -130,10 +130,14 @@ def peer_binary(name: str) -> Path:
 
 def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
     """Start ExternalDNS with the administrator's rights and the emulator as its AWS."""
+    launch_peer(found, binary, ["--provider=aws", *arguments], DUMMY_CREDENTIALS | dict(endpoints(found.emulator.http)))
+
+
+def launch_peer(found: Stack, binary: Path, arguments: Sequence[str], variables: Mapping[str, str]) -> None:
+    """Start ExternalDNS with the administrator's rights. The arguments and variables name its provider."""
     (port,) = free_ports(1)
     command = [
         str(binary),
-        "--provider=aws",
         "--policy=sync",
         "--events",
         "--txt-owner-id=bench",
@@ -143,7 +147,7 @@ def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
         f"--metrics-address=127.0.0.1:{port}",
         *arguments,
     ]
-    environment = DUMMY_CREDENTIALS | dict(endpoints(found.emulator.http)) | {"PATH": os.defpath}
+    environment = {**variables, "PATH": os.defpath}
     daemons.start(THEIRS, command, found.layout.pids, log=found.layout.log(THEIRS), env=environment)
     eventually(lambda: http_ok(f"http://127.0.0.1:{port}/healthz"), what=f"ExternalDNS, {found.layout.log(THEIRS)}")
 

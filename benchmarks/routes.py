@@ -15,25 +15,25 @@ def install_gateway_api(kube: Kube) -> None:
     installation.definitions(kube, [one for file in definition_files() for one in load_documents(file.read_text())])
 
 
-def pipeline() -> Document:
+def pipeline(type_: str = "aws") -> Document:
     """Return a pipeline for all Zones."""
     return {
         "apiVersion": "externaldns.k8s.io/v1alpha1",
         "kind": "ClusterDNSProvider",
         "metadata": {"name": "bench"},
-        "spec": {"type": "aws", "zones": {"selector": {}}},
+        "spec": {"type": type_, "zones": {"selector": {}}},
     }
 
 
-def gateway(name: str) -> Document:
+def gateway(name: str, namespace: str = NAMESPACE) -> Document:
     """Return a Gateway without a status."""
     listener = {"name": "http", "port": 80, "protocol": "HTTP"}
-    return _document("Gateway", name, {"gatewayClassName": "x", "listeners": [listener]})
+    return _document("Gateway", namespace, name, {"gatewayClassName": "x", "listeners": [listener]})
 
 
-def route(name: str, parent: str, host: str) -> Document:
+def route(name: str, parent: str, host: str, namespace: str = NAMESPACE) -> Document:
     """Return an HTTPRoute without a status."""
-    return _document("HTTPRoute", name, {"parentRefs": [{"name": parent}], "hostnames": [host]})
+    return _document("HTTPRoute", namespace, name, {"parentRefs": [{"name": parent}], "hostnames": [host]})
 
 
 def accepted_by(parent: str) -> Document:
@@ -47,25 +47,21 @@ def accepted_by(parent: str) -> Document:
     return {"parents": [entry]}
 
 
-def add_route(kube: Kube, name: str, parent: str, host: str) -> None:
+def add_route(kube: Kube, name: str, parent: str, host: str, namespace: str = NAMESPACE) -> None:
     """Create a route that its Gateway has accepted."""
-    kube.create(route(name, parent, host))
-    _set_status(kube, "HTTPRoute", name, accepted_by(parent))
+    kube.create(route(name, parent, host, namespace))
+    _set_status(kube, "HTTPRoute", namespace, name, accepted_by(parent))
 
 
-def get_address(kube: Kube, name: str) -> str:
-    """Return the address in a Gateway's status."""
-    return str(kube.get(f"{GROUP}/v1", "Gateway", NAMESPACE, name)["status"]["addresses"][0]["value"])
-
-
-def set_address(kube: Kube, name: str, address: str | None) -> None:
+def set_address(kube: Kube, name: str, address: str | None, namespace: str = NAMESPACE) -> None:
     """Write a Gateway's address into its status, or remove it."""
-    _set_status(kube, "Gateway", name, {"addresses": [{"type": "IPAddress", "value": address}] if address else []})
+    addresses = [{"type": "IPAddress", "value": address}] if address else []
+    _set_status(kube, "Gateway", namespace, name, {"addresses": addresses})
 
 
-def _set_status(kube: Kube, kind: str, name: str, status: Document) -> None:
-    kube.merge_patch(f"{GROUP}/v1", kind, NAMESPACE, f"{name}/status", {"status": status})
+def _set_status(kube: Kube, kind: str, namespace: str, name: str, status: Document) -> None:
+    kube.merge_patch(f"{GROUP}/v1", kind, namespace, f"{name}/status", {"status": status})
 
 
-def _document(kind: str, name: str, spec: Document) -> Document:
-    return {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": {"namespace": NAMESPACE, "name": name}, "spec": spec}
+def _document(kind: str, namespace: str, name: str, spec: Document) -> Document:
+    return {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": {"namespace": namespace, "name": name}, "spec": spec}

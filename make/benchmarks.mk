@@ -24,8 +24,8 @@ bench-pace: $(VENV) ## N record sets and single edits at the pace of a real acco
 bench-peer: $(VENV) ## N record sets and single edits, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.peer --records $(N) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
 
-bench-failover: $(VENV) ## a Gateway's new address reaches Route 53; SHAPE=ROUTES/ZONES RUNS=3 BESIDE=COMMIT, beside EXTERNAL_DNS=PATH; JSON lines
-	@$(PY) -m benchmarks.failover $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,BESIDE,beside) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
+bench-failover: $(VENV) ## a Gateway's new address reaches DNS; PROVIDER=route53, cloudflare or bind, BULK=routes, ingresses, deletions or cnames, SHAPE=ROUTES/ZONES RUNS=3 BESIDE=COMMIT, beside EXTERNAL_DNS=PATH; JSON lines
+	@$(PY) -m benchmarks.failover $(call given,PROVIDER,provider) $(call given,BULK,bulk) $(call given,SHAPE,shape) $(call given,RUNS,runs) $(call given,BESIDE,beside) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
 
 bench-failover-flood: $(VENV) ## a team's 100 hosts get a new address, at rest and during another team's flood; RUNS=3; JSON lines
 	@$(PY) -m benchmarks.failover_flood $(call given,RUNS,runs) $(BENCH_ARGS)
@@ -36,8 +36,8 @@ bench-switch: $(VENV) ## NAMES=1000 move to another cluster, beside a failover w
 bench-rebuild: $(VENV) ## a rebuilt cluster takes NAMES=1000 Ingresses back, beside failovers within one; RUNS=1; JSON lines
 	@$(PY) -m benchmarks.active_passive_rebuild $(call given,NAMES,names) $(call given,RUNS,runs) $(BENCH_ARGS)
 
-bench-first-address: $(VENV) ## 1,000 routes get their first address; RUNS=3 BESIDE=COMMIT, beside EXTERNAL_DNS=PATH; JSON lines
-	@$(PY) -m benchmarks.first_address $(call given,RUNS,runs) $(call given,BESIDE,beside) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
+bench-first-address: $(VENV) ## 1,000 routes get their first address; PROVIDER=route53, cloudflare or bind, RUNS=3 BESIDE=COMMIT, beside EXTERNAL_DNS=PATH; JSON lines
+	@$(PY) -m benchmarks.first_address $(call given,PROVIDER,provider) $(call given,RUNS,runs) $(call given,BESIDE,beside) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)
 
 bench-teams: $(VENV) ## one of 1,000 teams edits beside a neighbour that misbehaves; RUNS=3, beside EXTERNAL_DNS=PATH; JSON lines
 	@$(PY) -m benchmarks.teams $(call given,RUNS,runs) $(call given,EXTERNAL_DNS,external-dns) $(BENCH_ARGS)

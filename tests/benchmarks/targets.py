@@ -41,6 +41,14 @@ SMALLEST = {
     "bench-zones": "ZONES=5",
 }
 """The variables for a trial. No row names ExternalDNS, because the tests have no binary of it."""
+FURTHER = [
+    ("bench-failover", "PROVIDER=bind SHAPE=4/2 RUNS=2 BESIDE=HEAD"),
+    ("bench-failover", "PROVIDER=cloudflare SHAPE=4/2 RUNS=1 BULK=ingresses"),
+    ("bench-failover", "PROVIDER=bind SHAPE=4/1 RUNS=1 BULK=deletions"),
+    ("bench-failover", "PROVIDER=bind SHAPE=4/1 RUNS=1 BULK=cnames"),
+    ("bench-first-address", "PROVIDER=cloudflare RUNS=2 BENCH_ARGS='--routes 4'"),
+]
+"""Trials of further providers and bulks, which are repetitions."""
 
 
 def list_commands(target: str, variables: str) -> list[list[str]]:

@@ -7,13 +7,17 @@ import sys
 import pytest
 
 from benchmarks import trial
-from tests.benchmarks.targets import SMALLEST, list_commands
+from tests.benchmarks.targets import FURTHER, SMALLEST, list_commands
 from tools.generated import ROOT
 
 pytestmark = pytest.mark.nightly("Most benchmarks start a stack.")
 
 HANGS_AFTER_SECONDS = 1200
 """The first benchmark with a stack may have to compile etcd."""
+TRIALS = [
+    *(pytest.param(target, variables, id=target) for target, variables in SMALLEST.items()),
+    *(pytest.param(target, variables, marks=pytest.mark.repetition) for target, variables in FURTHER),
+]
 
 
 def run_module(command: list[str]) -> str:
@@ -27,10 +31,12 @@ def run_module(command: list[str]) -> str:
     return printed
 
 
-@pytest.mark.parametrize("target", SMALLEST)
-def test_a_benchmark_prints_the_machine_and_then_its_figures(target: str, monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("target", "variables"), TRIALS)
+def test_a_benchmark_prints_the_machine_and_then_its_figures(
+    target: str, variables: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv(trial.VARIABLE, "1")
-    commands = list_commands(target, SMALLEST[target])
+    commands = list_commands(target, variables)
 
     assert commands
     for command in commands:
