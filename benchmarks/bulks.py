@@ -82,13 +82,6 @@ class FirstAddress(Routes):
 
     verb = "create"
 
-    def exclude(self, *, excluded: bool) -> None:
-        """Hide the routes from dnsapi, or show them again. Their records would outlast a lost address."""
-        annotations = {f"{PREFIXES[0]}/controller": "nobody" if excluded else None}
-        self._kube.merge_patch(
-            f"{routes.GROUP}/v1", "Gateway", NAMESPACE, MAIN, {"metadata": {"annotations": annotations}}
-        )
-
 
 class Deletions(Routes):
     """All routes are deleted."""

@@ -1,4 +1,4 @@
-"""Route 53's emulator, Cloudflare's emulator and a real BIND: how dnsapi and ExternalDNS reach each, and what it took."""
+"""The emulators of Route 53 and Cloudflare, and a real BIND: how both programs reach each, and what they wrote."""
 
 import re
 import time
@@ -34,7 +34,8 @@ TYPES = ("A", "CNAME")
 """Those of the measured records. ExternalDNS's markers do not count."""
 LONGEST_REFILL_SECONDS = shorten(10.0, trial=0.0)
 _BIND_UPDATE = re.compile(
-    r"(?P<time>\S+ \S+) .*updating zone '[^']+': (?:adding|deleting) (?:an RR|rrset) at '?(?P<host>[^\s']+)'? (?P<type>\w+)"
+    r"(?P<time>\S+ \S+) .*updating zone '[^']+': "
+    r"(?:adding|deleting) (?:an RR|rrset) at '?(?P<host>[^\s']+)'? (?P<type>\w+)"
 )
 
 

@@ -7,6 +7,7 @@ learns of changes by events, and asks the API server as often as it likes; furth
 
 import argparse
 import os
+import re
 import shlex
 import statistics
 import time
@@ -24,7 +25,7 @@ from e2e.conditions import has_condition
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.stack.layout import DUMMY_CREDENTIALS
-from e2e.stack.services import SERVICES, http_ok
+from e2e.stack.services import SERVICES, http_ok, read_page
 from e2e.stack.stack import Stack, endpoints
 from e2e.toolchain import daemons, externaldns
 from e2e.toolchain.endings import make_orderly
@@ -133,8 +134,8 @@ def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
     launch_peer(found, binary, ["--provider=aws", *arguments], DUMMY_CREDENTIALS | dict(endpoints(found.emulator.http)))
 
 
-def launch_peer(found: Stack, binary: Path, arguments: Sequence[str], variables: Mapping[str, str]) -> None:
-    """Start ExternalDNS with the administrator's rights. The arguments and variables name its provider."""
+def launch_peer(found: Stack, binary: Path, arguments: Sequence[str], variables: Mapping[str, str]) -> str:
+    """Start ExternalDNS with the administrator's rights, at any provider. Return the URL of its metrics."""
     (port,) = free_ports(1)
     command = [
         str(binary),
@@ -150,6 +151,20 @@ def launch_peer(found: Stack, binary: Path, arguments: Sequence[str], variables:
     environment = {**variables, "PATH": os.defpath}
     daemons.start(THEIRS, command, found.layout.pids, log=found.layout.log(THEIRS), env=environment)
     eventually(lambda: http_ok(f"http://127.0.0.1:{port}/healthz"), what=f"ExternalDNS, {found.layout.log(THEIRS)}")
+    return f"http://127.0.0.1:{port}/metrics"
+
+
+def is_peer_idle(metrics_url: str) -> bool:
+    """Return True if the events of ExternalDNS's start can cause no further pass, which would give it a head start."""
+    page = read_page(metrics_url, 10) or ""
+    figures = dict(re.findall(r"^external_dns_controller_(\w+) (\S+)$", page, re.MULTILINE))
+    began = float(figures["last_reconcile_timestamp_seconds"])
+    ended = float(figures["last_sync_timestamp_seconds"])
+    if not 0 < began <= ended:
+        return False
+    has_had_second_pass = float(figures["no_op_runs_total"]) > 0
+    # It would begin five seconds after the first, or at that one's end. ExternalDNS looks at its clock once a second.
+    return has_had_second_pass or time.time() > max(began + 5, ended) + 2
 
 
 def run(records: int, binary: Path | None, arguments: Sequence[str]) -> None:

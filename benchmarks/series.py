@@ -3,7 +3,6 @@
 import argparse
 import shlex
 import tempfile
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
 from dataclasses import replace
@@ -14,11 +13,11 @@ from pathlib import Path
 from benchmarks import floor, routes
 from benchmarks.arrivals import LIMIT, await_programmed
 from benchmarks.beside import TODAY, runner_of
-from benchmarks.bulks import FirstAddress, Routes, Shape
+from benchmarks.bulks import Routes, Shape
 from benchmarks.dns_providers import NAMES, Provider, Route53Provider, launch
 from benchmarks.failover_run import OTHER, OTHER_DOMAIN, OTHER_HOSTS, Change, Program
 from benchmarks.machine import describe_machine
-from benchmarks.peer import OURS, THEIRS, launch_peer, peer_binary
+from benchmarks.peer import OURS, THEIRS, is_peer_idle, launch_peer, peer_binary
 from benchmarks.rig import emit, progress, stack, with_default_pace
 from benchmarks.runs import summary
 from e2e.bulk_objects import NAMESPACE, zone_of
@@ -33,9 +32,6 @@ from e2e.stack.stack import Stack
 from e2e.suite.manifests import namespace
 from e2e.toolchain import daemons
 from libdnsapi.api.meta import JsonObject
-
-PEER_QUIET_SECONDS = 7.0
-"""ExternalDNS acts five seconds after an event, also those of its start. A bulk before that would get a head start."""
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -144,8 +140,8 @@ class Series:
             self._provider.await_budget(calls)
             address = self._choose_address()
             figures = self._measure(program, address)
-            if isinstance(self._bulk, FirstAddress):
-                self._take_back(self._bulk)
+            if self._bulk.verb == "create":
+                self._take_back()
             elif self._bulk.verb == "update":
                 self._address = address
         return figures
@@ -159,11 +155,10 @@ class Series:
         with launch(name, folder, self._provider.domains) as provider:
             arguments, environment = provider.prepare_peer()
             sources = [f"--source={source}" for source in self._bulk.sources]
-            launch_peer(self._found, binary, [*arguments, *sources, *tuning], environment)
-            quiet_at = time.monotonic() + PEER_QUIET_SECONDS
+            metrics = launch_peer(self._found, binary, [*arguments, *sources, *tuning], environment)
             program = Program(self._found, self._kube, provider, [THEIRS], has_statuses=False)
             program.settle(self._bulk.expect_records(self._address), other_address)
-            time.sleep(max(0, quiet_at - time.monotonic()))
+            eventually(partial(is_peer_idle, metrics), pause=0.3, what="an idle ExternalDNS")
             figures = self._measure(program, self._choose_address())
             daemons.stop_recorded(THEIRS, self._found.layout.pids)
         if self._bulk.verb != "delete":
@@ -184,15 +179,17 @@ class Series:
         self._bulk.create(self._address)
         program.settle(self._bulk.expect_records(self._address), other_address)
 
-    def _take_back(self, bulk: FirstAddress) -> None:
-        """Have dnsapi delete the records, and leave the Gateway without an address."""
+    def _take_back(self) -> None:
+        """Leave the Gateway without an address, and wait until dnsapi has deleted the records."""
         progress("deleting the records")
-        bulk.exclude(excluded=True)
-        count = lambda: len(self._kube.list(DNS, "RecordSet", NAMESPACE))  # noqa: E731 — one expression, used once
-        eventually(count, lambda left: not left, within=LIMIT, pause=1, what="no RecordSets (so many are left)")
-        bulk.change(None)
-        stop_services(self._found)  # or else the sources might see the routes again before they see the lost address
-        bulk.exclude(excluded=False)
+        self._bulk.change(None)
+        eventually(
+            lambda: len(self._kube.list(DNS, "RecordSet", NAMESPACE)),
+            lambda left: not left,
+            within=LIMIT,
+            pause=1,
+            what="no RecordSets (so many are left)",
+        )
 
     def _move_other(self) -> str:
         address = next(self._addresses)
@@ -259,6 +256,7 @@ def _install(bare: Stack, provider: Provider, sources: Sequence[str]) -> Stack:
     arguments[WEBHOOK.name] = replaced(arguments[WEBHOOK.name], {"--drain": "0s"})
     arguments[SOURCES.name] = ["--controllers=sources", f"--lease-namespace={SYSTEM_NAMESPACE}"]
     arguments[SOURCES.name] += [f"--source={source}" for source in sources]
+    arguments[SOURCES.name].append("--gateway-address-grace=0s")  # so that a first address can be taken back
     return replace(found, runner=replace(found.runner, chart_arguments=arguments))
 
 
