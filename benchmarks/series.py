@@ -66,7 +66,8 @@ class Rows:
             figures = {"seconds": figures["seconds"], "ratio_to_floor": ratio} | figures
         runs = self._runs.setdefault((program, version), [])
         runs.append(figures)
-        emit(self._heading | {"program": program, "version": version, "run": len(runs)} | figures)
+        names: JsonObject = {"program": program, "version": version, "run": len(runs)}
+        emit(self._heading | names | figures)
 
     def emit_medians(self) -> None:
         """Print the medians of each program and version, with their least and greatest values."""
@@ -254,9 +255,12 @@ def _install(bare: Stack, provider: Provider, sources: Sequence[str]) -> Stack:
         *provider.list_controller_arguments(),
     ]
     arguments[WEBHOOK.name] = replaced(arguments[WEBHOOK.name], {"--drain": "0s"})
-    arguments[SOURCES.name] = ["--controllers=sources", f"--lease-namespace={SYSTEM_NAMESPACE}"]
-    arguments[SOURCES.name] += [f"--source={source}" for source in sources]
-    arguments[SOURCES.name].append("--gateway-address-grace=0s")  # so that a first address can be taken back
+    arguments[SOURCES.name] = [
+        "--controllers=sources",
+        f"--lease-namespace={SYSTEM_NAMESPACE}",
+        "--gateway-address-grace=0s",  # so that a first address can be taken back
+        *(f"--source={source}" for source in sources),
+    ]
     return replace(found, runner=replace(found.runner, chart_arguments=arguments))
 
 
