@@ -7,10 +7,11 @@ learns of changes by events, and asks the API server as often as it likes; furth
 
 import argparse
 import os
+import re
 import shlex
 import statistics
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from shutil import which
@@ -24,7 +25,7 @@ from e2e.conditions import has_condition
 from e2e.polling import eventually
 from e2e.stack import installation
 from e2e.stack.layout import DUMMY_CREDENTIALS
-from e2e.stack.services import SERVICES, http_ok
+from e2e.stack.services import SERVICES, http_ok, read_page
 from e2e.stack.stack import Stack, endpoints
 from e2e.toolchain import daemons, externaldns
 from e2e.toolchain.endings import make_orderly
@@ -130,10 +131,14 @@ def peer_binary(name: str) -> Path:
 
 def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
     """Start ExternalDNS with the administrator's rights and the emulator as its AWS."""
+    launch_peer(found, binary, ["--provider=aws", *arguments], DUMMY_CREDENTIALS | dict(endpoints(found.emulator.http)))
+
+
+def launch_peer(found: Stack, binary: Path, arguments: Sequence[str], variables: Mapping[str, str]) -> str:
+    """Start ExternalDNS with the administrator's rights, at any provider. Return the URL of its metrics."""
     (port,) = free_ports(1)
     command = [
         str(binary),
-        "--provider=aws",
         "--policy=sync",
         "--events",
         "--txt-owner-id=bench",
@@ -143,9 +148,23 @@ def start_peer(found: Stack, binary: Path, arguments: Sequence[str]) -> None:
         f"--metrics-address=127.0.0.1:{port}",
         *arguments,
     ]
-    environment = DUMMY_CREDENTIALS | dict(endpoints(found.emulator.http)) | {"PATH": os.defpath}
+    environment = {**variables, "PATH": os.defpath}
     daemons.start(THEIRS, command, found.layout.pids, log=found.layout.log(THEIRS), env=environment)
     eventually(lambda: http_ok(f"http://127.0.0.1:{port}/healthz"), what=f"ExternalDNS, {found.layout.log(THEIRS)}")
+    return f"http://127.0.0.1:{port}/metrics"
+
+
+def is_peer_idle(metrics_url: str) -> bool:
+    """Return True if the events of ExternalDNS's start can cause no further pass, which would give it a head start."""
+    page = read_page(metrics_url, 10) or ""
+    figures = dict(re.findall(r"^external_dns_controller_(\w+) (\S+)$", page, re.MULTILINE))
+    began = float(figures["last_reconcile_timestamp_seconds"])
+    ended = float(figures["last_sync_timestamp_seconds"])
+    if not 0 < began <= ended:
+        return False
+    has_had_second_pass = float(figures["no_op_runs_total"]) > 0
+    # It would begin five seconds after the first, or at that one's end. ExternalDNS looks at its clock once a second.
+    return has_had_second_pass or time.time() > max(began + 5, ended) + 2
 
 
 def run(records: int, binary: Path | None, arguments: Sequence[str]) -> None:
