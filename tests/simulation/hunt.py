@@ -15,12 +15,16 @@ from math import inf
 from random import Random
 
 from libdnsapi.ledger.lifecycle import LIFE_CYCLE, TRANSITIONS
-from tests.simulation.authors.kinds import KINDS, SHORT
+from tests.simulation.authors.kinds import ELSEWHERE, KINDS, SHORT
 from tests.simulation.judge.exceptions import Excuse
 from tests.simulation.search import ALL_KINDS, Failure, Search, search
 
 SHORTENING = 30
 """Seconds that a long run spends on making the story of one finding shorter."""
+LONG = tuple(kind for kind in KINDS if kind not in SHORT)
+EVERYWHERE = "sources-everywhere"
+GROUPS = {None: LONG, EVERYWHERE: (*ELSEWHERE, "protected-pipelines", "troubles-sources")}
+"""The values of `--provider` that stand for several kinds. The last two kinds are at Route 53."""
 
 
 class Tally:
@@ -66,9 +70,9 @@ def group_failures(failures: Iterable[Failure]) -> list[list[Failure]]:
     return [*findings.values()]
 
 
-def schedule(seed: int) -> Iterator[tuple[str, int]]:
+def schedule(seed: int, kinds: Iterable[str] = LONG) -> Iterator[tuple[str, int]]:
     """Yield kinds and seeds. A brief run does not get to all kinds, so their order differs between runs."""
-    kinds = [kind for kind in KINDS if kind not in SHORT]
+    kinds = list(kinds)
     Random(seed).shuffle(kinds)  # noqa: S311 — no secret
     # Authors choose their variants by remainders of the seed, so each kind needs consecutive seeds.
     for number in count(seed):
@@ -97,10 +101,12 @@ def main(arguments: list[str]) -> int:
         "--minutes", type=float, default=10, help="0 plays one story, and makes it as short as possible"
     )
     parser.add_argument("--seed", type=int, default=secrets.randbelow(10**9), help="the first seed; default: a new one")
-    parser.add_argument("--provider", choices=ALL_KINDS, help="the kind of story; default: all long ones, in turn")
+    parser.add_argument(
+        "--provider", choices=(*ALL_KINDS, EVERYWHERE), help="the kind of story; default: all long ones, in turn"
+    )
     parser.add_argument("--stories", type=int, help="play this many stories, however long they take")
     options = parser.parse_args(arguments)
-    stories = zip(repeat(options.provider), count(options.seed)) if options.provider else schedule(options.seed)
+    stories = schedule(options.seed, GROUPS.get(options.provider, [options.provider]))
     tally, began, workers = Tally(), time.monotonic(), (os.cpu_count() or 1) if options.minutes else 1
     until = inf if options.stories else began + 60 * options.minutes
     with ProcessPoolExecutor(workers, initializer=collect_rarely) as pool:

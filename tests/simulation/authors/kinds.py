@@ -51,6 +51,7 @@ from tests.simulation.sources.protection import (
     ProtectedSourcesAuthor,
     UnmanagedSourcesAuthor,
 )
+from tests.simulation.sources.provider_authors import InsideAuthor, ProxyAuthor
 from tests.simulation.sources.rebuild_author import RebuildAuthor
 from tests.simulation.world.providers import PROVIDERS
 
@@ -73,6 +74,20 @@ HEARD = {
 }
 TROUBLED = {"sources": SourcesAuthor, "protected": ProtectedSourcesAuthor, "pipelines": ProtectedPipelinesAuthor}
 """The judge of reports listens to these stories about the sources. The troubled ones also have lasting troubles."""
+OTHER_PROVIDERS = ("cloudflare", "rfc2136", "google", "azure", "bridge")
+CLOUDS = ("cloudflare", "route53", "google", "azure")
+ELSEWHERE = {
+    "elsewhere": (OTHER_PROVIDERS, SourcesAuthor),
+    "elsewhere-pipelines": (OTHER_PROVIDERS, PipelinesAuthor),
+    "elsewhere-protected": (OTHER_PROVIDERS, ProtectedPipelinesAuthor),
+    "elsewhere-reports": (OTHER_PROVIDERS, with_reports(ProtectedPipelinesAuthor)),
+    "elsewhere-troubles": (OTHER_PROVIDERS, with_reports(with_troubles(SourcesAuthor))),
+    "proxy": ("cloudflare", ProxyAuthor),
+    "proxy-reports": ("cloudflare", with_reports(ProxyAuthor)),
+    "inside": (CLOUDS, InsideAuthor),
+    "inside-reports": (CLOUDS, with_reports(InsideAuthor)),
+}
+"""The stories with source objects that are not only about Route 53."""
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     **{provider: (provider, Author) for provider in PROVIDERS},
     "azure": ("azure", AzureAuthor),
@@ -164,5 +179,6 @@ KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {
     "reports-unmanaged": (("route53", "rfc2136", "google"), with_reports(unmanaged.UnmanagedAuthor)),
     **{f"reports-{kind}": ("route53", with_reports(author)) for kind, author in HEARD.items()},
     **{f"troubles-{kind}": ("route53", with_reports(with_troubles(author))) for kind, author in TROUBLED.items()},
+    **ELSEWHERE,
     **SHORT,
 }

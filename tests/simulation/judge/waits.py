@@ -6,6 +6,9 @@ from libdnsapi.api.status.waits import WAITS
 from tests.simulation.judge.objects import Document, condition
 from tests.simulation.judge.writes import Finding
 
+_ALSO_OF_RECORDS = {"ProviderConflict", "ExternalResourceNotFound", "ExternalResourceMismatch"}
+"""The reasons of a Zone that a record could also have for itself. Only they need the cause outside of a deletion."""
+
 
 def false_waits(kind: str, document: Document) -> Iterator[Finding]:
     status = document.get("status", {})
@@ -24,7 +27,14 @@ def _agrees(wait: Document | None, said: Document) -> bool:
     text = WAITS[wait["cause"]]
     if wait["needsPerson"] != text.needs_person:
         return False
-    if wait["cause"] == "Zone":  # the reason and the explanation are the Zone's
-        return said["status"] == "False" and "The zone: " in said["message"]
+    if wait["cause"] == "Zone":
+        return said["status"] == "False" and _blames_zone(said)
     beginning = text.message.partition("{}")[0].partition(":")[0]
     return said["reason"] == text.reason and said["message"].startswith(beginning)
+
+
+def _blames_zone(said: Document) -> bool:
+    """The reason and the explanation are the Zone's. A deletion first says how to give it up."""
+    if said["message"].startswith(WAITS["Zone"].message.removesuffix("{}")):
+        return True
+    return said["reason"] in _ALSO_OF_RECORDS and said["message"].startswith("The zone: ")

@@ -6,7 +6,8 @@ from typing import Protocol
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.judge.objects import condition
 from tests.simulation.judge.resolver import Served, is_within
-from tests.simulation.reports.truth import Ask, Heard, compare
+from tests.simulation.reports.truth import Ask, Heard, Truth, compare
+from tests.simulation.sources.judge import SourcesJudge
 from tests.simulation.sources.world import SourcesWorld
 from tests.simulation.world.records import DOMAIN, alias_target
 from tests.simulation.world.world import World
@@ -33,23 +34,36 @@ class Askers(Protocol):
 
 
 class SourceObjects:
-    """Reads the objects as if there were no pipeline."""
+    """Reads the objects as if there were no pipeline. With an inside view, a name has an ask for each view."""
 
     def __init__(self, world: SourcesWorld) -> None:
         self._world = world
-        self._judge = world.judge
-        self._objects = world.judge.objects
 
     def list_asks(self) -> list[Ask]:
-        return [Ask(*wish[:6]) for wish in self._objects.list_unfiltered()]
+        asks = []
+        for judge in self._world.judges:
+            asks += [Ask(*wish[:6], is_inside=judge.view.is_inside) for wish in judge.objects.list_unfiltered()]
+        return asks
+
+    def _find_judge(self, ask: Ask) -> SourcesJudge:
+        return self._world.judges[ask.is_inside]
 
     def compare(self, ask: Ask, asks: Sequence[Ask]) -> Heard:
         child = self._world.child
-        return compare(self._judge.zones, child.domain if child.vpcs else "", ask, asks)
+        in_view = [other for other in asks if other.is_inside == ask.is_inside]
+        heard = compare(self._find_judge(ask).zones, child.domain if child.vpcs else "", ask, in_view)
+        if heard.truth is Truth.NONE and not ask.targets and self._answers_in_other_view(ask):
+            return Heard(Truth.OPEN)  # only its next address will show which views are meant
+        return heard
+
+    def _answers_in_other_view(self, ask: Ask) -> bool:
+        others = (judge for judge in self._world.judges if judge.view.is_inside != ask.is_inside)
+        return any(compare(judge.zones, "", ask, []).records for judge in others)
 
     def is_left_out(self, ask: Ask) -> bool:
-        label = f"tier={self._objects.find(ask.kind, ask.namespace, ask.name)['metadata']['labels']['tier']}"
-        for pipeline in self._objects.moments[-1].pipelines:
+        objects = self._find_judge(ask).objects
+        label = f"tier={objects.find(ask.kind, ask.namespace, ask.name)['metadata']['labels']['tier']}"
+        for pipeline in objects.moments[-1].pipelines:
             spec = pipeline["spec"]
             is_excluded = any(is_within(ask.host, name) for name in spec["domainFilter"]["exclude"])
             is_selected = ask.namespace in spec.get("namespaces", [ask.namespace])
@@ -58,12 +72,12 @@ class SourceObjects:
         return False
 
     def lacks_pipeline(self, ask: Ask) -> bool:
-        moment = self._objects.moments[-1]
+        moment = self._find_judge(ask).objects.moments[-1]
         is_selected = any(wish.selected for wish in moment.wishes if wish.source == ask.source)
         return not is_selected or not moment.policies(ask.namespace, ask.host) or moment.is_cut_off(ask.host)
 
     def has_our_record(self, ask: Ask, heard: Heard) -> bool:
-        judge = self._judge
+        judge = self._find_judge(ask)
         ours = {record.key for record in heard.records - judge.strangers - judge.marked}
         made = [each for each in judge.published.at(ask.host) if each.key in ours and each.comes_from(ask.source)]
         made = [each for each in made if not heard.records.isdisjoint(judge.zones[each.domain].records.values())]
@@ -71,12 +85,13 @@ class SourceObjects:
         return any(reason != "RecordSetConflict" for reason in reasons)
 
     def has_record_set(self, ask: Ask) -> bool:
-        return self._judge.published.has(ask)
+        return self._find_judge(ask).published.has(ask)
 
     def must_delete(self, ask: Ask) -> bool:
-        is_synced = self._objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
-        is_orphan = any(made.is_orphan for made in self._judge.published.at(ask.host) if made.comes_from(ask.source))
-        return is_synced and not is_orphan and ask.kind not in self._objects.removed_kinds and self.has_record_set(ask)
+        judge = self._find_judge(ask)
+        is_synced = judge.objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
+        is_orphan = any(made.is_orphan for made in judge.published.at(ask.host) if made.comes_from(ask.source))
+        return is_synced and not is_orphan and ask.kind not in judge.objects.removed_kinds and self.has_record_set(ask)
 
 
 class RecordSets:

@@ -55,7 +55,7 @@ class Limits:
         self._of_earlier_namespace: set[tuple[str, str]] = set()
         """Those that a ZoneGrant takes for an earlier namespace's, and hides."""
         world.api.watchers.append(self._note_object)
-        for zone in (world.zone, world.child):
+        for zone in (world.zone, world.child):  # the inside view has no strangers, and its reads never lag
             log = zone.logs[world.network]
             log.written = partial(self._note_write, zone.domain, log.written)
             log.read = partial(self._note_read, zone, log.read)
@@ -84,7 +84,7 @@ class Limits:
             whole_group = self._askers.compare(ask._replace(member=""), [])
             if not any(record.key.type == "AAAA" for record in whole_group.records):
                 return Limit.WITHHELD_IPV6
-        if self._is_unread(ask):
+        if not ask.is_inside and self._is_unread(ask):
             return Limit.UNREAD_CHANGE
         if heard.truth is Truth.NONE and ask.host in self._misread:
             return Limit.STALE_READ
@@ -93,7 +93,7 @@ class Limits:
             return Limit.UNLISTED_DELETION
         # The sources keep the address of a route that has gone with its CRD.
         is_seen = self.now - lasted <= self._find_calm(GRACE + REACTION if heard.truth is Truth.SURPLUS else REACTION)
-        has_route = any(other.kind == "HTTPRoute" and other.host == ask.host for other in self._askers.list_asks())
+        has_route = any(other.kind.endswith("Route") and other.host == ask.host for other in self._askers.list_asks())
         if has_route and user is not User.ADMIN and not is_seen:
             return Limit.UNSEEN_GATEWAY
         return None

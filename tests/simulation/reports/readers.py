@@ -13,7 +13,9 @@ from libdnsapi.runtime.events import LIFETIME, PATIENCE, Event
 from tests.kubectl_dns.connection.kinds import INSTALLED
 from tests.kubectl_dns.connection.rights import ADMIN, READ, Right, make_owner_rights, make_team_rights
 from tests.kubectl_dns.connection.stores import ApiStore
-from tests.simulation.sources.manifests import RESOURCES
+from tests.simulation.reports.wording import WordingJudge
+from tests.simulation.sources.accounts import INSTALLATIONS
+from tests.simulation.sources.manifests import RESOURCES, TCP_ROUTES
 from tests.simulation.world.terminal import Terminal
 from tests.simulation.world.world import World
 from tests.sources_controller.world import GATEWAYS, HTTP_ROUTES
@@ -36,6 +38,12 @@ class Readers(ApiStore):
         super().__init__(world.api, world.run)
         self._world = world
         self._home = home
+        self.wording = WordingJudge(world)
+        self._kinds = [*INSTALLED, HTTP_ROUTES, GATEWAYS]
+        if world.provider.chart != "route53":
+            self._kinds += [installation.controller.identities.resource for installation in INSTALLATIONS.values()]
+        if world.provider.chart == "cloudflare":
+            self._kinds.append(TCP_ROUTES)
         self._events: dict[tuple[str, str, str], tuple[datetime, Event]] = {}
         self._writes: dict[str, dict[str, tuple[object, datetime]]] = {}
         """By uid, for the spec and the status: the last content, and since when."""
@@ -51,13 +59,23 @@ class Readers(ApiStore):
         }
         terminal = Terminal(self._world, rights[user])
         terminal.store = self
-        terminal.served = [kind for kind in (*INSTALLED, HTTP_ROUTES, GATEWAYS) if kind not in self._api.missing]
+        terminal.served = [kind for kind in self._kinds if kind not in self._api.missing]
         return terminal
 
     def run(self, user: User, namespace: str, *arguments: str) -> tuple[int, Document]:
         """Return a command's exit status and its JSON. `said` has its standard error."""
         ended = self.open_terminal(user, namespace).run(*arguments, "--output=json")
+        self.wording.check(f"the JSON of {arguments[0]}", lambda: ended.out + ended.err)
         return ended.status, json.loads(ended.out or "{}") | {"said": ended.err}
+
+    def check_text(self, user: User, namespace: str, *arguments: str) -> None:
+        """Have the wording judged that a command has for people."""
+
+        def read() -> str:
+            ended = self.open_terminal(user, namespace).run(*arguments)
+            return ended.out + ended.err
+
+        self.wording.check(f"the text of {arguments[0]}", read)
 
     def find(self, kind: ResourceType, key: ObjectKey) -> Document | None:
         found = super().find(kind, key)
@@ -89,6 +107,7 @@ class Readers(ApiStore):
         return document
 
     def _emit(self, event: Event) -> None:
+        self.wording.check(f"the Event {event.reason} of a {event.regarding.kind}", lambda: event.note)
         if event.regarding.kind in RESOURCES:
             self._events[event.regarding.uid, event.reason, event.note] = self._world.clock.now(), event
 

@@ -43,10 +43,11 @@ class HeardSourcesSimulation(SourcesSimulation):
         """A record without updates looks right until it needs one, so all addresses change before the troubles end."""
         self.reports.hear()
         if self.troubles.have_begun:
+            balancer = "other-both" if self.world.judge.view.is_split else "two"
             for name in ("east", "west"):
-                self.platform.gateway(name, "two")
+                self.platform.gateway(name, balancer)
             for source in self.teams.apps:
-                self.teams.apply(source, balancer="two")
+                self.teams.apply(source, balancer=balancer)
             self.reports.watch(30)
             self.reports.watch(400)
             self.troubles.end(self.pipeline)

@@ -19,6 +19,8 @@ class Ask(NamedTuple):
     member: str
     type: str = ""
     """Empty if the object's address decides it."""
+    is_inside: bool = False
+    """Whether it has the targets for the inside view."""
 
     @property
     def source(self) -> str:

@@ -10,18 +10,17 @@ from libdnsapi.api.dns.zone import ZONES
 from libdnsapi.api.dns.zoneclass import ZONE_CLASSES
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
-from libdnsapi.api.names import ROUTE53_PROVIDER
-from libdnsapi.api.providers.route53.identity import ROUTE53_CONTROLLER, ROUTE53_IDENTITY_KIND
 from libdnsapi.testing.faults import Fault, refused
 from tests.core_controller.zoneunit.objects import allow
 from tests.simulation.actors.quotas import build_quotas
 from tests.simulation.sources import manifests
-from tests.simulation.sources.manifests import ACCOUNT, HOME, ORPHANED, RESOURCES
+from tests.simulation.sources.accounts import INSTALLATIONS
+from tests.simulation.sources.manifests import HOME, ORPHANED, PROXIED, RESOURCES
+from tests.simulation.sources.views import INSIDE, INSIDE_NETWORK
 from tests.simulation.sources.world import SourcesWorld
 from tests.simulation.world.records import DOMAIN
 from tests.sources_controller.world import CRDS, GATEWAYS
 
-PROVIDER = {"name": ROUTE53_PROVIDER, "version": "v1alpha1"}
 SELECTOR = {"selector": {"matchLabels": {"dns": "yes"}}}
 WATCHED = RESOURCES | {each.kind: each for each in (GATEWAYS, CLUSTER_DNS_PROVIDERS, ZONES)}
 LONGEST_RETRY = 30
@@ -29,22 +28,34 @@ LONGEST_RETRY = 30
 
 
 class Pipeline:
-    """The one pipeline. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
+    """The one pipeline of a view. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
 
-    def __init__(
-        self, world: SourcesWorld, form: str, policy: str, *, protected: bool = False, rebuildable: bool = False
+    def __init__(  # noqa: PLR0913 — the options of a story
+        self,
+        world: SourcesWorld,
+        form: str,
+        policy: str,
+        *,
+        protected: bool = False,
+        rebuildable: bool = False,
+        inside: bool = False,
     ) -> None:
+        judge = world.judges[inside]
+        self._view, self._zones = judge.view, judge.provider_zones
+        self._installation = INSTALLATIONS[self._view.provider.chart]
+        self._provider = {"name": self._view.provider.document["metadata"]["name"], "version": "v1alpha1"}
         self._world, self._is_managed = world, form == "managed"
         self._resource = DNS_PROVIDERS if form == "tenant" else CLUSTER_DNS_PROVIDERS
-        self._key = ObjectKey("team-a" if form == "tenant" else "", "main")
-        self._spec = {"type": "aws", "policy": policy}
+        self._key = ObjectKey("team-a" if form == "tenant" else "", INSIDE if inside else "main")
+        self._spec = {"type": self._installation.pipeline_type, "policy": policy}
+        if self._view.is_split:
+            self._spec["targetNetFilter"] = {"include" if inside else "exclude": [INSIDE_NETWORK]}
         self._zone_fields = {"protection": {}} if protected else {}
         if rebuildable:
             self._zone_fields["activePassive"] = {"group": "main", "activation": "Automatic"}
         self._quotas = {}
         if self._is_managed:
-            self._spec |= self._zone_fields
-            self._spec["config"] = {"aws-account-id": ACCOUNT}
+            self._spec |= self._zone_fields | self._installation.managed
             self._spec |= {"allowedNamespaces": SELECTOR, "allowedRecords": {"name": {"pattern": ".*"}}}
         else:
             self._spec["zones"] = SELECTOR
@@ -54,7 +65,7 @@ class Pipeline:
         """Apply all manifests. Without `zone_ids`, they are those that once created the hosted zones."""
         self._has_ids = zone_ids
         if not self._is_managed:
-            self._add_class()
+            self._add_class(INSIDE, zoneType="Private") if self._view.is_inside else self._add_class()
         self.add_zones()
         self.exclude()
 
@@ -62,6 +73,11 @@ class Pipeline:
         """Create the pipeline, or change these fields. None removes one."""
         self._spec = {name: value for name, value in (self._spec | spec).items() if value is not None}
         self._world.put(self._resource, self._key, {"spec": self._spec})
+
+    def set_proxy(self, setting: str | None) -> None:
+        """Write the default for Cloudflare's proxy. None removes it."""
+        config = self._spec.get("config", {}) | {PROXIED: setting}
+        self.apply(config={name: value for name, value in config.items() if value is not None} or None)
 
     def exclude(self, *names: str) -> None:
         self.apply(domainFilter={"include": [DOMAIN], "exclude": [f"{each}.{DOMAIN}" for each in names]})
@@ -90,21 +106,22 @@ class Pipeline:
         world = self._world
         for key in world.api.keys(RECORD_SETS):
             if (found := world.api.read(RECORD_SETS, key)) and ORPHANED in found["metadata"]["labels"]:
-                world.judge.cleaned_up(found)
+                world.find_judge("RecordSet", found).cleaned_up(found)
                 world.delete(RECORD_SETS, key)
 
     def add_zones(self) -> None:
         """Give each hosted zone a Zone. A managed pipeline does that itself."""
-        for zone in (self._world.zone, self._world.child):
+        for zone in self._zones:
             if zone.id and not self._is_managed:
                 if zone.vpcs:
                     self._add_class("private", zoneType="Private")
-                class_ref = {"name": "private" if zone.vpcs else "public"}
-                spec = {"domainName": zone.domain, "zoneClassRef": class_ref, "provider": PROVIDER}
+                class_ref = {"name": INSIDE if self._view.is_inside else "private" if zone.vpcs else "public"}
+                spec = {"domainName": zone.domain, "zoneClassRef": class_ref, "provider": self._provider}
                 spec |= {"allowedRecordSets": [allow()]}
-                spec |= {"adoption": {"hostedZoneId": zone.id}} if self._has_ids else {}
+                if self._has_ids and (zone_field := self._view.provider.zone_field):
+                    spec["adoption"] = {zone_field: zone.id}
                 body = {"metadata": {"labels": {"dns": "yes"}}, "spec": spec | self._zone_fields | self._quotas}
-                self._world.put(ZONES, ObjectKey(HOME, zone.domain), body)
+                self._world.put(ZONES, ObjectKey(HOME, INSIDE if self._view.is_inside else zone.domain), body)
         if "takeOver" in self._spec:
             self._permit_markers(self._spec["takeOver"])
 
@@ -148,16 +165,19 @@ class Pipeline:
                 self._world.annotate(ZONES, key, "confirm-deletions", held["token"])
 
     def _add_class(self, name: str = "public", **parameters: str) -> None:
-        creation = "Deny" if self._has_ids else "Create"
-        identity = {"accountID": ACCOUNT, "region": "us-east-1", "credentials": {"runtime": {}}}
+        installation = self._installation
+        if self._view.provider.zone_field:
+            creation = "Deny" if self._has_ids else "Create"
+            parameters = {"zoneCreationPolicy": creation, "zoneDeletionPolicy": "Retain", **parameters}
         zone_class = {
-            "provider": PROVIDER,
-            "controllerName": ROUTE53_CONTROLLER,
+            "provider": self._provider,
+            "controllerName": installation.settings.controller_name,
             "identityRef": {"name": name},
-            "parameters": {"zoneCreationPolicy": creation, "zoneDeletionPolicy": "Retain", **parameters},
+            "parameters": parameters,
             "allowedZones": {"namespaces": {"from": "Same"}},
         }
-        for resource, spec in ((ROUTE53_IDENTITY_KIND.resource, identity), (ZONE_CLASSES, zone_class)):
+        identities = installation.controller.identities.resource
+        for resource, spec in ((identities, installation.identity), (ZONE_CLASSES, zone_class)):
             self._world.put(resource, ObjectKey(HOME, name), {"spec": spec})
 
 
@@ -170,16 +190,18 @@ class Platform:
         self.gateway("east", "one")
         self.gateway("west", "two")
 
-    def gateway(self, name: str, balancer: str, *, routes_from: str = "All") -> None:
-        self._world.put(GATEWAYS, ObjectKey("infra", name), manifests.gateway(balancer, routes_from))
+    def gateway(self, name: str, balancer: str, *, routes_from: str = "All", **settings: str) -> None:
+        """`settings` are `proxied` and `ttl`, which its routes inherit."""
+        self._world.put(GATEWAYS, ObjectKey("infra", name), manifests.gateway(balancer, routes_from, **settings))
 
     def delete_gateway(self, name: str) -> None:
         self._world.delete(GATEWAYS, ObjectKey("infra", name))
 
     def install_kinds(self) -> None:
         self._api.missing.clear()
-        for kind in ("Gateway", "HTTPRoute", "DNSEndpoint"):
-            self._world.put(CRDS, _definition(kind), manifests.definition(WATCHED[kind]))
+        for resource in (GATEWAYS, *self._world.resources):
+            if resource.kind not in {"Ingress", "Service"}:
+                self._world.put(CRDS, _definition(resource.kind), manifests.definition(resource))
 
     def remove_kind(self, kind: str, seconds: float = 0) -> None:
         """Delete a CRD. Kubernetes deletes its objects first. The kind can still be listed for so many seconds."""

@@ -23,7 +23,8 @@ class KeptRecordsOwner:
         """Confirm a namespace's kept records in each Zone. The command is interrupted before it removes the ids."""
         connection = Terminal(self._world)
         for key in self._world.api.keys(ZONES):
-            zone = Zone.read(self._world.api.read(ZONES, key))
+            document = self._world.api.read(ZONES, key)
+            zone, judge = Zone.read(document), self._world.find_judge("Zone", document)
             with suppress(CommandError):
                 part = parts.read_part(connection, zone, Only([namespace], ()), "", releases=False)
                 kept = {id_: claim for id_, claim in part.confirmed.items() if claim.unclaimed == KEPT}
@@ -31,4 +32,4 @@ class KeptRecordsOwner:
                 for claim in kept.values():
                     spec = claim.spec
                     name = f"{spec.name}.{zone.spec.domain_name}".removeprefix("@.")
-                    self._world.judge.note_removal(Key(name, str(spec.type), spec.set_identifier or ""))
+                    judge.note_removal(Key(name, str(spec.type), spec.set_identifier or ""))

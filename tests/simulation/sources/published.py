@@ -20,6 +20,8 @@ class Made:
     key: Key
     document: Document
     created_at: float
+    edited_at: float = -inf
+    """When its spec was last written."""
     was_accepted: bool = False
     deleted_at: float = inf
     by_hand: bool = False
@@ -119,6 +121,8 @@ class Published:
         domain = self._domains[spec["zoneRef"]["name"]]
         key = Key(f"{spec['name']}.{domain}".removeprefix("@."), spec["type"], spec.get("setIdentifier", ""))
         made = self.made.setdefault(metadata["uid"], Made(metadata["namespace"], domain, key, document, now))
+        if made.document is document or made.document["spec"] != spec:
+            made.edited_at = now
         made.document = document
         made.was_accepted |= condition(document.get("status", {}), "Accepted")["status"] == "True"
         if "deletionTimestamp" in metadata and made.deleted_at == inf:

@@ -80,7 +80,7 @@ class Operator:
         for kind in [each for each in api.changes if each != PROVIDERS]:
             for key in api.keys(kind):
                 api.drop(kind, key)
-        world.judge = new = SourcesJudge((world.zone, world.child), world.network)
+        new = SourcesJudge((world.zone, world.child), world.network, old.view)
         new.strangers, self._is_rebuilt = old.strangers, True
         self._stage.judges[:], api.watchers[:] = [new], [new.object_changed]
         for zone in (world.zone, world.child):

@@ -87,7 +87,10 @@ class Neighbour(Stranger):
 
 
 class SourcesSimulation(Simulation):
-    """Begins with one pipeline, in one of the forms that `Pipeline` names. `limits` lowers those of a namespace."""
+    """Begins with one pipeline, in one of the forms that `Pipeline` names. `limits` lowers those of a namespace.
+
+    With `inside`, a second pipeline of that name publishes the private addresses on a DNS server.
+    """
 
     def __init__(  # noqa: PLR0913 — the options of a story
         self,
@@ -99,22 +102,28 @@ class SourcesSimulation(Simulation):
         bulks: bool = False,
         grants: bool = False,
         rebuildable: bool = False,
+        inside: bool = False,
         limits: Mapping[str, int] | None = None,
     ) -> None:
         self.time = Stage(PROVIDERS[provider], bulks=bulks)
         if limits:
             self.time.keep(patch.multiple(namespace_limits, **limits))
-        self.world = world = SourcesWorld(self.time, grants=grants)
+        self.world = world = SourcesWorld(self.time, grants=grants, inside=inside)
         self.platform, self.teams = Platform(world), Teams(world)
         self.pipeline = Pipeline(world, pipeline, policy, protected=protected, rebuildable=rebuildable)
+        self._pipelines = [self.pipeline]
+        if inside:
+            self.inside = Pipeline(world, "cluster", policy, protected=protected, inside=True)
+            self._pipelines.append(self.inside)
         self.provider, self.machine, self.stranger = FaultyProvider(world), Machine(world), Neighbour(world)
         self.kept_records = KeptRecordsOwner(world)
         self.operator = Operator(world, self.time, (self.platform, self.pipeline, self.teams))
         self.recoveries = Recoveries(world)
 
-    def answer(self, name: str, type_: str = "A") -> list[str]:
+    def answer(self, name: str, type_: str = "A", *, inside: bool = False) -> list[str]:
         """Return the values that a resolver finds at a name."""
-        return sorted(each.value for each in resolve(self.world.judge.zones, f"{name}.{DOMAIN}", type_).records)
+        zones = self.world.judges[inside].zones
+        return sorted(each.value for each in resolve(zones, f"{name}.{DOMAIN}", type_).records)
 
     def end(self) -> None:
         """Stop the faults: each name must get its answer and come to rest. Then edit and delete all objects."""
@@ -130,8 +139,8 @@ class SourcesSimulation(Simulation):
         rests_since = judge.now
         self.world.processes["sources"].kill(1)
         self.time.wait(GRACE + 60)
-        if judge.last_write > rests_since:
-            judge.broken("It ends", f"a restart of the sources led to a write at {judge.last_write:.2f} s")
+        if (last_write := max(each.last_write for each in self.world.judges)) > rests_since:
+            judge.broken("It ends", f"a restart of the sources led to a write at {last_write:.2f} s")
         self._change_all_addresses()
         self.teams.delete(*self.teams.apps)
         self.time.wait(GRACE + 120)
@@ -147,18 +156,21 @@ class SourcesSimulation(Simulation):
 
     def _change_all_addresses(self) -> None:
         """A name that gets no more updates looks right until its address changes."""
-        self.pipeline.apply(labelFilter=None, namespaces=None)
-        self.pipeline.exclude()
-        self.platform.gateway("east", "last")
+        for pipeline in self._pipelines:
+            pipeline.apply(labelFilter=None, namespaces=None)
+            pipeline.exclude()
+        last = "last-both" if self.world.judge.view.is_split else "last"
+        self.platform.gateway("east", last)
         for source in self.teams.apps:
-            self.teams.apply(source, balancer="last", gateway="east", accepted=True, mistyped=False, refused=False)
+            self.teams.apply(source, balancer=last, gateway="east", accepted=True, mistyped=False, refused=False)
         self.time.wait(GRACE + 180)
         self._check_end()
 
     def _check_end(self) -> None:
         """First let the records go that wait, or are held."""
         for _ in range(3):
-            if self.world.judge.published.waiting:
+            if any(judge.published.waiting for judge in self.world.judges):
                 self.pipeline.confirm()
                 self.time.wait(GRACE + 120)
-        self.world.judge.check_end()
+        for judge in self.world.judges:
+            judge.check_end()

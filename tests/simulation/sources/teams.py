@@ -62,7 +62,7 @@ class Teams:
         """Delete by hand what the sources have made for a name."""
         for key in self._api.keys(RECORD_SETS):
             if (found := self._api.read(RECORD_SETS, key)) and found["spec"]["name"] == name:
-                self._world.judge.published.note_by_hand(found)
+                self._world.find_judge("RecordSet", found).published.note_by_hand(found)
                 self._world.delete(RECORD_SETS, key)
 
     def copy_record_set(self) -> None:
@@ -79,7 +79,7 @@ class Teams:
         if found is not None and "deletionTimestamp" not in found["metadata"]:
             self._world.delete(NAMESPACES, ObjectKey("", namespace))
             self.apps = {each: app for each, app in self.apps.items() if _place(each)[1].namespace != namespace}
-            kinds = [*RESOURCES.values(), DNS_PROVIDERS, RECORD_SETS]
+            kinds = [*self._world.resources, DNS_PROVIDERS, RECORD_SETS]
             self._world.clock.loop.create_task(self._empty(namespace, kinds[::-1] if records_first else kinds))
 
     async def _empty(self, namespace: str, kinds: list[ResourceType]) -> None:

@@ -7,10 +7,13 @@ from typing import NamedTuple
 
 from tests.simulation.judge.objects import Document
 from tests.simulation.judge.resolver import EVERYWHERE, FAMILIES, is_within
-from tests.simulation.sources.manifests import MISTYPED, NOWHERE, PRYING, RESOURCES, type_of
+from tests.simulation.sources.manifests import MISTYPED, NOWHERE, PROXIED, PRYING, RESOURCES, type_of
+from tests.simulation.sources.views import View
 from tests.simulation.world.records import Routing
 
 GRACE = 300
+_WEB_PORTS = {80, 443, 8080, 8443}
+"""Of the ports that Cloudflare proxies, those that stories use."""
 _ALIASES = {"elb.amazonaws.com": ("A",), "cloudfront.net": FAMILIES}
 _OPTIONS = {
     "aws-failover": ("failover", str.capitalize),
@@ -34,6 +37,13 @@ class Wish(NamedTuple):
     selected: bool
     lacks_address: bool = False
     """Nothing but the address of its load balancer is missing."""
+    has_aliases: bool = True
+    """Whether the provider has aliases for the hosts of AWS."""
+    proxied: bool | None = None
+    ttl: int | None = None
+    """These two are what the object says, or else its Gateway."""
+    is_web: bool = True
+    """Whether its clients speak HTTP, as far as the object shows."""
 
     @property
     def source(self) -> str:
@@ -42,6 +52,8 @@ class Wish(NamedTuple):
     @property
     def records(self) -> set[tuple[str, str]]:
         """Type and target of each record."""
+        if not self.has_aliases:
+            return {(type_of(target), target) for target in self.targets}
         return {(type_, target) for target in self.targets for type_ in _types(target)}
 
     @property
@@ -102,7 +114,8 @@ class Moment(NamedTuple):
 class Wishes:
     """Follows the objects. `is_published` tells whether a RecordSet comes from a wish."""
 
-    def __init__(self, is_published: Callable[[Wish], bool]) -> None:
+    def __init__(self, is_published: Callable[[Wish], bool], view: View) -> None:
+        self._view = view
         self.moments = [Moment(-inf, [], {}, [])]
         self.removed_kinds: set[str] = set()
         self._objects: dict[str, dict[tuple[str, str], Document]] = defaultdict(dict)
@@ -115,9 +128,10 @@ class Wishes:
         return self._objects[kind][namespace, name]
 
     def list_unfiltered(self) -> list[Wish]:
-        """Return the wishes as if there were no pipeline."""
+        """Return the wishes as if there were no pipeline, without those for the other view."""
         documents = (document for kind in RESOURCES for document in self._objects[kind].values())
-        return [wish for document in documents for wish in self._read(document, [])]
+        wishes = (wish for document in documents for wish in self._read(document, []))
+        return [wish for wish in wishes if wish.selected]
 
     def since(self, time: float) -> list[Moment]:
         return self.moments[sum(each.since <= time for each in self.moments) - 1 :]
@@ -187,18 +201,42 @@ class Wishes:
 
     def _read(self, document: Document, pipelines: list[Document]) -> Iterator[Wish]:
         metadata = document["metadata"]
-        notes = {name.partition("/")[2]: value for name, value in metadata["annotations"].items()}
+        notes = _read_notes(document)
         routing = tuple((option, read(notes[name])) for name, (option, read) in _OPTIONS.items() if name in notes)
         is_selected = all(_selects(each["spec"], metadata) for each in pipelines)
         is_mistyped = notes.get("target") == MISTYPED or notes.get("target-from") == PRYING
         member = notes.get("set-identifier", "")
         source = document["kind"], metadata["namespace"], metadata["name"]
         hosts, targets = self._names(document, notes)
+        if targets:
+            targets = [target for target in targets if self._view.takes(target)]
+            is_selected = is_selected and (bool(targets) or is_mistyped)
+        settings = self._read_settings(document)
         for host in dict.fromkeys(hosts):
             is_read = is_selected and not is_mistyped
             given = tuple(dict.fromkeys(targets or ())) if is_read else ()
             lacks_address = is_read and targets == [] and document["kind"] != "DNSEndpoint"
-            yield Wish(*source, host, given, member, routing, is_mistyped, is_selected, lacks_address)
+            yield Wish(*source, host, given, member, routing, is_mistyped, is_selected, lacks_address, **settings)
+
+    def _read_settings(self, document: Document) -> dict[str, object]:
+        """Return the fields of a wish that depend on the provider."""
+        if not self._view.has_proxy:
+            return {"has_aliases": self._view.has_aliases}
+        spec, notes = document["spec"], _read_notes(document)
+        if "parentRefs" in spec and (gateway := self._find_gateway(document)):
+            notes = _read_notes(gateway) | notes
+        for entry in spec.get("endpoints", ()):
+            notes |= {found["name"].partition("/")[2]: found["value"] for found in entry.get("providerSpecific", ())}
+        has_web_port = any(port["port"] in _WEB_PORTS for port in spec.get("ports", ()))
+        return {
+            "has_aliases": False,
+            "proxied": notes[PROXIED] == "true" if PROXIED in notes else None,
+            "ttl": int(notes["ttl"]) if "ttl" in notes else None,
+            "is_web": has_web_port if document["kind"] == "Service" else document["kind"] != "TCPRoute",
+        }
+
+    def _find_gateway(self, route: Document) -> Document | None:
+        return self._objects["Gateway"].get(("infra", route["spec"]["parentRefs"][0]["name"]))
 
     def _names(self, document: Document, notes: dict[str, str]) -> tuple[list[str], list[str] | None]:
         """Return an object's hosts and targets. A route that is not attached has None."""
@@ -207,15 +245,19 @@ class Wishes:
             case "DNSEndpoint":
                 entries = [entry for entry in spec["endpoints"] if entry["recordType"] != "TXT"]  # leads no client
                 return [each["dnsName"] for each in entries], [one for each in entries for one in each["targets"]]
-            case "HTTPRoute":
-                gateway = self._objects["Gateway"].get(("infra", spec["parentRefs"][0]["name"]))
+            case "HTTPRoute" | "TCPRoute":
+                gateway = self._find_gateway(document)
                 is_open = gateway and gateway["spec"]["listeners"][0]["allowedRoutes"]["namespaces"]["from"] == "All"
                 is_attached = is_open and status["parents"][0]["conditions"][0]["status"] == "True"
-                return spec["hostnames"], [
-                    each["value"] for each in gateway["status"]["addresses"]
-                ] if is_attached else None
+                hosts = spec.get("hostnames") or notes["hostname"].split(",")
+                return hosts, [each["value"] for each in gateway["status"]["addresses"]] if is_attached else None
         hosts = [each["host"] for each in spec["rules"]] if "rules" in spec else notes["hostname"].split(",")
         return hosts, [one for each in status["loadBalancer"]["ingress"] for one in each.values()]
+
+
+def _read_notes(document: Document) -> dict[str, str]:
+    """Return the annotations without their prefixes."""
+    return {name.partition("/")[2]: value for name, value in document["metadata"]["annotations"].items()}
 
 
 def _selects(spec: Document, metadata: Document) -> bool:

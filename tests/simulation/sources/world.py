@@ -1,70 +1,96 @@
-"""A cluster in which the sources controller writes the RecordSets, for two hosted zones at Route 53."""
+"""A cluster in which the sources controller writes the RecordSets. Only Route 53 has a child zone."""
 
-from collections.abc import Callable
-from dataclasses import replace
-from functools import cache, partial
+from collections.abc import Callable, Sequence
+from functools import partial
 
 from libdnsapi.api.dns.provider import PROVIDERS
-from libdnsapi.api.meta import NAMESPACES, JsonObject, ObjectKey, ResourceType
-from libdnsapi.api.providers.route53.identity import Route53Identity
-from libdnsapi.engine.assembly import assemble
-from libdnsapi.engine.identity.adapter import CheckedCredentials, IdentityAdapter
+from libdnsapi.api.meta import NAMESPACES, SECRETS, JsonObject, ObjectKey, ResourceType
 from libdnsapi.runtime.manager import Manager
-from route53_controller.aws.api import HostedZone
-from route53_controller.identity.check import checked
-from route53_controller.main import CONTROLLER
-from route53_controller.settings import Route53Settings
 from sources_controller.assembly import add_sources
 from sources_controller.settings import SourcesSettings
+from tests.simulation.sources.accounts import CREDENTIALS, INSTALLATIONS
 from tests.simulation.sources.judge import SourcesJudge, ZoneLog
-from tests.simulation.sources.manifests import ACCOUNT, HOME
+from tests.simulation.sources.manifests import HOME, RESOURCES, TCP_ROUTES
+from tests.simulation.sources.views import INSIDE, INSIDE_VIEW, View
 from tests.simulation.world.calls import Calls
 from tests.simulation.world.cluster import ApiServer
-from tests.simulation.world.network import Network
+from tests.simulation.world.network import Network, Route
 from tests.simulation.world.process import Events, Process
-from tests.simulation.world.route53 import SimulatedRoute53, WatchedService
+from tests.simulation.world.records import CHILD_DOMAIN
 from tests.simulation.world.world import Stage, World
+from tests.simulation.world.zone import Zone
 
 SETTINGS = SourcesSettings(source=("ingress", "gateway-httproute", "service", "crd"), pipeline_namespace=HOME)
+_WITH_TCP_ROUTES = SourcesSettings(source=(*SETTINGS.source, "gateway-tcproute"), pipeline_namespace=HOME)
 
 
-class Account(SimulatedRoute53, IdentityAdapter[Route53Identity]):
-    """The account of all identities. Their real controller discovers its hosted zones."""
+class BothEngines:
+    """An accident cannot tell whose request it meets, so it ends the controllers of both views."""
 
-    async def caller_account(self) -> str:
-        return ACCOUNT
+    def __init__(self, *processes: Process) -> None:
+        self._processes = processes
 
-    async def list_hosted_zones(self, *, matching: Callable[[HostedZone], bool], **_: object) -> tuple[HostedZone, ...]:
-        found = [each for domain in self._zones for each in await self.list_hosted_zones_by_name(domain)]
-        return tuple(filter(matching, found))
-
-    async def check(self, identity: Route53Identity) -> CheckedCredentials:
-        return await checked(identity, self)
-
-    def service(self, _identity: Route53Identity, **_: object) -> WatchedService:
-        return WatchedService(self)
+    def kill(self, down_for: float) -> None:
+        for process in self._processes:
+            process.kill(down_for)
 
 
 class SourcesWorld(World):
-    """It begins with the parent's hosted zone and three processes. The guard has its usual limits."""
+    """It begins with the parent's zone and three processes. The guard has its usual limits.
 
-    def __init__(self, stage: Stage, *, grants: bool = False) -> None:
+    With `inside`, a DNS server has a zone of the same domain, with its own controller and judge.
+    """
+
+    def __init__(self, stage: Stage, *, grants: bool = False, inside: bool = False) -> None:
         self.provider, self.clock, self.run, self.wait = stage.provider, stage.clock, stage.run, stage.wait
-        self.zone, self.child = zones = stage.zone, stage.child
+        self.zone, self.child = stage.zone, stage.child
         self.network, self.api, self.events = Network(self.clock, stage.counts), ApiServer(self.clock), Events()
-        self.judge = SourcesJudge(zones, self.network)
-        stage.judges.append(self.judge)
-        self.api.watchers.append(self.judge.object_changed)
+        self.judges: list[SourcesJudge] = stage.judges
+        """One for each view, the public one first."""
+        view = View(self.provider, is_split=inside)
+        self.resources = [kind for kind in RESOURCES.values() if view.has_proxy or kind != TCP_ROUTES]
+        """The kinds of source object. TCP routes differ from others only behind a proxy."""
+
+        engine = self._add_view(view, (self.zone, self.child))
+        sources = partial(add_sources, settings=_WITH_TCP_ROUTES if view.has_proxy else SETTINGS)
+        programs = {"core": self._prepare_core(grants=grants), "engine": engine, "sources": sources}
+        self.processes = {route: self._start(route, program) for route, program in programs.items()}
+        if inside:
+            self._add_inside_view()
+
+    @property
+    def judge(self) -> SourcesJudge:
+        return self.judges[0]
+
+    def find_judge(self, kind: str, document: JsonObject) -> SourcesJudge:
+        """Return the judge of a Zone's or RecordSet's view."""
+        return next(judge for judge in self.judges if judge.view.shows(kind, document))
+
+    def _add_view(self, view: View, zones: Sequence[Zone]) -> Callable[[Manager], None]:
+        """Create the first of the zones, and a judge. Return the program of the provider's controller."""
+        judge = SourcesJudge(zones, self.network, view)
+        self.judges.append(judge)
+        self.api.watchers.append(judge.object_changed)
         for zone in zones:
-            zone.logs[self.network] = ZoneLog(partial(self.judge.written, zone), self.judge.read)
-        self.zone.create()
-        self.api.seed(PROVIDERS, self.provider.document)
-        engine = partial(_assemble_engine, Account(*(Calls(zone, self.network) for zone in zones)))
-        core = self._prepare_core(grants=grants)
-        programs = {"core": core, "engine": engine, "sources": partial(add_sources, settings=SETTINGS)}
-        self.processes = {
-            route: Process(route, self.api, self.network, self.events, each) for route, each in programs.items()
-        }
+            zone.logs[self.network] = ZoneLog(partial(judge.written, zone), judge.read)
+
+        installation = INSTALLATIONS[view.provider.chart]
+        zones[0].create()
+        zones[0].id = installation.zone_id or zones[0].id
+        self.api.seed(PROVIDERS, view.provider.document)
+        if installation.settings.secret_namespaces:
+            self.api.seed(SECRETS, {"metadata": {"namespace": HOME, "name": CREDENTIALS}, "data": {}})
+        return installation.prepare(view.provider, [Calls(zone, self.network) for zone in zones])
+
+    def _add_inside_view(self) -> None:
+        provider = INSIDE_VIEW.provider
+        new_zone = partial(Zone, self.clock, self.network.counts, provider.excludes, provider.id_form)
+        inside = self._start("engine", self._add_view(INSIDE_VIEW, (new_zone(), new_zone(domain=CHILD_DOMAIN))))
+        public = self.processes["engine"]
+        self.processes |= {"public": public, INSIDE: inside, "engine": BothEngines(public, inside)}
+
+    def _start(self, route: Route, program: Callable[[Manager], None]) -> Process:
+        return Process(route, self.api, self.network, self.events, program)
 
     def put(self, resource: ResourceType, key: ObjectKey, body: JsonObject) -> bool:
         """Create or replace an object with its status. Return False if the API server would refuse that."""
@@ -85,12 +111,3 @@ class SourcesWorld(World):
             metadata = {"name": name, "labels": {"dns": "yes"}, "finalizers": ["kubernetes"]}
             self.api.seed(NAMESPACES, {"metadata": metadata})
         return found is None or "deletionTimestamp" not in found["metadata"]
-
-
-def _assemble_engine(account: Account, manager: Manager) -> None:
-    assemble(replace(CONTROLLER, connect=lambda *_: account), _engine_settings(), manager)
-
-
-@cache
-def _engine_settings() -> Route53Settings:
-    return Route53Settings(_cli_parse_args=[], workers=2, cluster_name="lab")
