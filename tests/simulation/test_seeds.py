@@ -18,7 +18,7 @@ SMOKE = {"short-races", "short-orders", "protected-pipelines", "followers-togeth
 SMOKE.add("other-names")  # no other kind has hand-made records that point to the names of teams
 PROVIDERS = {"route53", "rfc2136", "cloudflare", "google", "azure", "bridge"}
 FEATURES = {"sources", "sources-pipelines", "rules", "dnssec", "protected", "switches", "rebuilds", "route53-groups"}
-FEATURES |= {"marked-namespaces", "init", "init-other-names", "reports", "troubles-protected"}
+FEATURES |= {"marked-namespaces", "init", "init-other-names", "reports", "troubles-protected", "proxy"}
 TROUBLES = {"route53-shared", "route53-unseen", "no-promises", "short-restores", "etcd", "sources-private"}
 IN_CI = PROVIDERS | FEATURES | TROUBLES
 """`make test-more` plays the first story of these kinds. Most safety rules without a saved story name one of them."""

@@ -80,12 +80,12 @@ ELSEWHERE = {
     "elsewhere": (OTHER_PROVIDERS, SourcesAuthor),
     "elsewhere-pipelines": (OTHER_PROVIDERS, PipelinesAuthor),
     "elsewhere-protected": (OTHER_PROVIDERS, ProtectedPipelinesAuthor),
-    "elsewhere-reports": (OTHER_PROVIDERS, with_reports(ProtectedPipelinesAuthor)),
+    "elsewhere-reports": (OTHER_PROVIDERS, with_reports(ProtectedSourcesAuthor)),
     "elsewhere-troubles": (OTHER_PROVIDERS, with_reports(with_troubles(SourcesAuthor))),
     "proxy": ("cloudflare", ProxyAuthor),
-    "proxy-reports": ("cloudflare", with_reports(ProxyAuthor)),
+    "proxy-troubles": ("cloudflare", with_reports(with_troubles(ProxyAuthor))),
     "inside": (CLOUDS, InsideAuthor),
-    "inside-reports": (CLOUDS, with_reports(InsideAuthor)),
+    "inside-troubles": (CLOUDS, with_reports(with_troubles(InsideAuthor))),
 }
 """The stories with source objects that are not only about Route 53."""
 KINDS: dict[str, tuple[str | tuple[str, ...], type[Author]]] = {

@@ -82,7 +82,9 @@ class Excuse(Enum):
     OWN_SUCCESSOR_FIRST = "A successor in the record's own namespace replaces it, whoever else waits for the name."
     NAME_STILL_TAKEN = "No record stays for another namespace's RecordSet that a third one keeps out."
     ORDER_BEFORE_GAP = "A record that must go at once does not wait for a blocked hand-over between namespaces."
-    SUCCESSOR_NEEDS_A_PERSON = "No record stays for another namespace's RecordSet that the provider refuses."
+    SUCCESSOR_NEEDS_A_PERSON = (
+        "No record stays for another namespace's RecordSet that the provider refuses, or that a stranger's keeps out."
+    )
     KEPT_GOES_WITH_ZONE = "A confirmed deletion of the Zone also takes its kept records."
     GAP_BEFORE_FREEZE = "A frozen follower still gets the copy that keeps a name answering."
 

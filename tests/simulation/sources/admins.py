@@ -30,7 +30,7 @@ LONGEST_RETRY = 30
 class Pipeline:
     """The one pipeline of a view. It is `managed`, or selects Zones for the `cluster`, or for one `tenant`."""
 
-    def __init__(  # noqa: PLR0913 — the options of a story
+    def __init__(
         self,
         world: SourcesWorld,
         form: str,

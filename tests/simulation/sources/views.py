@@ -1,4 +1,4 @@
-"""The views of a domain. Most stories have one; some have a public one at a cloud, and an inside one on a DNS server."""
+"""The views of a domain. Some stories have two: a public one at a cloud, and an inside one on a DNS server."""
 
 from dataclasses import dataclass
 

@@ -10,6 +10,7 @@ from tests.simulation.dnssec.simulation import HOUR, DnssecSimulation
 from tests.simulation.helpers import answers, publish
 from tests.simulation.judge.exceptions import USES, Excuse
 from tests.simulation.simulation import Simulation
+from tests.simulation.sources.simulation import SourcesSimulation
 from tests.simulation.world.network import Accident, Request, Route
 
 WWW, BLUE, GREEN = "team-a/www-a", "team-a/www-a-blue", "team-a/www-a-green"
@@ -209,3 +210,16 @@ def test_a_record_does_not_wait_for_ever_for_another_team_whose_policy_engine_ha
         assert answers(s)
         s.time.wait(160)
         assert answers(s, "www", "CNAME")
+
+
+def test_no_record_stays_for_another_teams_cname_that_a_strangers_text_keeps_out() -> None:
+    USES.clear()
+    with SourcesSimulation("cloudflare", pipeline="cluster", protected=True) as s:
+        s.teams.apply("Ingress/team-a/web")
+        s.time.wait(60)
+        s.teams.apply("Ingress/team-b/web", balancer="host")
+        s.stranger.write("put", "www", "TXT")
+        s.teams.delete("Ingress/team-a/web")
+        s.time.wait(400)
+        assert s.answer("www") == []
+    assert USES[Excuse.SUCCESSOR_NEEDS_A_PERSON.name]

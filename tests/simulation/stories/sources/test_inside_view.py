@@ -1,0 +1,17 @@
+"""A public Zone at a cloud, and a private Zone of the same domain on a DNS server."""
+
+from tests.simulation.reports.simulation import HeardSourcesSimulation
+from tests.simulation.stories.sources.hosts import WEB
+
+
+def test_each_view_has_its_own_addresses_and_goes_on_without_the_other() -> None:
+    with HeardSourcesSimulation("cloudflare", pipeline="cluster", inside=True, reports="turns") as s:
+        s.pipeline.set_proxy("true")
+        s.teams.apply(WEB, balancer="both")
+        s.time.wait(60)
+        assert (s.answer("www"), s.answer("www", inside=True)) == (["192.0.2.6"], ["10.0.0.6"])
+
+        s.machine.kill("inside", down_for=400)
+        s.teams.apply(WEB, balancer="other-both")
+        s.reports.watch(60)
+        assert (s.answer("www"), s.answer("www", inside=True)) == (["192.0.2.7"], ["10.0.0.6"])
