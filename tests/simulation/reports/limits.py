@@ -11,6 +11,7 @@ from tests.simulation.judge.resolver import is_within
 from tests.simulation.reports.askers import Askers
 from tests.simulation.reports.readers import User
 from tests.simulation.reports.truth import Ask, Heard, Truth
+from tests.simulation.sources.views import INSIDE
 from tests.simulation.sources.wishes import GRACE
 from tests.simulation.world.records import Records
 from tests.simulation.world.world import World
@@ -68,7 +69,12 @@ class Limits:
         """Return why a user need not be told of a wrong name. It has been so for at least `lasted` seconds."""
         if heard.truth is Truth.UNASKED:
             is_hidden = user is not User.ADMIN and (ask.namespace, ask.host) in self._of_earlier_namespace
-            return Limit.UNLISTED_DELETION if is_hidden else None
+            if is_hidden:
+                return Limit.UNLISTED_DELETION
+            # A route leaves one view when its Gateway has only addresses of the other.
+            is_moved = any(other[:4] == ask[:4] for other in self._askers.list_asks())
+            is_unseen = is_moved and self._hides_gateway(ask, user, lasted, GRACE + REACTION)
+            return Limit.UNSEEN_GATEWAY if is_unseen else None
         has_our_record = self._askers.has_our_record(ask, heard)
         if self._askers.is_left_out(ask) and not (has_our_record and self._askers.has_record_set(ask)):
             return Limit.LEFT_OUT
@@ -92,18 +98,22 @@ class Limits:
         if heard.truth is Truth.SURPLUS and user is not User.ADMIN and not is_listed:
             return Limit.UNLISTED_DELETION
         # The sources keep the address of a route that has gone with its CRD.
-        is_seen = self.now - lasted <= self._find_calm(GRACE + REACTION if heard.truth is Truth.SURPLUS else REACTION)
+        seconds = GRACE + REACTION if heard.truth is Truth.SURPLUS else REACTION
+        return Limit.UNSEEN_GATEWAY if self._hides_gateway(ask, user, lasted, seconds) else None
+
+    def _hides_gateway(self, ask: Ask, user: User, lasted: float, seconds: float) -> bool:
+        """Return True if the user cannot read a route's Gateway, and the sources have not had these seconds for it."""
+        is_seen = self.now - lasted <= self._find_calm(seconds)
         has_route = any(other.kind.endswith("Route") and other.host == ask.host for other in self._askers.list_asks())
-        if has_route and user is not User.ADMIN and not is_seen:
-            return Limit.UNSEEN_GATEWAY
-        return None
+        return has_route and user is not User.ADMIN and not is_seen
 
     def _is_in_zone(self, ask: Ask, user: User) -> bool:
         """A Zone that is being deleted has no ZoneGrants, so its names look like those of a foreign domain."""
         for key in self._api.keys(ZONES):
             zone = self._api.read(ZONES, key)
             is_seen = user is User.ADMIN or "deletionTimestamp" not in zone["metadata"]
-            if is_seen and is_within(ask.host, zone["spec"]["domainName"]):
+            is_of_view = (key.name == INSIDE) == ask.is_inside
+            if is_seen and is_of_view and is_within(ask.host, zone["spec"]["domainName"]):
                 return True
         return False
 
