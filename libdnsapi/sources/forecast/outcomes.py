@@ -37,6 +37,13 @@ OTHER_CONTROLLER = "OtherController"
 DELIBERATE = frozenset({NOT_SELECTED, LEFT_OUT_BY_FILTER, OTHER_CONTROLLER})
 """The reasons with which somebody has chosen to leave a name to another controller."""
 _LOSSES = frozenset({"TargetOfAnotherObject", "RecordTypesConflict"})
+GAPS = frozenset(
+    {
+        *("ZoneNotFound", "AmbiguousZone", "ApexNeedsAlias", "RecordTypesConflict", "InvalidRecord"),
+        *("RoutingPolicyNotSupported", "TargetIsItself"),
+    }
+)
+"""The reasons that can keep a name out of one Zone while another Zone gets it."""
 _NO_ADDRESS = frozenset(
     f"{what}WithoutAddress" for what in ("Ingress", "LoadBalancer", "Gateway", "Router", "Nodes", "Pods")
 )
@@ -93,6 +100,8 @@ class Outcome:
     """Why it is not WRITTEN."""
     fault: SourceFinding | None = None
     """What the object itself lacks, whatever the pipelines are. It can be the cause."""
+    gap: SourceFinding | None = None
+    """Why one Zone gets no record, although another does. With two views, the clients of the first get no answer."""
     remarks: tuple[SourceFinding, ...] = ()
     wanted: tuple[DesiredRecordSet, ...] = ()
     stored: tuple[RecordSet, ...] = ()
@@ -235,7 +244,8 @@ def judge_request(
     refusals = [finding for finding in findings if finding.reason == "WaitsForHeldObject"]
     has_values = bool(request.values) or gets_default_targets
     if wanted and has_values and not refusals:
-        return _accept_request(request, wanted, findings)
+        gap = None if is_assumed else _find_gap(endpoints, wanted, findings, host.table)
+        return _accept_request(replace(request, gap=gap), wanted, findings)
 
     causes = _find_causes([*refusals, *findings], endpoints, versions, host.table)
     cause = causes[0]
@@ -300,6 +310,25 @@ def _accept_request(
     fate = RequestOutcome.NO_ADDRESS if UNKNOWN_ADDRESS in request.values else RequestOutcome.WRITTEN
     remarks = tuple(finding for finding in findings if not finding.quiet and not finding.lacks_targets)
     return replace(request, fate=fate, wanted=wanted, remarks=remarks)
+
+
+def _find_gap(
+    endpoints: Sequence[SourceEndpoint],
+    wanted: Sequence[DesiredRecordSet],
+    findings: Sequence[SourceFinding],
+    table: PipelineTable,
+) -> SourceFinding | None:
+    """Return the warning that keeps a request out of a Zone, if one of its Zones gets nothing."""
+    causes = [finding for finding in findings if finding.reason in GAPS and not finding.quiet]
+    if not causes:
+        return None
+    written = {record_set.zone for record_set in wanted}
+    for endpoint in endpoints:
+        routing = route(endpoint, table)
+        is_left_out = any(placement.zone.key not in written for placement in routing.placements)
+        if is_left_out or routing.kept or routing.frozen:
+            return causes[0]
+    return None
 
 
 def _depends_on_pipeline(cause: SourceFinding, endpoint: SourceEndpoint) -> bool:

@@ -77,6 +77,14 @@ def find_cause(
     return _describe_event(last, reader)
 
 
+def find_warning(request: Request, reader: SourceReader, reasons: Collection[str]) -> Finding | None:
+    """Return the last Event with one of these reasons, even if the sources have published the name since."""
+    concerning = _list_concerning(request, reader)
+    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in _REPORTERS]
+    last = max(relevant, key=_read_time, default=None)
+    return _describe_event(last, reader) if last is not None else None
+
+
 def _list_concerning(request: Request, reader: SourceReader) -> list[Event]:
     """Return the Events of a request's object, without those about its other names or entries."""
     names = frozenset(request.siblings)

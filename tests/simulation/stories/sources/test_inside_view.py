@@ -15,3 +15,14 @@ def test_each_view_has_its_own_addresses_and_goes_on_without_the_other() -> None
         s.teams.apply(WEB, balancer="other-both")
         s.reports.watch(60)
         assert (s.answer("www"), s.answer("www", inside=True)) == (["192.0.2.7"], ["10.0.0.6"])
+
+
+def test_a_name_that_only_one_view_gets_is_not_called_live() -> None:
+    with HeardSourcesSimulation("cloudflare", pipeline="cluster", inside=True, reports="turns") as s:
+        s.time.wait(60)
+        s.troubles.relabel_zone()
+        s.time.wait(60)
+        s.teams.apply(WEB, balancer="both")
+        s.reports.watch(420)
+
+        assert (s.answer("www"), s.answer("www", inside=True)) == ([], ["10.0.0.6"])
