@@ -18,11 +18,13 @@ def test_each_view_has_its_own_addresses_and_goes_on_without_the_other() -> None
 
 
 def test_a_name_that_only_one_view_gets_is_not_called_live() -> None:
-    with HeardSourcesSimulation("cloudflare", pipeline="cluster", inside=True, reports="turns") as s:
+    with HeardSourcesSimulation("cloudflare", pipeline="cluster", inside=True) as s:
         s.time.wait(60)
         s.troubles.relabel_zone()
         s.time.wait(60)
         s.teams.apply(WEB, balancer="both")
-        s.reports.watch(420)
+        s.reports.watch(10)
+        s.time.wait(400)
+        s.reports.watch(10)
 
         assert (s.answer("www"), s.answer("www", inside=True)) == ([], ["10.0.0.6"])
