@@ -158,6 +158,15 @@ class Machine:
         """Stop the leader in order. Its standby leads at once, and the hanging watch goes on some seconds later."""
         standby = self._standbys.pop(process)
         self._world.run(self._processes[process].hand_over(standby))
+        self._resume_watch(standby, late_by)
+
+    def fail_over(self, process: str, *, late_by: float) -> None:
+        """Kill the leader. Its standby leads when the lease is over, and the hanging watch goes on some seconds later."""
+        standby = self._standbys.pop(process)
+        self._processes[process].lose_to(standby, LEASE)
+        self._resume_watch(standby, LEASE + late_by)
+
+    def _resume_watch(self, standby: Standby, late_by: float) -> None:
         for goes_on in standby.connection.held.values():
             self._network.clock.loop.call_later(late_by, goes_on.set)
         self._network.out_of_order(late_by)

@@ -24,6 +24,7 @@ class SourcesAuthor(Author):
         self.options = {"pipeline": self.one("managed", "managed", "cluster", "cluster", "tenant"), "policy": "sync"}
         self._source = self._new_source()
         self._pries = seed % 2 == 1
+        self._has_standbys = seed % 3 == 2
 
     def steps(self, wishes: Wishes) -> Iterator[Step]:
         yield step("stranger.write", "put", "taken", "A")
@@ -34,10 +35,16 @@ class SourcesAuthor(Author):
                 wish = self.one(*known)
                 self._source, self._name = wish.source, wish.host.rsplit(".", 2)[0]
             yield from (self.one(*self._faults)() for _ in range(self.one(0, 0, 0, 1, 2)))
+            has_standby = self._has_standbys and self.one(False, True)
+            if has_standby:
+                yield step("machine.add_standby", "sources", self.one(self._source.partition("/")[0], "Gateway"))
             for _ in range(self.one(1, 1, 2, 3)):
                 yield self.pick(*self._choices(wishes))
                 yield step("time.wait", self.one(*PAUSES))
             yield step("time.wait", self.one(0, 30, 30, 30, 120, 280, 400))
+            if has_standby:
+                yield step("machine.fail_over", "sources", late_by=self.one(4, 90))
+                yield step("time.wait", self.one(0, 30, 120))
         used = {wish.source.partition("/")[0] for wish in wishes.moments[-1].wishes}
         if kinds := sorted(used & {"HTTPRoute", "DNSEndpoint"}):
             yield from self._reinstallation(self.one(*kinds))

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import pytest
 
-from libdnsapi.contract.cel import interpreter
+from libdnsapi.contract.cel.syntax import parse as cel_parser
 from tests.simulation.authors.kinds import KINDS
 from tests.simulation.search import search
 from tests.simulation.traces.recorder import recording
@@ -94,7 +94,7 @@ class Player:
 
 def main(player: Player) -> None:
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # an interrupted story must not be stored as a failed one
-    interpreter.parse = cache(interpreter.parse)  # each start of core parses the Provider's rules again
+    cel_parser.parse = cache(cel_parser.parse)  # each start of core parses the Provider's rules again
     gc.freeze()
     gc.set_threshold(50_000)
     if player.kept:
