@@ -161,7 +161,7 @@ class Machine:
         self._resume_watch(standby, late_by)
 
     def fail_over(self, process: str, *, late_by: float) -> None:
-        """Kill the leader. Its standby leads when the lease is over, and the hanging watch goes on some seconds later."""
+        """Kill the leader. Its standby leads when the lease is over, and the hanging watch goes on after that."""
         standby = self._standbys.pop(process)
         self._processes[process].lose_to(standby, LEASE)
         self._resume_watch(standby, LEASE + late_by)
