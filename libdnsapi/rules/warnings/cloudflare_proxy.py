@@ -22,7 +22,7 @@ def proxy_advice(spec: RecordSetSpec, *, is_generated: bool = False) -> Iterator
     if has_tunnel and not is_proxied(spec):
         step = "set spec.options.proxied to true and spec.options.ttl to Auto"
         if spec.provider.name != CLOUDFLARE_PROVIDER:
-            step = "give the name another target in this Zone"
+            step = "give the name another target, such as a private address for an inside view"
         yield f"the target is a Cloudflare Tunnel, which works only as a proxied record at Cloudflare; {step}"
     if not has_tunnel and is_proxied(spec) and has_underscore_label(spec.name):
         step = f'annotate its object with {ANNOTATION}: "false"' if is_generated else "remove spec.options.proxied"

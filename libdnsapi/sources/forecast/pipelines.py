@@ -3,6 +3,7 @@
 from collections.abc import Callable, Container, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
+from itertools import chain
 
 from libdnsapi.api.dns.bodies import RecordType
 from libdnsapi.api.dns.recordset import RecordSet
@@ -19,6 +20,7 @@ from libdnsapi.sources.pipelines.building import pipeline_of
 from libdnsapi.sources.pipelines.chosen_zones import PipelineObject, chooses_zone, find_named_zones
 from libdnsapi.sources.pipelines.model import Pipeline, PipelineTable, Policy, TargetZone
 from libdnsapi.sources.pipelines.object_filter import RunningSources
+from libdnsapi.sources.pipelines.routing import has_private_winner
 from libdnsapi.sources.pipelines.tables import PipelineStores, PipelineTables
 from libdnsapi.sources.pipelines.visibility import Visibility
 from libdnsapi.sources.records.published import pipeline_key
@@ -131,8 +133,12 @@ class Pipelines:
         for record_set in existing:
             if (key := pipeline_key(record_set)) is not None and ORPHANED_LABEL not in record_set.metadata.labels:
                 by_pipeline.setdefault(key, []).append(record_set)
+        shown = {key: _as_shown_by(own, replace(assumed, key=key), host.hostname) for key, own in by_pipeline.items()}
+        if _are_two_views(list(shown.values()), host.hostname):
+            yield PipelineTable(shown), list(chain.from_iterable(by_pipeline.values()))
+            return
         for key, own in by_pipeline.items():
-            yield PipelineTable({key: _as_shown_by(own, replace(assumed, key=key), host.hostname)}), own
+            yield PipelineTable({key: shown[key]}), own
         if not by_pipeline:
             named = [key for endpoint in endpoints for key in _named_pipelines(endpoint)]
             key = next((key for key in named if key in in_use), ASSUMED)
@@ -154,6 +160,12 @@ def _named_pipelines(endpoint: SourceEndpoint) -> list[ObjectKey]:
     requested = endpoint.options.pipelines
     own = [ObjectKey(endpoint.source.namespace, name) for name in requested.providers]
     return own + [ObjectKey("", name) for name in requested.cluster_providers]
+
+
+def _are_two_views(pipelines: list[Pipeline], hostname: str) -> bool:
+    """Return True for the pipelines of a public Zone and of its inside view. They share a name's targets out."""
+    zones = chain.from_iterable(pipeline.zones for pipeline in pipelines)
+    return any(zone.is_inside_view for zone in zones) and has_private_winner(pipelines, hostname)
 
 
 def _as_shown_by(record_sets: Sequence[RecordSet], assumed: Pipeline, hostname: str) -> Pipeline:

@@ -189,7 +189,7 @@ def _by_domain(endpoint: SourceEndpoint, table: PipelineTable) -> Routing:
             takers.append(pipeline)
             taken_values.append(set(taken.values))
 
-    is_ambiguous = _meet(taken_values) and not _are_separate(takers, name) and not _has_private_winner(takers, name)
+    is_ambiguous = _meet(taken_values) and not _are_separate(takers, name) and not has_private_winner(takers, name)
     if is_ambiguous:
         # The records are held, so that a second pipeline does not take down what the first has published.
         return Routing(held=True, findings=(_report_ambiguity(name, takers),))
@@ -241,7 +241,7 @@ def _are_separate(pipelines: list[Pipeline], name: str) -> bool:
     return all(pipeline.selection.objects.fields for pipeline in pipelines) and len(zones) == len(set(zones))
 
 
-def _has_private_winner(pipelines: list[Pipeline], name: str) -> bool:
+def has_private_winner(pipelines: list[Pipeline], name: str) -> bool:
     """Return True for the pipelines of a public Zone and of a private one below it, or of its inside view.
 
     `private_domains` then decides.

@@ -113,7 +113,8 @@ def _group_by_placement(
             key = routed.pipeline.key, routed.zone.key
             if key not in ways:
                 ways[key] = _find_way(result, endpoint.name, routed, existing, waited)
-            placed += [(endpoint, placement) for placement in _with_parents(result, endpoint, routed, ways[key])]
+            for placement in _with_parents(result, endpoint, routed, ways[key]):
+                placed.append((private.narrow(endpoint, placement), placement))
 
     groups: dict[tuple[ObjectKey, ObjectKey], Placed] = {}
     for endpoint, placement in (*placed, *private.list_probes()):

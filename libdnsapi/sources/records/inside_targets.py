@@ -22,8 +22,7 @@ def drop_public_targets(result: Desired, zone: TargetZone, requests: list[Source
     staying = []
     for request in requests:
         private = tuple(filter(is_private, request.values))
-        is_written_mix = bool(private) and request.written is not False
-        if request.type not in served or is_written_mix:
+        if request.type not in served:
             staying.append(request)
         elif private:
             staying.append(replace(request, values=private))

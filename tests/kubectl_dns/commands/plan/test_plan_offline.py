@@ -228,7 +228,7 @@ def test_a_changed_list_of_rules_shows_only_what_differs_in_words(tmp_path: Path
     def show(old: Document, new: Document) -> str:
         return " ".join(planned(tmp_path, [new], [old]).out.split())
 
-    words = "all namespaces may use any host name, but no apex or wildcard (A,AAAA,CNAME)"
+    words = "all namespaces may use any host name, but no apex, wildcard or underscore (A,AAAA,CNAME)"
     assert f"allowedRecordSets[0] unset -> {words}" in show(before, with_rule)
     assert f"allowedRecordSets[0] {words} -> unset" in show(with_rule, before)
     assert "www" not in show(before, with_rule)

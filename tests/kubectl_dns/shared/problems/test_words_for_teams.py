@@ -86,4 +86,4 @@ def test_a_kind_that_a_team_may_not_list_is_named_only_if_the_team_may_use_it(cl
 def test_zones_puts_the_pattern_of_all_host_names_into_words(monkeypatch: pytest.MonkeyPatch) -> None:
     TeamCluster(monkeypatch, changed(grant(), spec__records=build_open_rule()["records"]))
 
-    assert "any host name, but no apex or wildcard" in called("zones", "--namespace=team-a").out
+    assert "any host name, but no apex, wildcard or underscore" in called("zones", "--namespace=team-a").out

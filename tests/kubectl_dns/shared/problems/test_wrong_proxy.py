@@ -96,7 +96,7 @@ def test_a_tunnel_is_a_problem_at_another_provider(install: Callable[..., Instal
     cluster.put(ingress(HOST, TUNNEL))
 
     assert list_reasons() == ["WrongProxy"]
-    assert "give the name another target in this Zone" in explain("ingress/app").out
+    assert "give the name another target, such as a private address" in explain("ingress/app").out
 
 
 @pytest.mark.parametrize("previews_first", [False, True])
