@@ -27,6 +27,9 @@ MAX_LOOKUPS = 20
 _EVENTS = 500
 LEAST_SECONDS = 2
 """The time for a kind once failed kinds have used up `KIND_SECONDS`."""
+REPORTERS = ("dnsapi-sources", "dnsapi-core")
+"""The sources run alone, or in the process of core."""
+_WARNING_SELECTORS = tuple(f"reportingComponent={reporter},type=Warning" for reporter in REPORTERS)
 _SOURCE_KINDS = {(kind.group, kind.resource): kind for kind in KINDS}
 _PIPELINE_KINDS = ((EXTERNALDNS_GROUP, "clusterdnsproviders"), (EXTERNALDNS_GROUP, "dnsproviders"))
 _OUR_VERSION = f"{EXTERNALDNS_GROUP}/{EXTERNALDNS_VERSION}"
@@ -192,8 +195,7 @@ class SourceReader:
 
     def events(self, namespace: str, selector: str) -> list[Event]:
         """Return the Events that a field selector matches, or none if they may not be read."""
-        query = urlencode({"fieldSelector": selector, "limit": _EVENTS})
-        path = f"{collection('events', namespace, 'v1')}?{query}"
+        path = _make_events_path(namespace, selector)
         if path not in self._events:
             if len(self._events) >= MAX_LOOKUPS:
                 return []
@@ -201,6 +203,16 @@ class SourceReader:
             documents = [] if isinstance(answer, int) else answer["items"]
             self._events[path] = [read_stored(Event, document) for document in documents]
         return self._events[path]
+
+    def list_warnings(self, namespace: str, uid: str) -> list[Event]:
+        """Return the sources' Warnings about an object. All objects of a namespace share the requests."""
+        paths = (_make_events_path(namespace, selector) for selector in _WARNING_SELECTORS)
+        unread = [path for path in paths if path not in self._events]
+        found = []
+        with self.cluster.read_ahead(*unread[: self.event_lookups_left]):
+            for selector in _WARNING_SELECTORS:
+                found += [event for event in self.events(namespace, selector) if event.involved_object.uid == uid]
+        return found
 
     def may_have_events(self, kind: Kind, namespace: str) -> bool:
         """Return True if a namespace has an Event about an object of a kind, or if its Events may not be read."""
@@ -282,9 +294,20 @@ def list_pipeline_paths() -> list[str]:
 
 
 def list_source_paths(namespace: str) -> list[str]:
-    """Return the paths of those source objects whose versions need no discovery, for a namespace or for all ("")."""
+    """Return the paths of those source objects whose versions need no discovery, for a namespace or for all ("").
+
+    A team cannot read its pipelines, so it may also need the Warnings of its namespace.
+    """
     paths = [_make_list_path(kind.resource, namespace, _FIXED_VERSIONS[kind.group]) for kind in (INGRESS, SERVICE)]
-    return [*paths, _make_list_path(DNS_ENDPOINT.resource, namespace, _OUR_VERSION)]
+    paths.append(_make_list_path(DNS_ENDPOINT.resource, namespace, _OUR_VERSION))
+    if namespace:
+        paths += [_make_events_path(namespace, selector) for selector in _WARNING_SELECTORS]
+    return paths
+
+
+def _make_events_path(namespace: str, selector: str) -> str:
+    query = urlencode({"fieldSelector": selector, "limit": _EVENTS})
+    return f"{collection('events', namespace, 'v1')}?{query}"
 
 
 def _make_list_path(resource: str, namespace: str, version: str) -> str:

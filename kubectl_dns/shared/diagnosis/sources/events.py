@@ -12,11 +12,9 @@ from kubectl_dns.objects.kubernetes import Event
 from kubectl_dns.objects.source_kinds import Request, SourceName
 from kubectl_dns.shared.diagnosis.explanation import ExplanationResult, Step
 from kubectl_dns.shared.diagnosis.sources.findings import Finding, advice
-from kubectl_dns.shared.sources.reading import SourceReader
+from kubectl_dns.shared.sources.reading import REPORTERS, SourceReader
 from libdnsapi.api.advice.sources import MORE_HOSTS, REMARKS, SOURCES, find_event_step
 
-_REPORTERS = ("dnsapi-sources", "dnsapi-core")
-"""The sources run alone, or in the process of core."""
 _PROGRESS = {"RecordSetCreated", "RecordSetProgrammed"}
 """The reasons that end all earlier causes."""
 _IN_STATUS = {
@@ -70,7 +68,7 @@ def find_cause(
         reasons -= {"ObjectTooLarge", "TooManyNames"}
 
     concerning = _list_concerning(request, reader)
-    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in _REPORTERS]
+    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in REPORTERS]
     last = max(relevant, key=_read_time, default=None)
     if last is None or last.reason in _PROGRESS:
         return None
@@ -79,8 +77,11 @@ def find_cause(
 
 def find_warning(request: Request, reader: SourceReader, reasons: Collection[str]) -> Finding | None:
     """Return the last Event with one of these reasons, even if the sources have published the name since."""
+    warnings = reader.list_warnings(request.source.key.namespace, request.source.uid)
+    if not any(event.reason in reasons for event in warnings):
+        return None  # so that a healthy object costs no request of its own
     concerning = _list_concerning(request, reader)
-    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in _REPORTERS]
+    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in REPORTERS]
     last = max(relevant, key=_read_time, default=None)
     return _describe_event(last, reader) if last is not None else None
 
@@ -137,14 +138,14 @@ def _list_beginnings(name: str) -> list[str]:
 
 def _list_events(namespace: str, uid: str, reader: SourceReader) -> list[Event]:
     """Return the Events of an object. The last requests are kept for its namespace, which may have many faults."""
-    if reader.event_lookups_left > 2 * len(_REPORTERS):
+    if reader.event_lookups_left > 2 * len(REPORTERS):
         return reader.events(namespace, f"involvedObject.uid={uid}")
     return [event for event in _list_namespace(namespace, reader) if event.involved_object.uid == uid]
 
 
 def _list_namespace(namespace: str, reader: SourceReader) -> list[Event]:
     events: list[Event] = []
-    for reporter in _REPORTERS:
+    for reporter in REPORTERS:
         events += reader.events(namespace, f"reportingComponent={reporter}")
     return events
 
@@ -158,14 +159,8 @@ def find_unforeseen_cause(request: Request, reader: SourceReader) -> Finding | N
 
 
 def has_warning(request: Request, reader: SourceReader) -> bool:
-    """Return True if the sources have warned of an object. All objects of a namespace share the requests."""
-    source = request.source
-    uid = source.uid
-    for reporter in _REPORTERS:
-        warnings = reader.events(source.key.namespace, f"reportingComponent={reporter},type=Warning")
-        if any(event.involved_object.uid == uid for event in warnings):
-            return True
-    return False
+    """Return True if the sources have warned of an object."""
+    return bool(reader.list_warnings(request.source.key.namespace, request.source.uid))
 
 
 def find_causes_of_unread_kinds(name: str, namespace: str, reader: SourceReader) -> dict[SourceName, Finding]:
