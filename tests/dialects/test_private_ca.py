@@ -67,7 +67,8 @@ async def google_token(url: str) -> None:
 
 
 async def route53(url: str, *roles: RoleStep) -> None:
-    session = SDK.session(CredentialSource("us-east-1", KEYS, roles))
+    source = CredentialSource("us-east-1", KEYS, roles)
+    session = SDK.assume_roles(SDK.base_session(source), source)
     with translated("route53:ListHostedZones"):
         async with session.create_client("route53", endpoint_url=url, config=SDK.config) as client:
             await client.list_hosted_zones()
@@ -79,7 +80,8 @@ async def assumed_role(url: str) -> None:
 
 async def web_identity(url: str) -> None:
     """For IRSA, the SDK creates a client of the session without our configuration."""
-    session, config = SDK.session(CredentialSource("us-east-1", KEYS)), Config(retries={"total_max_attempts": 1})
+    session = SDK.base_session(CredentialSource("us-east-1", KEYS))
+    config = Config(retries={"total_max_attempts": 1})
     with translated("sts:AssumeRoleWithWebIdentity"):
         async with session.create_client("sts", endpoint_url=url, config=config) as client:
             await client.assume_role_with_web_identity(RoleArn=ROLE, RoleSessionName="test", WebIdentityToken="token")

@@ -102,7 +102,7 @@ async def test_below_the_apex_only_a_proxied_cname_joins_a_text(world: World, pr
     world.zone("example.com", provider=CLOUDFLARE_PROVIDER)
     world.cluster_provider("main", "example-com", config={"cloudflare-proxied": proxied})
     world.put(DNS_ENDPOINTS, entries("docs.example.com", {"TXT": "verify=1"}))
-    for target in ("192.0.2.40", TUNNEL):
+    for target in ("192.0.2.40", "cdn.example.net"):
         world.put(INGRESSES, ingress("docs.example.com", target))
         await world.settle()
 

@@ -1,5 +1,5 @@
 """The controller for Challenges is tested beside the solver."""
 
-from tests.libdnsapi.acme.conftest import world
+from tests.libdnsapi.acme.conftest import clock, world
 
-__all__ = ["world"]
+__all__ = ["clock", "world"]

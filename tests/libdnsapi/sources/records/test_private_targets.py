@@ -73,7 +73,7 @@ async def test_a_public_target_displaces_the_private_ones(statuses: list[list[st
         ("public server", {OUTSIDE}, BALANCER),
         ("unmarked server", {OUTSIDE, INSIDE}, BALANCER),
         ("bridge", {OUTSIDE, INSIDE}, BALANCER),
-        ("private server", {OUTSIDE, INSIDE}, INTERNAL),
+        ("private server", {INSIDE}, INTERNAL),
     ],
 )
 async def test_a_server_that_may_be_inside_keeps_its_private_addresses(kind: str, addresses: set, host: str) -> None:
