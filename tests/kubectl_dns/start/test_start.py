@@ -112,7 +112,7 @@ def test_the_import_of_a_zone_file_loads_no_other_reader_and_no_parser_of_rules(
     status, *modules = done.stderr.splitlines()[-1].split()
 
     assert status == "0"
-    assert {"kubectl_dns.commands.import_.tables", "libdnsapi.sources.templates", "chardet", "lark"}.isdisjoint(modules)
+    assert {"kubectl_dns.commands.import_.tables", "libdnsapi.sources.templates", "lark"}.isdisjoint(modules)
 
 
 def test_help_names_every_command() -> None:

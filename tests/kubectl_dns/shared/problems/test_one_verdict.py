@@ -35,6 +35,7 @@ OF_RECORD_SETS = {
     "Outdated": NEEDS_PERSON,
     "RepeatedDrift": NEEDS_PERSON,
     "SharedName": NEEDS_PERSON,
+    "WrongProxy": NEEDS_PERSON,
 }
 OF_ZONES = {"NotDelegated": MAY_PASS, "DSMismatch": NEEDS_PERSON}
 TEAM = "--namespace=team-a"
