@@ -3,8 +3,7 @@
 
 import json
 from collections.abc import Iterator
-from contextlib import ExitStack
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -37,7 +36,6 @@ class Company:
     pair: Pair
     domain: str
     team: str
-    cleanup: ExitStack = field(default_factory=ExitStack)
 
     def open_shell(self, cluster: Cluster, page: str = "") -> Reader:
         """Return a reader who types into one cluster."""
@@ -101,6 +99,9 @@ def company(pair: Pair, request: pytest.FixtureRequest) -> Iterator[Company]:
     name = f"recipe-{request.node.function.__name__.split('_')[2]}-{request.getfixturevalue('provider')}"
     yield Company(pair, f"{name}.example", name)
     for cluster in pair:
+        # A record that waits for its deletion would hold up the uninstallation in a later test.
+        for zone in cluster.kube.list(DNS, "Zone", PLATFORM):
+            cluster.kube.merge_patch(DNS, "Zone", PLATFORM, zone["metadata"]["name"], {"spec": {"protection": None}})
         for listed in cluster.kube.list("networking.k8s.io/v1", "Ingress", name):
             cluster.kube.delete("networking.k8s.io/v1", "Ingress", name, listed["metadata"]["name"])
 
