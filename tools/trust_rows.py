@@ -326,6 +326,13 @@ _OF_THE_PLATFORM = (
         Writer.OPERATOR,
         "RBAC. They choose a team's names and quota, so a team must not create or label namespaces freely.",
     ),
+    TrustRow(
+        ("Node",),
+        Form.LABEL,
+        ("node.kubernetes.io/exclude-from-external-load-balancers",),
+        Writer.OPERATOR,
+        "RBAC. It takes a node out of the records of NodePort Services, unless no node would remain.",
+    ),
     TrustRow(("Provider",), Form.FIELD, ("spec",), Writer.OPERATOR, _BY_RBAC),
     TrustRow(
         ("Provider",),

@@ -1,6 +1,7 @@
 """The work for routes, VirtualServices and rules grows with their size, and not with its square."""
 
 import cProfile
+import gc
 import pstats
 from collections import Counter
 
@@ -38,8 +39,12 @@ async def count_calls(objects: Objects) -> int:
     """Return how many calls the code of the kinds makes for these objects."""
     world = world_for_shapes()
     await world.start()
-    with cProfile.Profile() as profile:
-        await take_in(world, objects)
+    gc.disable()  # the finalizers of earlier tests' garbage would count as calls of whatever runs at that moment
+    try:
+        with cProfile.Profile() as profile:
+            await take_in(world, objects)
+    finally:
+        gc.enable()
     await world.stop()
 
     calls = 0
