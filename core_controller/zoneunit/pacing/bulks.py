@@ -8,7 +8,8 @@ bulk
 - Events on the Zone tell the progress, not Events on each claim.
 
 A bulk begins when more than twenty record sets of a Zone change at once; every two seconds one more may change without
-being in it. If a namespace changes more than forty in several Zones, its further ones are in their Zones' bulks too.
+being in it. Namespaces that are not in it have the same allowance again, so that their edits do not wait for its end.
+If a namespace changes more than forty in several Zones, its further ones are in their Zones' bulks too.
 """
 
 from dataclasses import dataclass, field
@@ -37,6 +38,8 @@ ABANDONED = timedelta(days=1)
 @dataclass(slots=True)
 class _Bulk:
     bucket: TokenBucket = field(default_factory=lambda: TokenBucket(A_SECOND, AT_ONCE))
+    bystanders: TokenBucket = field(default_factory=lambda: TokenBucket(A_SECOND, AT_ONCE))
+    """The allowance of the other namespaces while a bulk uses up `bucket`."""
     open: set[ObjectKey] = field(default_factory=set)
     """Claims of the bulk that have no result yet."""
     size: int = 0
@@ -86,7 +89,9 @@ class Bulks:
         namespace = self._namespaces.setdefault(claim.namespace, _Namespace())
         bulk.changed_at = namespace.changed_at = now
         if claim not in bulk.open:
-            if bulk.bucket.try_take(now) and namespace.bucket.try_take(now):
+            is_bystander = bool(bulk.open) and now - namespace.joined_at >= IDLE
+            bucket = bulk.bystanders if is_bystander else bulk.bucket
+            if bucket.try_take(now) and namespace.bucket.try_take(now):
                 return False
             if not bulk.open:
                 bulk.size, bulk.told_at = 0, now

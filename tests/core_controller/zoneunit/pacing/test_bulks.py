@@ -264,3 +264,19 @@ def test_the_end_of_a_preview_waits_for_its_result_but_the_end_of_a_conflict_doe
         for said in ((reason, generation), ("ProviderChangeDeferred", 2))
     )
     assert _is_under_way(before, after) == waits
+
+
+def test_another_teams_edit_does_not_join_a_bulk_in_its_zone() -> None:
+    bulks = Bulks()
+    for number in range(MANY):
+        bulks.joined(ZONE, ObjectKey("flooding", f"n{number}"), 0.0)
+
+    assert not bulks.joined(ZONE, ObjectKey("quiet", "www"), 0.0)
+    assert bulks.joined(ZONE, ObjectKey("flooding", "www"), 0.0)
+
+
+def test_many_teams_that_change_together_are_a_bulk() -> None:
+    bulks = Bulks()
+    joined = [bulks.joined(ZONE, ObjectKey(f"team-{number}", "www"), 0.0) for number in range(MANY)]
+
+    assert joined.count(False) == 40
