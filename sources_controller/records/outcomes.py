@@ -138,8 +138,7 @@ def _report_failure(record_set: RecordSet, condition: Condition, *, hands_over: 
         condition.reason,
         note,
         warning=needs_somebody(condition.reason),
-        # A change of type causes a conflict for a moment, in the ledger and then at the provider.
-        report_after_delay=is_conflict or condition.reason == Reason.PROVIDER_CONFLICT,
+        report_after_delay=is_conflict,  # a change of type causes a conflict for a moment
         subject=_name_subject(record_set),
     )
 

@@ -107,14 +107,6 @@ def test_a_warning_that_changes_what_clients_get_is_told(
     assert [(finding.reason, finding.warning) for finding in found] == told
 
 
-def test_a_conflict_with_the_record_of_the_old_type_is_not_told_once_that_is_replaced() -> None:
-    blocked = LIVE | {"status": "False", "reason": "ProviderConflict"}
-    (conflict,) = outcome_findings(record_set(), record_set(blocked))
-    assert conflict.report_after_delay
-    assert still_stands(conflict, record_set(blocked))
-    assert not still_stands(conflict, record_set(LIVE))
-
-
 def test_a_conflict_is_not_told_once_the_values_turn_out_to_be_the_same() -> None:
     (conflict,) = outcome_findings(record_set(), record_set(LOST))
     assert still_stands(conflict, record_set(LOST))
