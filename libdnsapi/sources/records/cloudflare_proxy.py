@@ -52,17 +52,25 @@ def choose_proxy(
         if wish.proxied is not None:
             return Proxy.ON if wish.proxied else Proxy.OFF
 
-    has_proxy = any(is_proxied(record_set.spec) for record_set in live)
-    if not placement.pipeline.cloudflare.proxied:
-        is_mistyped = any(wish.is_mistyped for wish in wishes)
-        return Proxy.ON if has_proxy and is_mistyped else Proxy.OFF
+    if placement.pipeline.cloudflare.proxied:
+        return _follow_default(name, endpoints, live)
+    is_mistyped = any(wish.is_mistyped for wish in wishes)
+    return Proxy.ON if is_mistyped and _has_proxy(live) else Proxy.OFF
 
+
+def _follow_default(name: str, endpoints: Sequence[SourceEndpoint], live: Sequence[RecordSet]) -> Proxy:
+    """Decide for a record without a setting of its own, in a pipeline whose default is the proxy."""
     serves_http = all(endpoint.options.serves_http for endpoint in endpoints)
     if serves_http and not has_underscore_label(name):
         return Proxy.ON
-    if has_proxy or any(map(_differs_from_external_dns, live)):
-        return Proxy.ON if serves_http else Proxy.KEPT_WITHOUT_HTTP
-    return Proxy.LEFT_OUT
+    was_proxied = _has_proxy(live) or any(map(_differs_from_external_dns, live))
+    if not was_proxied:
+        return Proxy.LEFT_OUT
+    return Proxy.ON if serves_http else Proxy.KEPT_WITHOUT_HTTP
+
+
+def _has_proxy(live: Sequence[RecordSet]) -> bool:
+    return any(is_proxied(record_set.spec) for record_set in live)
 
 
 def leads_to_tunnel(endpoints: Sequence[SourceEndpoint]) -> bool:

@@ -67,9 +67,7 @@ def find_cause(
     if request.outcome is not None and request.outcome.cause is None:
         reasons -= {"ObjectTooLarge", "TooManyNames"}
 
-    concerning = _list_concerning(request, reader)
-    relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in REPORTERS]
-    last = max(relevant, key=_read_time, default=None)
+    last = _find_last(request, reader, reasons)
     if last is None or last.reason in _PROGRESS:
         return None
     return _describe_event(last, reader)
@@ -80,10 +78,14 @@ def find_warning(request: Request, reader: SourceReader, reasons: Collection[str
     warnings = reader.list_warnings(request.source.key.namespace, request.source.uid)
     if not any(event.reason in reasons for event in warnings):
         return None  # so that a healthy object costs no request of its own
+    last = _find_last(request, reader, reasons)
+    return _describe_event(last, reader) if last is not None else None
+
+
+def _find_last(request: Request, reader: SourceReader, reasons: Collection[str]) -> Event | None:
     concerning = _list_concerning(request, reader)
     relevant = [event for event in concerning if event.reason in reasons and event.reporting_component in REPORTERS]
-    last = max(relevant, key=_read_time, default=None)
-    return _describe_event(last, reader) if last is not None else None
+    return max(relevant, key=_read_time, default=None)
 
 
 def _list_concerning(request: Request, reader: SourceReader) -> list[Event]:

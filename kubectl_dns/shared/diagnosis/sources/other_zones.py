@@ -37,16 +37,26 @@ def find_gap(
     served = [place for place in places if place.zone in zones]
     others = [place for place in places if place.zone not in zones]
     if view.context.forecaster.is_assumed:
-        # Only an Event tells a team of a second pipeline. A public Zone that has left it may be out of sight.
-        may_lack_zone = bool(others) or {place.private for place in served} == {True}
-        if may_lack_zone and (reported := events.find_warning(request, view.context.reader, GAPS)):
-            return _doubt(f"{request.name} may be missing in one of its Zones: {reported.step.message}")
-        if _lacks_public_target(outcome, own):
-            return _doubt(f"{request.name} has only its private target; its pipelines may leave out the other")
+        # A public Zone that has left its pipeline may be out of a team's sight.
+        is_only_inside = {place.private for place in served} == {True}
+        may_lack_zone = bool(others) or is_only_inside
+        if doubt := _find_doubt(request, outcome, own, view, may_lack_zone=may_lack_zone):
+            return doubt
 
     for place in others:
         if _needs_other_view(outcome, place, own, served) and (gap := _judge(request, outcome, place, view, servers)):
             return gap
+    return None
+
+
+def _find_doubt(
+    request: Request, outcome: Outcome, own: Sequence[Pair], view: View, *, may_lack_zone: bool
+) -> Gap | None:
+    """Judge for a user who cannot read the pipelines. Only an Event tells that user of a second one."""
+    if may_lack_zone and (reported := events.find_warning(request, view.context.reader, GAPS)):
+        return _doubt(f"{request.name} may be missing in one of its Zones: {reported.step.message}")
+    if _lacks_public_target(outcome, own):
+        return _doubt(f"{request.name} has only its private target; its pipelines may leave out the other")
     return None
 
 
