@@ -91,6 +91,13 @@ nav:
       - Chart values: reference/values.md
       - Metrics and logs: reference/metrics.md
       - Limits: reference/limits.md
+      - Exact rules:
+          - Teams, quotas and certificates: reference/teams.md
+          - Zones, deletions and history: reference/zones.md
+          - Takeovers and restores: reference/ownership.md
+          - Signed zones: reference/dnssec.md
+          - Followers: reference/followers.md
+          - Several clusters: reference/clusters.md
       - Pipelines:
           - ClusterDNSProvider: reference/fields/clusterdnsprovider.md
           - DNSProvider: reference/fields/dnsprovider.md
