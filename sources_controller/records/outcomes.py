@@ -237,9 +237,11 @@ def is_refused(record_set: RecordSet) -> bool:
 
 def still_stands(finding: SourceFinding, now: RecordSet | None) -> bool:
     """Return True if a finding still applies. A change of type causes a conflict only for a moment."""
-    if now is not None and finding.reason in _read_warnings(now):
-        return True
-    if now is None or shares_record(now):
+    if now is None:
+        return False
+    if finding.reason in _read_warnings(now):
+        return not now.metadata.deleting  # core may not have seen the deletion yet
+    if shares_record(now):
         return False
     return any(condition.is_false and condition.reason == finding.reason for condition in now.status.conditions)
 

@@ -160,6 +160,16 @@ def test_a_warning_that_is_a_problem_replaces_the_event_that_the_record_is_live(
     assert "is live" in published.notes()
 
 
+def test_a_warning_that_may_end_is_not_told_of_a_record_set_that_is_deleted_meanwhile(published: Cluster) -> None:
+    published.report(LIVE, "Outdated")
+    (stored,) = published.record_sets()
+    deleted = {"deletionTimestamp": "2026-01-01T00:00:00Z", "finalizers": ["example.com/slow"]}
+    published.api.seed(RECORD_SETS, stored | {"metadata": stored["metadata"] | deleted})
+    published.wait(seconds=30)
+
+    assert published.describe() == set()
+
+
 @pytest.mark.parametrize(("visibility", "reasons"), [(None, set()), ("Private", {"BelongsToOtherZone"})])
 def test_another_zone_hides_a_record_only_from_private_resolvers(
     published: Cluster, visibility: str | None, reasons: set[str]

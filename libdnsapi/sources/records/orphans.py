@@ -46,6 +46,18 @@ def plan_inheritances(snapshot: HostSnapshot, wanted: Desired, all_pipelines: Pi
                 yield Mark(old.key, _passed_to(successor, old), old.metadata.resource_version)
         elif old.key not in wanted_keys and _is_spare(old, pipeline, inherited):
             yield Delete(old.key, old.metadata.uid, old.metadata.resource_version, (), pipeline, old.spec.type)
+        elif _is_taken_back(old, pipeline, snapshot):
+            yield Mark(old.key, {"labels": {ORPHANED_LABEL: None}}, old.metadata.resource_version)
+
+
+def _is_taken_back(old: RecordSet, pipeline: Pipeline, snapshot: HostSnapshot) -> bool:
+    """Return True for an orphan whose pipeline is back, and would inherit it if it had another name.
+
+    No update may come to remove the label, as under create-only. A clean-up of the orphans would then lose the record.
+    """
+    if ORPHANED_LABEL not in old.metadata.labels or pipeline.preview:
+        return False
+    return is_as_made(old) and _would_make(pipeline, old, snapshot)
 
 
 def _find_successor(old: RecordSet, deleted_pipeline: ObjectKey, snapshot: HostSnapshot) -> Pipeline | None:

@@ -3,6 +3,7 @@
 import pytest
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
+from libdnsapi.api.source_metadata.names import OUTDATED_ANNOTATION
 from tests.simulation.reports.readers import User
 from tests.simulation.reports.simulation import HeardSourcesSimulation
 from tests.simulation.stories.reports.commands import ROUTE, WEB, run, story
@@ -46,6 +47,23 @@ def test_a_route_without_updates_is_a_problem_while_its_gateway_has_another_addr
         s.pipeline.add_zones()
         s.time.wait(60)
         assert (list_problems(s, user), s.answer("www")) == ([], ["192.0.2.2", "192.0.2.3"])
+
+
+def test_a_record_set_is_not_outdated_while_the_other_one_of_its_name_is_being_deleted() -> None:
+    with story() as s:
+        s.teams.apply(WEB, balancer="dual")
+        s.time.wait(60)
+        s.pipeline.delete()
+        s.machine.kill("core", down_for=120)
+        first, second = s.world.api.keys(RECORD_SETS)
+        orphan = s.world.api.read(RECORD_SETS, first)
+        s.world.find_judge("RecordSet", orphan).cleaned_up(orphan)
+        s.world.delete(RECORD_SETS, first)
+        s.time.wait(60)
+        assert OUTDATED_ANNOTATION not in s.world.api.read(RECORD_SETS, second)["metadata"]["annotations"]
+
+        s.time.wait(600)
+        assert OUTDATED_ANNOTATION in s.world.api.read(RECORD_SETS, second)["metadata"]["annotations"]
 
 
 def test_a_team_is_told_that_live_means_as_the_sources_last_saw_the_gateway() -> None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.sources.simulation import SourcesSimulation
 
 WEB, NEXT, STANDBY = "Ingress/team-a/web", "Ingress/team-a/next", "Ingress/team-a/standby"
@@ -247,3 +248,22 @@ def test_a_cname_stays_for_an_address_whose_earlier_record_is_still_being_delete
         assert sorted(each.key.type for each in s.world.zone.records.values()) in (["CNAME"], ["A", "AAAA"])
         s.time.wait(120)
         assert sorted(each.key.type for each in s.world.zone.records.values()) == ["A", "AAAA"]
+
+
+@pytest.mark.parametrize(("policy", "balancer"), [("create-only", "one"), ("sync", "none"), ("upsert-only", "none")])
+def test_a_pipeline_that_is_back_has_no_orphans_although_it_updates_nothing(policy: str, balancer: str) -> None:
+    with SourcesSimulation("route53", pipeline="cluster", protected=True) as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.pipeline.delete()
+        s.teams.apply(WEB, balancer=balancer)
+        s.time.wait(60)
+        s.pipeline.apply(policy=policy)
+        s.time.wait(60)
+        before = [s.world.api.read(RECORD_SETS, key)["metadata"]["uid"] for key in s.world.api.keys(RECORD_SETS)]
+
+        s.pipeline.clean_up()
+        s.time.wait(60)
+
+        after = [s.world.api.read(RECORD_SETS, key)["metadata"]["uid"] for key in s.world.api.keys(RECORD_SETS)]
+        assert (after, s.answer("www")) == (before, ONE)
