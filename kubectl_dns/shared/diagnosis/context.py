@@ -73,7 +73,7 @@ class ExplainContext:
         return sources
 
     def has_dropped(self, key: SourceName, name: str) -> bool:
-        """Return True if an object was read and understood, and has other names than this one."""
+        """Return True if an object was read and understood, and does not have this name."""
         return self.reader.has_seen(key) and self.forecaster.has_dropped(key, name)
 
     def requests(self, sources: Sequence[Source], name: str = "") -> list[Request]:

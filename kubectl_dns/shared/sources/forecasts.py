@@ -104,12 +104,12 @@ class Forecaster:
             yield Request(by_key[outcome.source], outcome.name, outcome.type, outcome, names[outcome.source], remarks)
 
     def has_dropped(self, key: SourceName, name: str) -> bool:
-        """Return True if an evaluated object has other names than this one, and nothing keeps its records."""
+        """Return True if an evaluated object does not have this name, and nothing keeps its records."""
         source = SourceKey(key.kind, key.namespace, key.name)
         evaluation = self.objects.evaluations.get(source)
         if evaluation is None or evaluation.hold is not None or source in self.objects.unread_inputs:
             return False
-        return bool(evaluation.names) and name not in self._find_names(source)
+        return name not in self._find_names(source)
 
     def _find_names(self, source: SourceKey) -> frozenset[str]:
         evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)

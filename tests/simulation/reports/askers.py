@@ -54,6 +54,8 @@ class SourceObjects:
         heard = compare(self._find_judge(ask).zones, child.domain if child.vpcs else "", ask, in_view)
         if heard.truth is Truth.NONE and not ask.targets and self._answers_in_other_view(ask):
             return Heard(Truth.OPEN)  # only its next address will show which views are meant
+        if heard.truth is Truth.OTHER and _leaves_inside_to_others(ask, heard, in_view):
+            return Heard(Truth.OPEN, heard.records)
         return heard
 
     def _answers_in_other_view(self, ask: Ask) -> bool:
@@ -92,6 +94,15 @@ class SourceObjects:
         is_synced = judge.objects.moments[-1].policies(ask.namespace, ask.host) == ["sync"]
         is_orphan = any(made.is_orphan for made in judge.published.at(ask.host) if made.comes_from(ask.source))
         return is_synced and not is_orphan and ask.kind not in judge.objects.removed_kinds and self.has_record_set(ask)
+
+
+def _leaves_inside_to_others(ask: Ask, heard: Heard, in_view: Sequence[Ask]) -> bool:
+    """An object with only public targets is meant for outside, if its namespace gives the name a private address."""
+    private = set()
+    for other in in_view:
+        if (other.namespace, other.host) == (ask.namespace, ask.host):
+            private.update(target for target in other.targets if target.startswith("10."))
+    return ask.is_inside and private.isdisjoint(ask.targets) and bool(heard.targets) and heard.targets <= private
 
 
 class RecordSets:

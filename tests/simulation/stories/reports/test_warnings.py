@@ -66,6 +66,28 @@ def test_a_record_set_is_not_outdated_while_the_other_one_of_its_name_is_being_d
         assert OUTDATED_ANNOTATION in s.world.api.read(RECORD_SETS, second)["metadata"]["annotations"]
 
 
+def test_the_record_of_an_object_that_has_no_name_left_is_a_problem_while_it_stays() -> None:
+    with story() as s:
+        s.teams.apply("DNSEndpoint/team-a/web")
+        s.time.wait(60)
+        s.machine.kill("sources", down_for=600)
+        s.teams.apply("DNSEndpoint/team-a/web", balancer="none")
+        s.time.wait(60)
+        assert list_problems(s, User.ADMIN) == ["RecordSetNotDeleted"]
+
+
+def test_a_later_object_of_a_name_does_not_hide_that_core_has_left_an_edit_unanswered() -> None:
+    with story() as s:
+        s.teams.apply(WEB)
+        s.time.wait(60)
+        s.machine.kill("core", down_for=1200)
+        s.teams.apply(WEB, balancer="two")
+        s.time.wait(400)
+        s.teams.apply("Ingress/team-a/later", balancer="two")
+        s.time.wait(20)
+        assert list_problems(s, User.ADMIN) == ["ControllerSilent"]
+
+
 def test_a_team_is_told_that_live_means_as_the_sources_last_saw_the_gateway() -> None:
     with story() as s:
         s.teams.apply(ROUTE)
