@@ -1,11 +1,11 @@
-"""`python -m tools.dnssec_states [--check]`: the table of states in the guide to DNSSEC."""
+"""`python -m tools.dnssec_states [--check]`: the table of states in the reference of DNSSEC."""
 
 import sys
 
 from libdnsapi.api.status.dnssec import STATES
 from tools.generated import ROOT, run, with_table
 
-PAGE = ROOT / "docs" / "how-to" / "dnssec.md"
+PAGE = ROOT / "docs" / "reference" / "dnssec.md"
 _DS = {True: "the keys", False: "empty", None: "unchanged"}
 
 
