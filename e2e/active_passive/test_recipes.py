@@ -129,7 +129,7 @@ def test_an_inside_view_gets_the_private_targets(company: Company, provider: str
     company.expose(blue, "www", "www", PUBLIC)
 
     example = f"--rfc2136-host ns1.{company.domain} --rfc2136-tsig-keyname dnsapi"
-    shell.saying({example: server}).follow("Add an inside view")
+    shell.saying({example: server}).follow("3. Create the inside Zone")
     company.expose(blue, "wiki", "wiki", PRIVATE)
     company.expose(blue, "shop", "shop", PUBLIC)
     company.expose(blue, "shop-inside", "shop", PRIVATE)
