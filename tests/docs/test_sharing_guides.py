@@ -10,7 +10,7 @@ from kubectl_dns.commands.check import issuers
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS
 from tests.docs.many_teams import read_section
 from tests.docs.pages import ROOT, YAML
-from tests.kubectl_dns.commands.plan.manifests import namespace, planned
+from tests.kubectl_dns.commands.plan.manifests import planned
 from tests.libdnsapi.acme.objects import zone
 from tests.sources_controller.world import SERVICES, Document, World, load_balancer
 
@@ -67,7 +67,8 @@ def test_check_finds_no_mistake_in_the_cluster_issuer() -> None:
 def test_the_delegation_is_accepted_only_with_the_guides_rule(tmp_path: Path) -> None:
     _, rule, _ = YAML.findall(read_section("child-zones.md", "Delegate a subdomain"))
     *account, parent = first_zone.objects()
-    objects = [*account, parent, namespace("team-a"), *manifests(HOW_TO / "child-zones.md", "Delegate a subdomain")]
+    team = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "team-a"}}
+    objects = [*account, parent, team, *manifests(HOW_TO / "child-zones.md", "Delegate a subdomain")]
     assert "! team-a.example.com NS" in planned(tmp_path, objects).out
 
     parent["spec"]["allowedRecordSets"] += yaml.safe_load(rule)
