@@ -12,6 +12,7 @@ from yarl import URL
 from libdnsapi.api.provider_table import BUILT_IN, ProviderRow
 from tests.charts.conftest import ALERTS_ON, CHART, Render
 from tests.charts.values import COMPONENTS, INSTANCE, VALUES, named, of_kind, switched
+from tests.docs.pages import YAML
 from tools.metrics import names
 
 ALERTS_PAGE = (CHART.parents[1] / "docs" / "alerts.md").read_text()
@@ -63,6 +64,17 @@ def test_an_alert_links_to_its_section_on_alerts(alert: dict[str, Any]) -> None:
     assert alert["annotations"]["runbook_url"] == f"ALERTS_PAGE#{name.lower()}"
     assert severity in {"warning", "critical"}
     assert f"\n### {name}\n\n*{severity.capitalize()}.* " in ALERTS_PAGE
+
+
+def test_the_values_of_the_guide_turn_on_scraping_alerts_and_the_dashboard(render: Render) -> None:
+    (values,) = YAML.findall((CHART.parents[1] / "docs" / "how-to" / "monitor.md").read_text())
+
+    documents = render(yaml.safe_load(values))
+
+    selected = of_kind(documents, "PodMonitor", "PrometheusRule")
+    assert {document["kind"] for document in selected} == {"PodMonitor", "PrometheusRule"}
+    assert {document["metadata"]["labels"]["release"] for document in selected} == {"prometheus"}
+    assert any("grafana_dashboard" in found["metadata"]["labels"] for found in of_kind(documents, "ConfigMap"))
 
 
 def test_every_section_is_of_an_alert() -> None:

@@ -27,7 +27,7 @@ def read_sentences(page: Path) -> list[str]:
     ("home", "subject", "figure"),
     [
         ("docs/how-to/deletions.md", "protected Zone|deletion delay", r"(?<!at least )\b(five|5) minutes"),
-        ("docs/how-to/install.md", "drift", r"(every|within|about) (ten|twelve|10|12)( to 12)? minutes"),
+        ("docs/reference/providers.md", "drift", r"(every|within|about) (ten|twelve|10|12)( to 12)? minutes"),
     ],
     ids=["deletion delay", "drift interval"],
 )
