@@ -25,6 +25,7 @@ NAMESPACE = "live"
 Document = Mapping[str, Any]
 NO_SECRET: Document = {"metadata": {"name": ""}, "data": {}}
 """For a provider whose credentials are in another process."""
+_SEE_EXAMPLE = "docs/reference/support.md#test-a-real-zone shows such a file"
 
 
 class SetupError(Exception):
@@ -76,21 +77,23 @@ def named(package: ProviderPackage, domain: str, file: Path, zone_id: str, *, ha
             raise SetupError(f"{file} must have one {kind}; it has {len(identities)}")
         return Target(domain, identities[0], NO_SECRET, zone_id=zone_id)
     if (len(identities), len(secrets)) != (1, 1):
-        raise SetupError(f"{file} must have one {kind} and one Secret; it has {len(identities)} and {len(secrets)}")
+        raise SetupError(
+            f"{file} must have one {kind} and one Secret; it has {len(identities)} and {len(secrets)}. {_SEE_EXAMPLE}"
+        )
     try:
         (given,) = secrets
         found = secret(given["metadata"]["name"], given.get("stringData") or {})
         found = {**found, "data": {**(given.get("data") or {}), **found["data"]}}
         CredentialSecret.model_validate(found)
     except AttributeError, KeyError, TypeError, ValueError:
-        raise SetupError(f"the Secret in {file} needs a name, and texts as its values") from None
+        raise SetupError(f"the Secret in {file} needs a name, and texts as its values. {_SEE_EXAMPLE}") from None
     return Target(domain, identities[0], found, zone_id=zone_id)
 
 
 @asynccontextmanager
 async def connected(package: ProviderPackage, target: Target) -> AsyncIterator[Connection]:
     """Test the credentials and find the zone. Raises SetupError or ServiceError."""
-    identity, fields = _identity(package, target), package.settings.model_fields
+    identity, fields = read_identity(package, target), package.settings.model_fields
     try:
         required = {name: value for name, value in target.settings.items() if fields[name].is_required()}
         settings = package.settings(**required).model_copy(update=target.settings)  # type: ignore[arg-type]
@@ -110,7 +113,8 @@ async def connected(package: ProviderPackage, target: Target) -> AsyncIterator[C
         await adapter.aclose()
 
 
-def _identity(package: ProviderPackage, target: Target) -> Identity:
+def read_identity(package: ProviderPackage, target: Target) -> Identity:
+    """Return the target's identity, which must take its credentials from the target's Secret. Raises SetupError."""
     document = {"metadata": {"namespace": NAMESPACE, "name": "live"}, "spec": target.identity.get("spec")}
     try:
         identity: Identity = package.controller.identities.model.model_validate(document)
@@ -118,7 +122,8 @@ def _identity(package: ProviderPackage, target: Target) -> Identity:
         raise SetupError(f"the {package.row.identity_kind} is not valid: {_problems(error)}") from None
     if identity.secret_name != target.secret["metadata"]["name"]:
         raise SetupError(
-            "the identity must name the Secret of its file; the credentials of this machine are never used"
+            "the identity's secretRef must name the Secret of its file; "
+            f"the credentials of this machine are never used. {_SEE_EXAMPLE}"
         )
     return identity
 
