@@ -49,7 +49,7 @@ def test_a_large_field_has_its_own_section() -> None:
 
 
 def test_a_page_has_the_rules_of_its_kind() -> None:
-    assert "- `spec.domainName`: domainName is immutable: create another Zone. To delete this one" in page("Zone")
+    assert "- `spec.domainName`: domainName is immutable: if this Zone was never accepted, delete it" in page("Zone")
 
 
 def test_what_the_route_53_provider_takes_is_described() -> None:

@@ -282,12 +282,15 @@ spec:
                 - name
                 type: object
                 x-kubernetes-validations:
-                - message: 'zoneRef is immutable: for another Zone, keep this object and use another metadata.name
-                    (kubectl dns import: --name-suffix)'
+                - message: 'zoneRef is immutable: if this RecordSet was never published, delete it and apply the
+                    corrected one. Otherwise keep this object; for another Zone, use another metadata.name (kubectl
+                    dns import: --name-suffix)'
                   messageExpression: 'self.name != oldSelf.name || has(self.__namespace__) == has(oldSelf.__namespace__)
-                    ? ''zoneRef is immutable: for another Zone, keep this object and use another metadata.name (kubectl
-                    dns import: --name-suffix)'' : ''zoneRef is immutable, also in how it is written. If you mean
-                    the same, keep this object and write zoneRef: {'' + (has(oldSelf.__namespace__) ? ''namespace:
+                    ? ''zoneRef is immutable: if this RecordSet was never published, delete it and apply the corrected
+                    one. Otherwise keep this object; for another Zone, use another metadata.name (kubectl dns import:
+                    --name-suffix)'' : ''zoneRef is immutable, also in how it is written: if this RecordSet was
+                    never published, delete it and apply the corrected one. Otherwise give the new object another
+                    metadata.name, or keep this object and write zoneRef: {'' + (has(oldSelf.__namespace__) ? ''namespace:
                     '' + oldSelf.__namespace__ + '', '' : '''') + ''name: '' + oldSelf.name + ''}'''
                   rule: self == oldSelf
               provider:
@@ -309,8 +312,9 @@ spec:
                 - version
                 type: object
                 x-kubernetes-validations:
-                - message: 'provider is immutable: for another Zone, keep this object and use another metadata.name
-                    (kubectl dns import: --name-suffix)'
+                - message: 'provider is immutable: if this RecordSet was never published, delete it and apply the
+                    corrected one. Otherwise keep this object; for another Zone, use another metadata.name (kubectl
+                    dns import: --name-suffix)'
                   rule: self == oldSelf
               type:
                 description: The record type. Immutable.
@@ -337,7 +341,8 @@ spec:
                 - URI
                 type: string
                 x-kubernetes-validations:
-                - message: 'type is immutable: create another object and delete this one, which deletes its record'
+                - message: 'type is immutable: if this RecordSet was never published, delete it and apply the corrected
+                    one. Otherwise create another object and delete this one, which deletes its record'
                   rule: self == oldSelf
               name:
                 description: 'The DNS name without the zone''s domain: "www", "@" for the apex, "*" or "*.name"
@@ -346,7 +351,8 @@ spec:
                 minLength: 1
                 type: string
                 x-kubernetes-validations:
-                - message: 'name is immutable: create another object and delete this one, which deletes its record'
+                - message: 'name is immutable: if this RecordSet was never published, delete it and apply the corrected
+                    one. Otherwise create another object and delete this one, which deletes its record'
                   rule: self == oldSelf
               setIdentifier:
                 maxLength: 128
@@ -355,8 +361,8 @@ spec:
                 description: Tells apart record sets of one name and type, such as weighted ones. The Provider must
                   support it. Immutable.
                 x-kubernetes-validations:
-                - message: 'setIdentifier is immutable: create another object and delete this one, which deletes
-                    its record'
+                - message: 'setIdentifier is immutable: if this RecordSet was never published, delete it and apply
+                    the corrected one. Otherwise create another object and delete this one, which deletes its record'
                   rule: self == oldSelf
             required:
             - zoneRef
@@ -414,8 +420,9 @@ spec:
                 wildcard'
               rule: self.type != 'DS' || !(self.name == '@' || self.name.startsWith('*'))
             - fieldPath: .setIdentifier
-              message: 'setIdentifier cannot be added or removed: create another object and delete this one, which
-                deletes its record'
+              message: 'setIdentifier cannot be added or removed: if this RecordSet was never published, delete
+                it and apply the corrected one. Otherwise create another object and delete this one, which deletes
+                its record'
               rule: has(self.setIdentifier) == has(oldSelf.setIdentifier)
           status:
             description: The observed state of the record set.

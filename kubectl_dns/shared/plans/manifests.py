@@ -16,7 +16,7 @@ from kubectl_dns.shared.plans.forms import NEEDS_QUOTES
 from kubectl_dns.shared.plans.spelling import closest, meant_kind
 from kubectl_dns.shared.sources import stored
 from kubectl_dns.terminal.errors import CommandError
-from libdnsapi.api.dns.immutable import OTHER_ZONE
+from libdnsapi.api.dns.immutable import OTHER_OBJECT_NAME
 from libdnsapi.api.externaldns.dnsprovider import CLUSTER_DNS_PROVIDERS, DNS_PROVIDERS
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import API_VERSION, GROUP
@@ -182,7 +182,7 @@ class _Sorter:
             self._unnamed.append(Unnamed(key, spec, file, _NEEDS_NAME))
         elif key in self._objects:
             is_in_other_zone = spec.get("zoneRef") != spec_of(self._objects[key]).get("zoneRef")
-            advice = OTHER_ZONE if is_in_other_zone else "give each its own name"
+            advice = OTHER_OBJECT_NAME if is_in_other_zone else "give each its own name"
             problem = f"metadata.name: {self._files[key]} already has {key.kind} {key.namespace}/{key.name}; {advice}"
             self._unnamed.append(Unnamed(key, spec, file, problem))
         else:

@@ -5,7 +5,7 @@ from datetime import datetime
 from pydantic import ConfigDict, Field
 
 from libdnsapi.api.conditions import Condition, ConditionType, find_condition
-from libdnsapi.api.deletions.retain_advice import REPLACE_RECORD_SET
+from libdnsapi.api.deletions.retain_advice import CORRECT_RECORD_SET, REPLACE_RECORD_SET
 from libdnsapi.api.dns.bodies import MAX_VALUES, RDATA_WORDS, TYPES_WITH_OWN_BODY, DomainName, RecordContent, RecordType
 from libdnsapi.api.dns.fields.dnssec import MAX_ENTRIES, Text
 from libdnsapi.api.dns.fields.notices import MAX_WARNINGS, Delegation, StatusWarning
@@ -73,7 +73,9 @@ class RecordSetSpec(RecordContent):
         json_schema_extra=validations(*_ONLY_OWN_BODY, *_BODY_REQUIRED, _RDATA, *_DELEGATION, _KEEPS_SET_IDENTIFIER)
     )
 
-    zone_ref: LocalRef = Field(json_schema_extra=validations(immutable_reference("zoneRef", advice=OTHER_ZONE)))
+    zone_ref: LocalRef = Field(
+        json_schema_extra=validations(immutable_reference("zoneRef", correction=CORRECT_RECORD_SET, advice=OTHER_ZONE))
+    )
     """The Zone to publish in. Its namespace defaults to the RecordSet's. Immutable."""
     provider: ProviderRef = Field(
         json_schema_extra=validations(rule("self == oldSelf", f"provider is immutable: {OTHER_ZONE}"))

@@ -13,6 +13,7 @@ from libdnsapi.dns import generic
 from libdnsapi.dns.mail.policy_texts import policy_text_advice
 from libdnsapi.dns.names import fqdn, is_address
 from libdnsapi.rules.warnings._white_space import trimmed, white_space_advice
+from libdnsapi.rules.warnings.full_names import DELETE_FIRST
 
 KNOWN_CAA_TAGS = frozenset({"issue", "issuewild", "issuemail", "issuevmc", "iodef", "contactemail", "contactphone"})
 """The registered properties (IANA, Certification Authority Restriction Properties)."""
@@ -70,9 +71,10 @@ def name_advice(spec: RecordSetSpec, domain: str) -> Iterator[str]:
     full = fqdn(spec.name, domain)
     if is_subdomain(spec.name, domain):
         relative = relative_name(spec.name, domain)
-        yield f"spec.name is relative to the Zone, so this is {full}; for {spec.name} write {relative}"
+        yield f"spec.name is relative to the Zone, so this is {full}; for {spec.name} write {relative}. {DELETE_FIRST}"
     if spec.type is RecordType.PTR and domain.endswith(".in-addr.arpa") and is_address(spec.name):
-        yield f"spec.name is an address, so this is {full}; write only the numbers that the Zone lacks, reversed"
+        remedy = f"write only the numbers that the Zone lacks, reversed. {DELETE_FIRST}"
+        yield f"spec.name is an address, so this is {full}; {remedy}"
     if spec.cname is not None and spec.cname.target == full:
         yield f"spec.cname.target is the record's own name {full}: resolvers will find no answer"
 

@@ -13,6 +13,8 @@ from libdnsapi.dns.problems import Problem
 from libdnsapi.rules.access.policy import NAMESPACE_NOT_ALLOWED
 
 FIELD = "spec.name"
+DELETE_FIRST = "The name cannot be edited: if you have applied this RecordSet, delete it first"
+"""Follows the advice to write another name, where the RecordSet is stored in spite of the mistake."""
 
 
 def meant_name(spec: RecordSetSpec, domain: str) -> str | None:
@@ -32,7 +34,9 @@ def admits_namespace(refusal: str | None) -> bool:
 def explained_refusal(refusal: str, spec: RecordSetSpec, domain: str) -> str:
     """Return a Zone policy's refusal, with a hint if `spec.name` should be relative. It has no final full stop."""
     meant = meant_name(spec, domain) if admits_namespace(refusal) else None
-    return refusal if meant is None else f"{refusal}. {FIELD} is relative to the Zone; for {spec.name} write {meant}"
+    if meant is None:
+        return refusal
+    return f"{refusal}. {FIELD} is relative to the Zone; for {spec.name} write {meant}. {DELETE_FIRST}"
 
 
 def with_meant_name(problems: Iterable[Problem], spec: RecordSetSpec, domain: str) -> Iterator[Problem]:

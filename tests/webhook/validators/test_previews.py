@@ -16,6 +16,7 @@ from webhook.validators import previews, recordset
 from webhook.validators.neighbours import surroundings
 from webhook.validators.snapshot import KnownRecordSet, Snapshot
 
+DELETE_FIRST = "The name cannot be edited: if you have applied this RecordSet, delete it first"
 RELATIVE = "spec.name is relative to the Zone"
 DOTTED = "must not end with a dot, and is relative to the Zone"
 LEAVE_OUT = "leave out the Zone's domain, or write @ for the domain itself"
@@ -186,7 +187,7 @@ def test_a_claim_is_not_its_own_rival() -> None:
 )
 def test_a_full_name_where_a_relative_one_belongs_is_told(name: str, told: str) -> None:
     answer = previews.preview_record_set(creation(_claim("app", spec__name=name)), _seen(policy_zone=zone()))
-    assert answer.warnings == ((f"spec.name is relative to the Zone, so {told}",) if told else ())
+    assert answer.warnings == ((f"spec.name is relative to the Zone, so {told}. {DELETE_FIRST}",) if told else ())
 
 
 def test_a_cname_to_itself_is_told() -> None:
@@ -236,8 +237,12 @@ def test_names_fit_up_to_253_characters(length: int, warned: bool) -> None:
 @pytest.mark.parametrize(
     ("namespace", "name", "told"),
     [
-        ("tenant", "www.example.com", f"{NAME_NOT_ALLOWED}. {RELATIVE}; for www.example.com write www."),
-        ("tenant", "example.com", f"{NAME_NOT_ALLOWED}. {RELATIVE}; for example.com write @.{WAY_OUT}"),
+        (
+            "tenant",
+            "www.example.com",
+            f"{NAME_NOT_ALLOWED}. {RELATIVE}; for www.example.com write www. {DELETE_FIRST}.",
+        ),
+        ("tenant", "example.com", f"{NAME_NOT_ALLOWED}. {RELATIVE}; for example.com write @. {DELETE_FIRST}.{WAY_OUT}"),
         ("tenant", "www.example.net", f"{NAME_NOT_ALLOWED}.{WAY_OUT}"),
         ("stranger", "www.example.com", f"{NAMESPACE_NOT_ALLOWED}.{WAY_OUT}"),
     ],

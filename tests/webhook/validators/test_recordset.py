@@ -129,13 +129,16 @@ def test_identity_never_changes(changes: dict[str, JsonValue], path: str, snapsh
     answer = recordset.validate_spec(update(record_set(), record_set(**changes)), snapshot)
     assert [problem.path for problem in answer.problems] == [path]
     said, is_of_zone = answer.problems[0].message, path != "spec.name"
-    assert ("--name-suffix" in said, "delete" in said) == (is_of_zone, not is_of_zone)
+    if_published = said.partition("Otherwise")[2]
+    assert "never published, delete it and apply the corrected one. Otherwise" in said
+    assert ("--name-suffix" in if_published, "delete" in if_published) == (is_of_zone, not is_of_zone)
 
 
 def test_what_never_changes_is_told_with_what_it_is(snapshot: Snapshot) -> None:
     answer = recordset.validate_spec(update(record_set(), record_set(spec__name="api")), snapshot)
     assert message(answer.problems) == (
-        "spec.name: is immutable (it is www); create another object and delete this one, which deletes its record"
+        "spec.name: is immutable (it is www); if this RecordSet was never published, delete it and apply the corrected "
+        "one. Otherwise create another object and delete this one, which deletes its record"
     )
 
 

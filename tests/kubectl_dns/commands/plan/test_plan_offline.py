@@ -186,9 +186,9 @@ def test_each_problem_in_a_refusal_of_the_server_gets_a_line(message: str, reaso
 @pytest.mark.parametrize(
     ("name", "said", "needs_rule"),
     [
-        ("www.example.com", "for www.example.com write www\n", False),
+        ("www.example.com", "for www.example.com write www. The name cannot", False),
         ("www.example.com.", "must not end with a dot, and is relative to the Zone: write www\n", False),
-        ("api.example.com", "for api.example.com write api\n", True),
+        ("api.example.com", "for api.example.com write api. The name cannot", True),
     ],
 )
 def test_a_full_name_is_answered_with_the_relative_one(tmp_path: Path, name: str, said: str, needs_rule: bool) -> None:
