@@ -26,8 +26,8 @@ metadata:
   namespace: team-a
   name: cdn
   annotations:
-    external-dns.alpha.kubernetes.io/target: d111111abcdef8.cloudfront.net
-    external-dns.alpha.kubernetes.io/ttl: 1m
+    external-dns.kubernetes.io/target: d111111abcdef8.cloudfront.net
+    external-dns.kubernetes.io/ttl: 1m
 spec:
   parentRefs:
     - {namespace: ingress, name: public, sectionName: stores}

@@ -5,8 +5,8 @@ metadata:
   namespace: team-a
   name: by-crd
   annotations:
-    external-dns.alpha.kubernetes.io/hostname: by-crd.shop.example.com
-    external-dns.alpha.kubernetes.io/target-from: "frontdoors.example.net/ingress/main#{{ .status.dnsName }}"
+    external-dns.kubernetes.io/hostname: by-crd.shop.example.com
+    external-dns.kubernetes.io/target-from: "frontdoors.example.net/ingress/main#{{ .status.dnsName }}"
 spec:
   selector: {app: web}
   ports:
@@ -19,8 +19,8 @@ metadata:
   namespace: team-a
   name: by-gateway
   annotations:
-    external-dns.alpha.kubernetes.io/hostname: by-gateway.shop.example.com
-    external-dns.alpha.kubernetes.io/target-from: "gateways.gateway.networking.k8s.io/ingress/public#{{ range .status.addresses }}{{ .value }},{{ end }}"
+    external-dns.kubernetes.io/hostname: by-gateway.shop.example.com
+    external-dns.kubernetes.io/target-from: "gateways.gateway.networking.k8s.io/ingress/public#{{ range .status.addresses }}{{ .value }},{{ end }}"
 spec:
   selector: {app: web}
   ports:
@@ -33,8 +33,8 @@ metadata:
   namespace: team-a
   name: by-service
   annotations:
-    external-dns.alpha.kubernetes.io/hostname: by-service.shop.example.com
-    external-dns.alpha.kubernetes.io/target-from: 'services/ingress/shared#{{ range .status.loadBalancer.ingress }}{{ with index . "hostname" }}{{ . }},{{ end }}{{ with index . "ip" }}{{ if isIPv4 . }}{{ . }},{{ end }}{{ end }}{{ end }}'
+    external-dns.kubernetes.io/hostname: by-service.shop.example.com
+    external-dns.kubernetes.io/target-from: 'services/ingress/shared#{{ range .status.loadBalancer.ingress }}{{ with index . "hostname" }}{{ . }},{{ end }}{{ with index . "ip" }}{{ if isIPv4 . }}{{ . }},{{ end }}{{ end }}{{ end }}'
 spec:
   selector: {app: web}
   ports:
