@@ -20,10 +20,11 @@ from e2e.toolchain.gateway import definition_files
 from tests.acceptance.replay import Command, Terminal, matches, steps
 
 DOCS = ROOT / "docs"
-TUTORIAL, _, ENDING = (DOCS / "tutorial.md").read_text().partition("## 10. Clean up\n")
+TUTORIAL, _, ENDING = (DOCS / "tutorial.md").read_text().partition("## 8. Clean up\n")
 TEAM_PAGES = [DOCS / "teams" / f"{name}.md" for name in ("records", "mail", "ingress", "certificate", "help")]
 DNS_ENDPOINTS = "## Many records in one DNSEndpoint\n"
 """This last section of a page is typed after all pages, because their lists do not show its records."""
+WITH_DNS_ENDPOINTS = "sources: {dnsEndpoints: {enabled: true}}"
 TEAM = "team-a"
 CERTIFICATES = "cert-manager.io/v1"
 MAKE = """make() {{ (
@@ -83,12 +84,22 @@ def play_controllers(kube: Kube, objects: list[Document]) -> None:
             implementer.implement(one)
 
 
+def turn_on_dns_endpoints(terminal: Terminal) -> None:
+    """Do what a team's page leaves to the administrator."""
+    (terminal.folder / "values.yaml").write_text(WITH_DNS_ENDPOINTS)
+    restart = terminal.type("make up VALUES=values.yaml")
+    assert restart.returncode == 0, restart.stdout
+
+
 def test_the_tutorial_and_the_pages_of_a_team_show_what_their_commands_print(terminal: Terminal) -> None:
+    *pages, dns_endpoints = read_team_pages()
     terminal.follow(TUTORIAL)
     with closing(Stack.open(terminal.folder / ".local").kube()) as kube:
         add_other_projects(kube)
-        for text in read_team_pages():
+        for text in pages:
             terminal.follow(text, lambda objects: play_controllers(kube, objects))
+        turn_on_dns_endpoints(terminal)
+        terminal.follow(dns_endpoints, lambda objects: play_controllers(kube, objects))
     terminal.follow(ENDING)
 
     assert Stack.find(terminal.folder / ".local") is None
