@@ -8,6 +8,7 @@ from kubectl_dns.objects.availability import SHOWN, KnownPlaces, Place
 from kubectl_dns.objects.models import RecordSet
 from kubectl_dns.objects.source_kinds import Request, Source, SourceName
 from libdnsapi.api.dns import recordset
+from libdnsapi.api.domains import is_subdomain
 from libdnsapi.api.source_metadata.names import CONTRIBUTORS_ANNOTATION, HOSTNAME_ANNOTATION
 from libdnsapi.sources.forecast.hosts import Forecast, forecast
 from libdnsapi.sources.forecast.outcomes import Outcome, RequestOutcome
@@ -107,9 +108,16 @@ class Forecaster:
         """Return True if an evaluated object does not have this name, and nothing keeps its records."""
         source = SourceKey(key.kind, key.namespace, key.name)
         evaluation = self.objects.evaluations.get(source)
-        if evaluation is None or evaluation.hold is not None or source in self.objects.unread_inputs:
+        if evaluation is None:
             return False
-        return name not in self._find_names(source)
+        names, hold = self._find_names(source), evaluation.hold
+        if source not in self.objects.unread_inputs:
+            return hold is None and name not in names
+
+        # An unread Gateway looks like a missing one. It can give names to a route without any, or narrow a wildcard.
+        is_held = hold is not None and not hold.expires
+        may_have_name = not names or any(is_subdomain(name, own.removeprefix("*.")) for own in names)
+        return not (is_held or may_have_name)
 
     def _find_names(self, source: SourceKey) -> frozenset[str]:
         evaluation = self.objects.dismissed.get(source) or self.objects.evaluations.get(source)

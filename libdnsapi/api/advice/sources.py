@@ -182,7 +182,7 @@ SOURCES: dict[str, Advice] = {
         "dnsapi does not support some annotations of ExternalDNS.", "Remove them, or see the page on sources."
     ),
     "PolicyWithoutEffect": Advice(
-        "The object has a deletion policy, which only RecordSets read. Its records go when it is deleted.",
+        "The object has a deletion policy, which only RecordSets read. So it keeps no record.",
         "To keep a record, annotate its RecordSet with `dns.appthrust.io/deletion-policy=Retain`.",
     ),
     "PodsNotRead": Advice(

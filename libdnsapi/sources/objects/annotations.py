@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
+from difflib import get_close_matches
 from typing import NamedTuple
 
 from libdnsapi.api.advice.differences import Difference
@@ -60,6 +61,7 @@ CHOICES = {
 }
 """The valid values of each option, in upper or lower case. Other values have no effect."""
 TTL_MAX = 2147483647
+_NEARLY_EQUAL = 0.85
 NOTE_MAX_LENGTH = 500
 MOST_REPORTED = 100
 """How many invalid names or targets of one list get a finding. One is enough to keep the published records."""
@@ -164,8 +166,13 @@ class Annotations:
         """Report the annotations under our prefixes that are not supported."""
         keys = (key for key in self._annotations if key.startswith(ANNOTATION_PREFIXES))
         unknown = sorted(key for key in keys if key.partition("/")[2] not in KNOWN)
+        if not unknown:
+            return ()
         note = f"not supported, ignored: {', '.join(unknown)}"
-        return (SourceFinding(UNSUPPORTED, note[:NOTE_MAX_LENGTH]),) if unknown else ()
+        prefix, _, name = unknown[0].partition("/")
+        if meant := get_close_matches(name.lower(), KNOWN, n=1, cutoff=_NEARLY_EQUAL):
+            note = f"{note}. Did you mean {prefix}/{meant[0]}?"
+        return (SourceFinding(UNSUPPORTED, note[:NOTE_MAX_LENGTH]),)
 
     def misplaced_policies(self) -> tuple[SourceFinding, ...]:
         """Report a deletion policy. Somebody relies on it to keep a record."""
@@ -176,7 +183,7 @@ class Annotations:
             f"To keep one, put {DELETION_POLICY_ANNOTATION}=Retain on its RecordSet, which needs the permission of the "
             "Zone's owner"
         )
-        note = f"{keys[0][:100]} has no effect on this object, so its records go when it is deleted. {step}"
+        note = f"{keys[0][:100]} has no effect on this object, and keeps none of its records. {step}"
         return (SourceFinding("PolicyWithoutEffect", note, step=step),)
 
     def meaningless(self) -> tuple[SourceFinding, ...]:

@@ -156,3 +156,17 @@ def test_a_selector_is_read_as_kubectl_reads_it(text: str, matches: bool) -> Non
 def test_a_wrong_selector_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match="selector"):
         parse_selector(text)
+
+
+@pytest.mark.parametrize(
+    ("written", "meant"),
+    [
+        ("hostnmae", "hostname"),
+        ("TTL", "ttl"),
+        ("cloudflare-proxy", "cloudflare-proxied"),
+        ("aws-geoproximity-region", ""),
+    ],
+)
+def test_a_mistyped_name_gets_a_suggestion_and_an_unsupported_feature_none(written: str, meant: str) -> None:
+    (finding,) = Annotations({ALPHA + written: "x"}).unsupported()
+    assert finding.note.partition(". Did you mean ")[2] == (f"{ALPHA}{meant}?" if meant else "")

@@ -76,6 +76,20 @@ def test_the_record_of_an_object_that_has_no_name_left_is_a_problem_while_it_sta
         assert list_problems(s, User.ADMIN) == ["RecordSetNotDeleted"]
 
 
+@pytest.mark.parametrize("user", [User.TEAM, User.OWNER])
+def test_a_host_that_a_route_has_dropped_is_named_also_to_those_who_cannot_read_its_gateway(user: User) -> None:
+    with story() as s:
+        s.teams.apply(ROUTE, hosts="www api")
+        s.time.wait(60)
+        assert not run(s, "records", "--problems", user=user)[1]["untold"]
+
+        s.machine.kill("sources", down_for=600)
+        s.teams.apply(ROUTE, hosts="api")
+        s.time.wait(60)
+        said = run(s, "records", "--problems", user=user)[1]
+        assert "www.example.com" in [*said["untold"], *(problem["name"] for problem in said["problems"])]
+
+
 def test_a_later_object_of_a_name_does_not_hide_that_core_has_left_an_edit_unanswered() -> None:
     with story() as s:
         s.teams.apply(WEB)
