@@ -152,7 +152,7 @@ ANNOTATIONS: dict[str, Marking] = {
         "Zone",
         "confirmation codes from the ledger's status fields `adoptable`, separated by commas",
         "The record sets or the zone that these codes describe are taken over, if they are still the same. "
-        "`kubectl dns restore` sets and removes it.",
+        "`kubectl dns take-over` sets and removes it.",
     ),
     names.PREVIEW_ANNOTATION: Marking(
         "Zone",

@@ -244,7 +244,7 @@ def test_an_old_cluster_that_gets_the_field_only_at_its_return_changes_nothing(n
         lab.expose(green, "same", FIXED)
         for host in ("www", "same"):
             lab.await_verdict(green, host, CONFLICT)  # without the field, the old cluster left no receipts
-        done = green.shell.answering(f"kubectl dns restore --namespace {lab.name} --context {green.name}", *"yyy")
+        done = green.shell.answering(f"kubectl dns take-over --namespace {lab.name} --context {green.name}", *"yyy")
         assert done.returncode == 0, done.stdout
         for host in ("www", "same"):
             lab.await_verdict(green, host)

@@ -51,8 +51,8 @@ def test_ten_zones_follow_their_new_load_balancers_after_two_commands_and_a_stra
     git = [one for name, zone in zones.items() for one in in_git(team, name, zone.domain)]
     (tmp_path / "manifests").mkdir()
     (tmp_path / "manifests" / "dns.yaml").write_text(yaml.safe_dump_all(git))
-    reader = Reader(cluster.kube.kubeconfig, tmp_path, {"dns restore": f"dns restore --namespace {team}"}, PAGE)
-    apply, restore = reader.commands("Restore without a ledger")
+    reader = Reader(cluster.kube.kubeconfig, tmp_path, {"dns take-over": f"dns take-over --namespace {team}"}, PAGE)
+    apply, take_over = reader.commands("Restore without a ledger")
     before = [zone.writes() for zone in zones.values()]
 
     reader.run(apply)
@@ -63,7 +63,7 @@ def test_ten_zones_follow_their_new_load_balancers_after_two_commands_and_a_stra
     eventually(lambda: len(cluster.kube.list(DNS, "RecordSet", team)) == 2 * ZONES + 1, what="all RecordSets")
     assert [zone.writes() for zone in zones.values()] == before
 
-    done = reader.answering(restore, "y", "y", "y", "n")  # zones, equal rows, the fold, the stranger
+    done = reader.answering(take_over, "y", "y", "y", "n")  # zones, equal rows, the fold, the stranger
 
     assert f"Took over {2 * ZONES} of {2 * ZONES}." in done.stdout, done.stdout
     assert (done.returncode, OLD in done.stdout, NEW in done.stdout, "'green'" in done.stdout) == (1, True, True, True)

@@ -57,11 +57,14 @@ class Ledger:
         return {self.key: self.unit.spec.zone.domain_name}
 
     @property
+    def is_being_restored(self) -> bool:
+        """True if changes wait until the operator finishes a restore."""
+        return is_in_review(self.unit) or any(item.is_unconfirmed for item in self.items())
+
+    @property
     def is_unfinished(self) -> bool:
-        """True if the ledger waits for the operator to finish a restore."""
-        if is_in_review(self.unit):
-            return True
-        return any(is_left_over(item) or item.is_unconfirmed for item in self.items())
+        """True if the operator must finish a restore, or release the names of missing RecordSets."""
+        return self.is_being_restored or any(map(is_left_over, self.items()))
 
     @property
     def holds_deletions(self) -> bool:

@@ -85,10 +85,14 @@ EXAMPLES = {
             "  --owner 'team-a=*.apps' > recordsets.yaml"
         ),
     },
+    "take-over": {
+        "Take over a hand-made record that an Ingress or RecordSet asks for": "kubectl dns take-over www.example.com",
+        "Only list the records that one team waits for": "kubectl dns take-over -n team-a --dry-run",
+        "Go through all Zones of a namespace": "kubectl dns take-over -n dns-platform",
+    },
     "restore": {
-        "Take over existing records that block Ingresses or RecordSets": "kubectl dns restore -n dns-platform",
-        "Only list them": "kubectl dns restore -n dns-platform --dry-run",
         "Begin to restore a backup in a new cluster": "kubectl dns restore ledger.json",
+        "After you have applied your manifests, review the changes and finish": "kubectl dns restore",
     },
     "migrate": {
         "Translate the ExternalDNS that runs in the cluster": "kubectl dns migrate external-dns > pipeline.yaml",

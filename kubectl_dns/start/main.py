@@ -29,7 +29,7 @@ class Commands(click.Group):
         """Import the module of a command."""
         if cmd_name not in COMMANDS:
             return None
-        module = f"{cmd_name}_" if keyword.iskeyword(cmd_name) else cmd_name
+        module = f"{cmd_name}_" if keyword.iskeyword(cmd_name) else cmd_name.replace("-", "_")
         found: click.Command = importlib.import_module(f"kubectl_dns.commands.{module}.command").command
         return found
 
@@ -97,6 +97,15 @@ def _advice(arguments: Sequence[str], error: click.ClickException) -> list[str]:
             find = f"To delete a record, find its RecordSet in the column OWNER of: {spell_dns('records')}"
             delete = spell_kubectl("delete", "rset", "OBJECT", "--namespace", caller.namespace or "NAMESPACE")
         return [find, f"Then run: {delete}"]
+    if command in {"list", "ls", "get"}:
+        with repeat_connection(*read_connection(arguments)):
+            return [f"To list records: {spell_dns('records')}", f"To list Zones: {spell_dns('zones')}"]
+    if command in {"adopt", "takeover"}:
+        with repeat_connection(*read_connection(arguments)) as caller:
+            take_over = spell_dns("take-over", "NAME", namespace=caller.namespace)
+        return [f"To take over an existing record, apply a RecordSet or an Ingress for it, and run: {take_over}"]
+    if command == "take-over" and isinstance(error, click.NoSuchOption) and error.option_name in {"--yes", "-y"}:
+        return ["A takeover can overwrite a record. Add --dry-run, and run the command with --confirm that it prints."]
     if command in {"create", "set"} and isinstance(error, click.NoSuchOption) and error.option_name[:2] != "--":
         return ["If that is a part of a value, put the whole value in quotes: TXT 'v=spf1 mx -all'"]
     return []

@@ -15,6 +15,7 @@ COMMANDS = {
     "undo": "Print the manifests that bring back an earlier state.",
     "init": "Print the manifests that set up a zone.",
     "import": "Write manifests for the records of an existing zone.",
+    "take-over": "Take over records and zones that exist at the DNS provider.",
     "export": "Write the records of a Zone, for a backup or another tool.",
     "migrate": "Migrate from ExternalDNS.",
     "check": "Check the installation.",
@@ -25,10 +26,10 @@ COMMANDS = {
     "resume": "Resume changes of a Zone at the DNS provider.",
     "move": "Move a RecordSet to another namespace, without a gap in DNS.",
     "activate": "Make this cluster publish, in place of another.",
-    "restore": "Take over existing zones and records, or restore a backup.",
+    "restore": "Restore the ledger from a backup.",
     "release": "Remove finalizers when no controller runs any more.",
 }
-"""Each command is the function `command` in `kubectl_dns.commands.NAME.command`. A keyword gets a trailing _."""
+"""Each command is the function `command` in `kubectl_dns.commands.NAME.command`, with _ for - and after a keyword."""
 
 GROUPS = {
     "migrate": {
@@ -59,9 +60,9 @@ SECTIONS = {
         "undo",
         "ui",
     ),
-    "Set up a zone (for a Zone's owner)": ("init", "import", "restore", "migrate"),
+    "Set up a zone (for a Zone's owner)": ("init", "import", "take-over", "migrate"),
     "Manage a zone (for a Zone's owner)": ("export", "confirm", "keep", "reconcile", "pause", "resume", "move"),
-    "Run dnsapi (for operators)": ("check", "activate", "release", "crds", "providers"),
+    "Run dnsapi (for operators)": ("check", "activate", "restore", "release", "crds", "providers"),
 }
 """The commands by who uses them, in the order in which help lists them."""
 

@@ -91,7 +91,7 @@ def notice_commands(text: str) -> None:
 
 def complete_advice(constant: str) -> str:
     """Build the commands in a constant text of ours. Only those that need no argument can be run as they stand."""
-    return re.sub(r"kubectl dns (check|restore)\b", lambda found: spell_dns(found[1]), constant)
+    return re.sub(r"kubectl dns (check|restore|take-over)\b", lambda found: spell_dns(found[1]), constant)
 
 
 def spell_dns(command: str, /, *arguments: str, **options: str | bool | Sequence[str]) -> str:

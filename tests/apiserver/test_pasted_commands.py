@@ -30,7 +30,7 @@ HOW_TO = ROOT / "docs" / "how-to"
 RECORDS = ROOT / "docs" / "teams" / "records.md"
 (RECORD,) = manifests(RECORDS, "Use kubectl without the plugin")
 SHOWN = ("kubectl", "jq")
-NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|filename.manifests|port-forward|pods|events)\b")
+NOT_HERE = re.compile(r"\b(NAME|TOKEN|dns.restore|dns.take-over|filename.manifests|port-forward|pods|events)\b")
 """Placeholders, objects of a cluster that was lost, and what needs a node or a controller."""
 ON_THE_STACK = frozenset(
     [

@@ -217,7 +217,10 @@ async def test_a_zone_outside_the_identity_is_not_mistaken_for_its_own_of_that_n
 @pytest.mark.parametrize(
     ("zone_type", "end"),
     [
-        ("Public", "Adopt it with spec.adoption. Or take it over with `kubectl dns restore`."),
+        (
+            "Public",
+            "Adopt it with spec.adoption. Or take it over with `kubectl dns take-over example.com --namespace dns`.",
+        ),
         ("Private", "only adopted in this ZoneClass. Name an existing one in spec.adoption."),
     ],
 )

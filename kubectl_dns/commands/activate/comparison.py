@@ -14,7 +14,6 @@ from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION, PREVIEW_ANNOTATION
 from libdnsapi.api.reasons import Reason
 from libdnsapi.api.status.active_passive import Role
 from libdnsapi.api.status.states import State, summarise
-from libdnsapi.ledger.restores import is_in_review
 
 
 def find_obstacle(cluster: Cluster, zone: Zone | None, ledger: Ledger | None) -> str:
@@ -27,7 +26,7 @@ def find_obstacle(cluster: Cluster, zone: Zone | None, ledger: Ledger | None) ->
         return "it is a preview. End the preview of its pipeline first."
     if zone_facts.is_paused(zone):
         return f"it is paused. First run: {spell_dns('resume', str(ledger.key))}"
-    if is_in_review(ledger.unit) or any(item.is_unconfirmed for item in ledger.items()):
+    if ledger.is_being_restored:
         return f"its restore is not finished. First run: {spell_dns('restore', namespace=ledger.key.namespace)}"
     return "" if role.role == Role.ACTIVE else _find_obstacle_to_new_role(cluster, zone)
 

@@ -235,7 +235,8 @@ def _list_lacking_permission(
     if len(refused) > SHOWN:
         yield f"  needs permission  and {len(refused) - SHOWN} more"
     if refused:
-        yield f"  After you apply the backup, confirm these with: {spell_dns('restore', namespace=zone.key.namespace)}"
+        take_over = spell_dns("take-over", namespace=zone.key.namespace)
+        yield f"  After you apply the backup, confirm these with: {take_over}"
 
 
 def _list_not_live(records: Sequence[ClaimedRecord], team: str) -> Iterator[Note]:

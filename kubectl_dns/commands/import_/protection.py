@@ -29,5 +29,5 @@ def list_notes(stored: Zone, printed: Document | None, adopting: Sequence[Docume
         yield f"the result has {zone_facts.title(zone)} with spec.protection; it replaces your manifest of that Zone"
     namespaces = {manifest["metadata"].get("namespace", "other namespaces") for manifest in adopting}
     if needy := sorted(namespace for namespace in namespaces if sharing.needs_permission(zone, namespace)):
-        restore = spell_dns("restore", namespace=zone.key.namespace)
-        yield f"after you apply it, the Zone's owner confirms the adoptions of {', '.join(needy)} with: {restore}"
+        take_over = spell_dns("take-over", namespace=zone.key.namespace)
+        yield f"after you apply it, the Zone's owner confirms the adoptions of {', '.join(needy)} with: {take_over}"

@@ -97,8 +97,8 @@ def _remarks_on_kept(hold: Hold) -> Iterator[str]:
     if hold.gone.unseen:
         yield f"You may not read the ZoneUnit, so {output.count(hold.gone.unseen, 'waiting record')} get no manifest."
     if not hold.reserves and any(_needs_confirmation(claim, hold.zone) for claim in hold.listed):
-        restore = spell_dns("restore", namespace=hold.zone.key.namespace)
-        yield f"Teams and sources cannot adopt their records by themselves. When all are back, run: {restore}"
+        take_over = spell_dns("take-over", namespace=hold.zone.key.namespace)
+        yield f"Teams and sources cannot adopt their records by themselves. When all are back, run: {take_over}"
 
 
 def _needs_confirmation(claim: RecordSet, zone: Zone) -> bool:

@@ -13,6 +13,7 @@ from kubectl_dns.shared.plans.changes import Adoption, PlannedAction, PlannedCha
 from kubectl_dns.shared.plans.protection import NEEDS_PERMISSION
 from kubectl_dns.terminal.commands import spell_dns, spell_kubectl
 from libdnsapi.api.dns.annotations import permits_adoption
+from libdnsapi.api.domains import fqdn
 from libdnsapi.api.meta import JsonObject
 from libdnsapi.api.names import ALLOW_ADOPTION_ANNOTATION
 from libdnsapi.api.status.states import summarise
@@ -87,7 +88,9 @@ class ZoneTerms:
         if self.is_closed_to(change):
             return self.advise_permission()
         namespace = self.zone.metadata.namespace
-        command = spell_dns("restore", namespace=namespace, replace_other_types=replaces_other_types)
+        wanted = change.new_record_set
+        names = [fqdn(wanted.name, self.zone.spec.domain_name)] if wanted else []
+        command = spell_dns("take-over", *names, namespace=namespace, replace_other_types=replaces_other_types)
         who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
         return f"{who} can take the name over: {command}"
 

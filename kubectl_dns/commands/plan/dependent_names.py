@@ -172,9 +172,10 @@ class _Forecast:
 
     def _refuse(self, change: PlannedChange, harms: Sequence[Harm]) -> PlannedChange:
         """Return a change that waits. Its notes name only records that the user has read."""
-        cause = describe_wait(self._placed[change.key].record, harms[0])
+        record = self._placed[change.key].record
+        cause = describe_wait(record, harms[0])
         who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
-        step = f"{who} can allow it: {spell_dns('restore', namespace=self._today.key.namespace)}"
+        step = f"{who} can allow it: {spell_dns('take-over', record.name, namespace=self._today.key.namespace)}"
         return change.refused(cause, f"It {describe_effects(harms)}.", step)
 
     def _drop_hiding_notes(self, waiting: Container[ManifestKey]) -> dict[ManifestKey, PlannedChange]:

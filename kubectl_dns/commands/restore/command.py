@@ -1,25 +1,23 @@
-"""`kubectl dns restore`: bring the ledger back, with or without a backup. A list comes before any change."""
+"""`kubectl dns restore`: bring the ledger back from a backup. A list comes before any change."""
 
 import sys
 import time
 from collections import Counter
 from collections.abc import Collection
+from dataclasses import dataclass, field
 from functools import partial
 
 import click
 
-from kubectl_dns.client.cluster import Cluster
 from kubectl_dns.client.patience import PatientCluster, with_patience
 from kubectl_dns.commands.restore import finishing, loading, new_rows, next_steps
 from kubectl_dns.commands.restore.review import Action, Change, Review, read_reviews
-from kubectl_dns.commands.restore.taking_over import RestoreDialogue
 from kubectl_dns.inputs.options import FILE, ConnectionOptions, connected, seconds
-from kubectl_dns.objects import active_passive, ledgers, reading
-from kubectl_dns.objects.models import Zone
-from kubectl_dns.shared.takeovers import over_quota
+from kubectl_dns.objects import ledgers
 from kubectl_dns.shared.takeovers.dialogue import NEW_ROWS
 from kubectl_dns.shared.takeovers.survey import Survey
 from kubectl_dns.shared.takeovers.takeovers import Takeover
+from kubectl_dns.shared.takeovers.taking_over import TakeoverDialogue
 from kubectl_dns.start.help_layout import CommandWithExamples
 from kubectl_dns.terminal import output
 from kubectl_dns.terminal.commands import spell_dns
@@ -29,6 +27,23 @@ from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.status.states import CONDITIONS, State, summarise
 
 PAUSE_SECONDS = 2.0
+DEFAULT_TIMEOUT = "5m"
+
+
+@dataclass
+class RestoreDialogue(TakeoverDialogue):
+    """Takes over what the backup does not prove."""
+
+    options: dict[str, bool] = field(default_factory=dict)
+    """Further options of the printed command."""
+    has_finished: bool = False
+    """True once a restore is finished. `restore` has no work in that Zone any more."""
+
+    def spell_command(self, code: str = "") -> str:
+        """Return the command that goes on with the list, with this --confirm."""
+        name = "take-over" if self.has_finished else "restore"
+        options = self.options | {"replace_other_types": self.replaces}
+        return spell_dns(name, namespace=self.namespace, confirm=code, **options)
 
 
 @click.command(cls=CommandWithExamples)
@@ -48,7 +63,7 @@ PAUSE_SECONDS = 2.0
     "codes",
     metavar="CODE",
     multiple=True,
-    help="Take over the list or the row that was shown with this confirmation code.",
+    help="Confirm the listed records that the backup does not prove, by the code of the list or of a row.",
 )
 @click.option(
     "--replace-other-types",
@@ -60,7 +75,9 @@ PAUSE_SECONDS = 2.0
     "--all", "everything", is_flag=True, help="List every row with its code, instead of one line for similar rows."
 )
 @click.option("--yes", is_flag=True, help="Finish the restore of a backup without asking. It takes nothing over.")
-@click.option("--timeout", default="5m", show_default=True, help="How long to wait for the controllers, such as 90s.")
+@click.option(
+    "--timeout", default=DEFAULT_TIMEOUT, show_default=True, help="How long to wait for the controllers, such as 90s."
+)
 @partial(connected, namespace_help="Only the Zones of this namespace. Default: all.")
 def command(  # noqa: PLR0913 — one argument an option
     connection: ConnectionOptions,
@@ -75,79 +92,57 @@ def command(  # noqa: PLR0913 — one argument an option
     yes: bool,
     timeout: str,
 ) -> int:
-    """Take over zones and records that exist at the DNS provider, or restore a backup.
+    """Restore the ledger, the objects in which dnsapi remembers which records it owns.
 
-    Without FILE, it lists the existing zones and records that your Zones, RecordSets, Ingresses and other source
-    objects ask for. It takes over those that you confirm, and overwrites them if they differ. That needs no backup,
-    only the RBAC permission to edit the Zones. It also lists the teams' new records that would change the answers of
-    other people's names, and publishes those that you allow.
-
-    With FILE or --in-cluster, it begins to restore the ledger, the objects in which dnsapi remembers which records it
-    owns. Nothing is written at the provider. FILE is the output of `kubectl get zoneunits,zoneunitslices -A -o json`.
-    You must be listed in the chart value webhook.ledgerWriters.
+    With FILE or --in-cluster, it begins a restore. Nothing is written at the provider. FILE is the output of
+    `kubectl get zoneunits,zoneunitslices -A -o json`. You must be listed in the chart value webhook.ledgerWriters.
 
     Then apply your current manifests, and run the command again without FILE or --in-cluster. It lists what would
-    change, and asks whether to finish the restore. Finishing also frees the names of RecordSets that no longer exist.
-    Their records stay at the provider.
+    change, and asks whether to finish the restore. It also asks about each record that the backup does not prove to be
+    yours. Finishing frees the names of RecordSets that no longer exist, and their records stay at the provider.
 
-    Exit status: 0 done; 1 something was left out, or you declined; 2 an error; 4 timed out.
+    Exit status: 0 done; 1 something was left out, or you declined; 2 an error, or nothing to restore; 4 timed out.
     """
     patience = seconds("--timeout", timeout)
     if sum((file is not None, in_cluster, adopt_matching)) > 1:
         raise CommandError("FILE or --in-cluster begins a restore, and --adopt-matching finishes it: use one at a time")
+    given_timeout = "" if timeout == DEFAULT_TIMEOUT else timeout
+    spell_takeover = partial(
+        spell_dns,
+        "take-over",
+        namespace=connection.namespace,
+        dry_run=dry_run,
+        confirm=codes,
+        replace_other_types=replace_other_types,
+        all=everything,
+        timeout=given_timeout,
+    )
+    if file is not None and loading.is_dns_name(file):
+        step = f"To take over the records of this DNS name, run: {spell_takeover(file)}"
+        raise CommandError(f"there is no backup file {file}", step)
     if file is not None or in_cluster:
         if codes or replace_other_types:
             option = "--confirm" if codes else "--replace-other-types"
             raise CommandError(f"FILE or --in-cluster begins a restore, and {option} comes later: use one at a time")
         return _begin(connection, file, dry_run=dry_run)
-    if not (yes or dry_run or codes or sys.stdin.isatty()):
-        raise CommandError("without a terminal, use --dry-run, and then --yes or --confirm")
 
     with connection.open() as cluster:
+        found = ledgers.read_ledgers(with_patience(cluster, patience), connection.namespace)
+        if not any(ledger.is_unfinished for ledger in found):
+            where = f" in namespace {connection.namespace}" if connection.namespace else ""
+            message = f"no restore is unfinished{where}, and no name is reserved for a missing RecordSet"
+            raise CommandError(message, f"To take over existing records and zones, run: {spell_takeover()}")
+        if not (yes or dry_run or codes or sys.stdin.isatty()):
+            raise CommandError("without a terminal, use --dry-run, and then --yes")
+
         dialogue = RestoreDialogue(cluster, connection.namespace, patience, replace_other_types, everything)
-        compared = ExitCode.DONE
-        if not dry_run:
-            patient = with_patience(cluster, patience)
-            compared = over_quota.compare_zones_with_refusals(patient, connection.namespace, patience)
+        compared = ExitCode.DONE if dry_run else dialogue.compare_refusals()
         if codes and not (yes or dry_run):
-            code = _confirm_codes(dialogue, codes)
+            code = dialogue.confirm_codes(codes)
         else:
             code = _review(dialogue, codes, adopts=adopt_matching, dry_run=dry_run, yes=yes)
-        _advise_on_roles(cluster, connection.namespace)
+        dialogue.advise_on_roles()
         return max(code, compared)
-
-
-def _confirm_codes(dialogue: RestoreDialogue, codes: Collection[str]) -> ExitCode:
-    """Take over what the codes stand for, and finish no restore."""
-    surveyed = dialogue.look(codes)
-    coverage = dialogue.make_codes(surveyed.listed).cover(codes)
-    dialogue.show(coverage.rows)
-    dialogue.warn_of_old_owner(surveyed, is_list=coverage.has_list_code)
-    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=True)
-    if coverage.rows and not coverage.has_list_code:
-        # Who names single rows does not ask for the other names.
-        code = dialogue.show_staying(surveyed.keep_staying_at(coverage.rows))
-    elif surveyed.quotas.pending or surveyed.quotas.blocked:
-        code = dialogue.show_obstacles(surveyed)
-    else:
-        code = dialogue.show_staying(surveyed)
-    return max(code, dialogue.confirm(codes, surveyed.listed))
-
-
-def _advise_on_roles(cluster: Cluster, namespace: str) -> None:
-    zones = reading.list_objects(cluster, Zone, namespace)
-    if left_over := active_passive.describe_left_overs(active_passive.count_left_overs(zones)):
-        output.say(left_over)
-
-    roles = []
-    for zone in zones:
-        if active_passive.is_activating_itself(zone):
-            output.say(active_passive.explain_passive(zone))
-        else:
-            roles.append(zone.status.active_passive)
-    if any(role is not None and role.token is not None for role in roles):
-        activate = spell_dns("activate", namespace=namespace)
-        output.say(f"Some Zones are not active here. To publish them after the restore, run: {activate}")
 
 
 def _review(dialogue: RestoreDialogue, codes: Collection[str], *, adopts: bool, dry_run: bool, yes: bool) -> ExitCode:
@@ -158,7 +153,8 @@ def _review(dialogue: RestoreDialogue, codes: Collection[str], *, adopts: bool, 
     listed = _select_takeovers(surveyed, reviews, adopts=adopts)
 
     code = _show_reviews(reviews, adopts=adopts, can_choose=dry_run or not yes)
-    code = max(code, _show_takeovers(dialogue, listed, surveyed, reviews, is_fresh=not dry_run))
+    reviewed = {review.ledger.key for review in reviews}
+    code = max(code, dialogue.show_survey(surveyed, listed, reviewed, is_fresh=not dry_run))
     if dry_run:
         dialogue.options = {"adopt_matching": adopts and bool(ready), "yes": bool(ready)}
         dialogue.say_how(listed)
@@ -169,7 +165,7 @@ def _review(dialogue: RestoreDialogue, codes: Collection[str], *, adopts: bool, 
             output.say("Nothing was changed.")
             return ExitCode.NO
         now = ready if yes else _await_reviews(dialogue, {review.ledger.key for review in ready})
-        code = max(code, _finish(dialogue.cluster, ready, now, dialogue.patience, adopts=adopts))
+        code = max(code, _finish(dialogue, ready, now, adopts=adopts))
         # With a list, the questions below end with the rows that are new.
         if not listed and _have_new_offers(ready, now):
             listed = dialogue.look().listed
@@ -203,20 +199,7 @@ def _select_takeovers(surveyed: Survey, reviews: list[Review], *, adopts: bool) 
     return selected
 
 
-def _show_takeovers(
-    dialogue: RestoreDialogue, listed: list[Takeover], surveyed: Survey, reviews: list[Review], *, is_fresh: bool
-) -> ExitCode:
-    """Print what can be taken over, and the obstacles of the Zones that have no review."""
-    dialogue.show(listed)
-    dialogue.warn_of_old_owner(surveyed)
-    over_quota.tell_of_refusals(surveyed.quotas, is_fresh=is_fresh)
-    code = dialogue.show_obstacles(surveyed, {review.ledger.key for review in reviews})
-    if not (reviews or listed or surveyed.staying):
-        output.say("No restore waits, no name is reserved for a missing RecordSet, and nothing can be taken over.")
-    return code
-
-
-def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: float, *, adopts: bool) -> ExitCode:
+def _finish(dialogue: RestoreDialogue, shown: list[Review], now: list[Review], *, adopts: bool) -> ExitCode:
     """Finish restoring each Zone whose changes are still as shown, or harmless. A prompt may be open for hours."""
     current = {review.ledger.key: review for review in now if review.is_ready}
     done = 0
@@ -226,7 +209,8 @@ def _finish(cluster: Cluster, shown: list[Review], now: list[Review], patience: 
         if new is None or added is None:
             output.say(f"Zone {old.ledger.key} is left out: it changed meanwhile. Run the command again.")
             continue
-        finishing.finish(cluster, new, patience, adopts=adopts)
+        finishing.finish(dialogue.cluster, new, dialogue.patience, adopts=adopts)
+        dialogue.has_finished = True
         done += 1
         if added:
             output.say(f"In Zone {new.ledger.key}, these rows are new since the list. They replace no record:")

@@ -1,5 +1,8 @@
 """Begins a restore: from a file, or from what Velero or a snapshot of etcd has brought back."""
 
+import os
+import re
+
 import orjson
 from pydantic import ValidationError
 
@@ -19,6 +22,16 @@ from libdnsapi.ledger.restores import REVIEW
 
 NEW = "true"
 """The value of the annotation `restored` until core has marked the items."""
+_HOST = re.compile(r"(\*\.)?([\w-]+\.)+(?P<ending>[^\W\d_][\w-]*)\.?")
+_FILE_ENDINGS = {"json", "yaml", "yml", "txt", "gz", "bak", "backup", "tar", "tgz", "zip", "out"}
+
+
+def is_dns_name(argument: str) -> bool:
+    """Return True if no file has this name, and it looks like a host rather than like a mistyped backup."""
+    host = _HOST.fullmatch(argument)
+    if host is None or host["ending"].lower() in _FILE_ENDINGS:
+        return False
+    return not os.path.lexists(argument)
 
 
 def parse(content: bytes) -> list[Ledger]:

@@ -23,4 +23,5 @@ def advise_on_ledger(unit: ZoneUnit, namespace: str) -> str:
     """Return restore advice for a Zone whose ledger is in use."""
     if is_in_review(unit):
         return f"Its restore has begun. {advise_finish(namespace)}"
-    return f"If it was applied before its ledger, go on without the backup. {advise_finish(namespace)}"
+    step = f"Apply today's manifests, then run: {spell_dns('take-over', namespace=namespace)}"
+    return f"If it was applied before its ledger, go on without the backup. {step}"

@@ -61,7 +61,7 @@ class Remark(Enum):
     FIXED_DS = "These DS values are fixed, and follow no key. If the RecordSet had rdata.fromZone, write that again:"
     ADOPTS = (
         "These records stayed when their RecordSets were deleted. Their manifests adopt them, so leave out any that "
-        "you gave up on purpose. For a team, the Zone's owner then confirms that with `kubectl dns restore`:"
+        "you gave up on purpose. For a team, the Zone's owner then confirms that with `kubectl dns take-over`:"
     )
     DUE = "These records still answer. Their manifests take them back, without labels and annotations:"
     ONLY_WAITING = (
@@ -132,7 +132,7 @@ class Step(Enum):
     STRAY = "These records did not exist before, and have no RecordSet any more. Delete them at the provider:"
     OVERWRITE = (
         "These records stayed with other content when their RecordSets were deleted. To replace it, apply their "
-        "manifests. The Zone's owner then confirms that with `kubectl dns restore`:"
+        "manifests. The Zone's owner then confirms that with `kubectl dns take-over`:"
     )
     PATCH = "kubectl apply may leave the fields that were added to these. If they remain after the manifests, run:"
     SOURCE = "These records follow other objects, which would overwrite a manifest:"

@@ -16,11 +16,11 @@ def build_active_passive(group: str) -> Document:
     return {"group": group, "activation": "Automatic"}
 
 
-def advise_restore() -> str:
+def advise_takeover() -> str:
     """Return the step for a Zone that cannot have the option."""
-    return f"After a rebuild, run `{spell_dns('restore')}` instead"
+    return f"After a rebuild, run `{spell_dns('take-over')}` instead"
 
 
 def describe_unsupported(provider: ProviderRow) -> str:
     """Return why the option is refused for a provider without `can_be_passive`. The text follows the option's name."""
-    return f"is not for the provider {provider.name}, which does not support spec.activePassive. {advise_restore()}"
+    return f"is not for the provider {provider.name}, which does not support spec.activePassive. {advise_takeover()}"

@@ -68,10 +68,22 @@ def begin_with_unmanaged(
     if existing_options:
         spec["options"] = existing_options
 
-    restore = spell_dns("restore", namespace=claim.zone_key.namespace)
-    waits = f"{has}. The new RecordSet keeps these values, and waits until the Zone's owner runs: {restore}"
-    options.consent.warn([waits, *combined.notes])
+    options.consent.warn([f"{has}. The new RecordSet keeps these values, and needs a takeover.", *combined.notes])
     return RecordSet.read(claim.document | {"spec": spec})
+
+
+def find_takeover_step(cluster: Cluster, created: RecordSet, name: str, options: WriteOptions) -> str:
+    """Return the one next step for a RecordSet from `begin_with_unmanaged`, or "" if that record is not its obstacle.
+
+    The usual advice for a conflict offers an adoption. That would fail, because the RecordSet has a further value.
+    """
+    summary = summarise(_await_comparison(cluster, created, options.patience).document)
+    if summary.reason not in _KEPT_OUT:
+        return ""
+    if summary.waits_for:
+        return summary.message  # the command alone is not enough, as in a shared zone
+    command = spell_dns("take-over", name, namespace=created.zone_key.namespace)
+    return f"The Zone's owner must confirm the takeover: {command}"
 
 
 def withdraw_on_conflict(cluster: Cluster, created: RecordSet, name: str, options: WriteOptions) -> None:

@@ -47,6 +47,11 @@ def create_record(
     has_edit = addition.has_edit if addition else None
     if options.shape in {None, "name"}:
         results.show(claim, options.shape, "created")
+    if combined is not None and (step := additions.find_takeover_step(cluster, claim, found.name, options)):
+        if options.shape in {"json", "yaml"}:
+            results.show(claim, options.shape, "created")
+        output.say(f"{found.name} {found.type} in {place} is not live yet. {step}")
+        return ExitCode.NO if options.wait else ExitCode.DONE
     if has_edit:
         output.say(f"To delete the whole record: {progress.spell_deletion(claim)}")
     claim, outlook = progress.follow(cluster, claim, found.name, options, is_new=True, has_edit=has_edit)

@@ -19,7 +19,7 @@ from libdnsapi.api.advice.admission_warnings import RECORD_STAYS
 from libdnsapi.api.deletions.delay import DEFAULT_DELAY, delay_for
 from libdnsapi.api.meta import ObjectKey, is_object_name
 
-NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns restore`."
+NEEDS_PERMISSION = "It adopts nothing until the Zone's owner confirms it with `kubectl dns take-over`."
 UNSEEN = "You may not read Zone {zone}. A waiting or kept record there can block a new name."
 
 

@@ -34,7 +34,7 @@ from libdnsapi.rules.zones.active_passive import check_name_in_zone
 UNSEEN = "The cluster cannot check it against its Zone, and you may not read the Zone or the namespace's labels."
 NO_ADOPTION = (
     "spec.adoption: Zone {zone} does not let other namespaces take over records that differ. Remove whenDifferent; "
-    "its owner can then confirm a takeover with `kubectl dns restore`. "
+    "its owner can then confirm a takeover with `kubectl dns take-over`. "
     f"Or the owner permits all of them with the annotation {ALLOW_ADOPTION_ANNOTATION}=true."
 )
 NO_MARKER_ADOPTION = (

@@ -117,7 +117,7 @@ class ProblemList:
         if not self.unowned:
             return ""
         names = output.count(len({record.name for record in self.unowned}), "name has", "names have")
-        command = spell_dns("restore", namespace=find_only_namespace(record.zone for record in self.unowned))
+        command = spell_dns("take-over", namespace=find_only_namespace(record.zone for record in self.unowned))
         return (
             f"{names} the right answer only from unmanaged records, which will follow no change or deletion. "
             f"The Zone's owner can take them over: {command}"

@@ -1,1 +1,1 @@
-"""Compares a Zone with its provider and confirms takeovers, for `restore`, `activate` and `migrate`."""
+"""Compares a Zone with its provider and confirms takeovers, for `take-over`, `restore`, `activate` and `migrate`."""

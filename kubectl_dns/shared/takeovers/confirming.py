@@ -18,6 +18,7 @@ from kubectl_dns.shared.takeovers import takeovers
 from kubectl_dns.shared.takeovers.survey import PAUSE_SECONDS
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
+from kubectl_dns.terminal.commands import spell_dns
 from kubectl_dns.terminal.errors import ExitCode
 from libdnsapi.api.meta import ObjectKey
 from libdnsapi.api.names import CONFIRM_ADOPTIONS_ANNOTATION
@@ -146,7 +147,8 @@ def judge_takeover(takeover: Takeover, row: Row | None) -> Result:
     if not offered.issubset(takeover.tokens):
         return Result(State.CONFLICT, CHANGED)
     if row.item.is_unconfirmed:
-        return Result(State.HELD, "the restore of its Zone is not finished. Run the command again, without --confirm.")
+        finish = spell_dns("restore", namespace=takeover.zone.namespace)
+        return Result(State.HELD, f"the restore of its Zone is not finished. Finish it with: {finish}")
     return Result(State.HELD, summary.message) if summary.state is State.HELD else Result(State.PENDING)
 
 

@@ -1,4 +1,4 @@
-"""The dialogue of `restore` and `activate`: a person confirms rows by answers or by codes, and then sees the rest."""
+"""The dialogue of takeovers and switches: a person confirms rows by answers or by codes, and then sees the rest."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Sequence
@@ -13,7 +13,7 @@ from kubectl_dns.terminal import output
 from kubectl_dns.terminal.errors import ExitCode
 
 MOST_ROUNDS = 5
-"""A restore needs one for zones, one for their records and one for followers. Teams must not keep it from ending."""
+"""A rebuild needs one for zones, one for their records and one for followers. Teams must not keep it from ending."""
 LEFT_OUT_SHOWN = 10
 OLD_VALUES_SHOWN = 10
 NEW_ROWS = "These rows are new, or have changed since the list:"

@@ -12,6 +12,7 @@ from kubectl_dns.objects import claims, reading
 from kubectl_dns.objects.ledgers import Ledger
 from kubectl_dns.objects.models import RecordSet, Zone
 from kubectl_dns.shared.takeovers.comparing import compare_zones
+from kubectl_dns.shared.takeovers.scope import Scope
 from kubectl_dns.shared.takeovers.takeovers import (
     Takeover,
     is_over_quota,
@@ -43,11 +44,12 @@ class QuotaSurvey:
     """How many of each Zone have nothing to take over. A flood must not keep a command from ending."""
 
 
-def compare_zones_with_refusals(cluster: Cluster, namespace: str, patience: float) -> ExitCode:
+def compare_zones_with_refusals(cluster: Cluster, namespace: str, scope: Scope, patience: float) -> ExitCode:
     """Have these Zones read again. A refused RecordSet causes no read, so its record may be newer than the last."""
     keys = []
     for zone in reading.list_requested(cluster, Zone, namespace):
-        if zone.spec.quotas and summarise(zone.document, CONDITIONS["Zone"]).state is State.LIVE:
+        is_limited = bool(zone.spec.quotas) and scope.has_zone(zone.key)
+        if is_limited and summarise(zone.document, CONDITIONS["Zone"]).state is State.LIVE:
             keys.append(zone.key)
     if not keys:
         return ExitCode.DONE

@@ -18,6 +18,7 @@ from kubectl_dns.shared.takeovers.comparing import has_role
 from kubectl_dns.shared.takeovers.folding import Note
 from kubectl_dns.shared.takeovers.other_types import sort_other_types
 from kubectl_dns.shared.takeovers.over_quota import QuotaSurvey, survey_quotas
+from kubectl_dns.shared.takeovers.scope import EVERYTHING, Scope
 from kubectl_dns.shared.takeovers.takeovers import Takeover, summarise_row
 from kubectl_dns.terminal import output
 from libdnsapi.api.meta import ObjectKey
@@ -92,7 +93,13 @@ class _ZoneStates(NamedTuple):
 
 
 def await_survey(
-    cluster: Cluster, namespace: str, patience: float, is_enough: Callable[[Survey], bool], *, replaces: bool = False
+    cluster: Cluster,
+    namespace: str,
+    patience: float,
+    is_enough: Callable[[Survey], bool],
+    *,
+    replaces: bool = False,
+    scope: Scope = EVERYTHING,
 ) -> Survey:
     """Look until everything is compared, or the result `is_enough`. New objects are refused for a moment."""
     until = time.monotonic() + patience
@@ -102,7 +109,7 @@ def await_survey(
     is_announced = False
     compared_looks = 0
     while True:
-        found, undecided = _read_survey(cluster, namespace, replaces=replaces)
+        found, undecided = _read_survey(cluster, namespace, scope, replaces=replaces)
         busy_zones = awaited.note_look(undecided)
         found = replace(found, uncompared=found.uncompared | busy_zones)
 
@@ -123,17 +130,19 @@ def await_survey(
         time.sleep(PAUSE_SECONDS)
 
 
-def _read_survey(cluster: Cluster, namespace: str, *, replaces: bool) -> tuple[Survey, _Undecided]:
+def _read_survey(cluster: Cluster, namespace: str, scope: Scope, *, replaces: bool) -> tuple[Survey, _Undecided]:
     """Return one look, and the RecordSets that have no result yet."""
     listed = reading.list_requested(cluster, Zone, namespace)
-    zones = {zone.key: zone for zone in listed if not zone.metadata.deleting}
+    zones = {zone.key: zone for zone in listed if not zone.metadata.deleting and scope.has_zone(zone.key)}
     found = [ledger for ledger in ledgers.read_ledgers(cluster, namespace) if ledger.key in zones]
-    record_sets, sees_all = reading.list_all_or_own_namespace(cluster, RecordSet, namespace)
+    visible, sees_all = reading.list_all_or_own_namespace(cluster, RecordSet, namespace)
+    record_sets = scope.select_record_sets(found, visible)
+    found = [scope.narrow_ledger(ledger, record_sets) for ledger in found]
 
     published = [ledger.select(partial(_is_published, zones[ledger.key])) for ledger in found]
     replacing, staying = sort_other_types(cluster, zones, published, replaces=replaces)
-    offers = takeovers.list_takeovers(published, record_sets, replacing)
-    offers = [offer for offer in offers if not offer.is_preview]
+    offers = takeovers.list_takeovers(published, visible, replacing)  # a rival may be outside the scope
+    offers = [offer for offer in offers if not offer.is_preview and scope.has_takeover(offer)]
 
     states = _sort_zones(zones, offers)
     live_ledgers = [ledger for ledger in found if ledger.key in states.live]

@@ -179,7 +179,7 @@ ADVICE: dict[Reason, Advice] = {
     ),
     _R.EXTERNAL_RESOURCE_MISMATCH: Advice(
         "The record or zone at the provider differs from the object that wants to adopt it.",
-        "If the RecordSet is right, ask the Zone's owner to take the record over with `kubectl dns restore`. If the "
+        "If the RecordSet is right, ask the Zone's owner to take the record over with `kubectl dns take-over`. If the "
         "record is right, correct the RecordSet or its source object. An adopted zone needs a "
         "ZoneClass with the same `zoneType`; to use another class, create the Zone again.",
     ),
@@ -187,7 +187,7 @@ ADVICE: dict[Reason, Advice] = {
         "A record exists at this name, and no TXT marker proves that it belongs to the ExternalDNS owner id that you "
         "take over from, and to this namespace.",
         "If the record is yours, check the owner id, prefix and suffix of the markers. Otherwise ask the Zone's "
-        "owner to take it over with `kubectl dns restore`. If it is somebody else's, stop publishing the name here.",
+        "owner to take it over with `kubectl dns take-over`. If it is somebody else's, stop publishing the name here.",
     ),
     _R.WOULD_ADOPT: Advice(
         "A preview: the provider has this record as declared. It would be taken over without a change.", _END_PREVIEW

@@ -113,7 +113,7 @@ def test_explain_advises_no_restore_for_a_name_that_is_kept_for_others(monkeypat
     kept = condition("Accepted", "Unknown", "OwnerStateNotResolved", "It is kept for team-b.")
     WithoutLedgers(monkeypatch, claim("www", status__conditions=[kept]))
     said = called(*EXPLAIN).out
-    assert ("kept for team-b" in said, "restore" in said) == (True, False)
+    assert ("kept for team-b" in said, "take-over" in said) == (True, False)
 
 
 def test_undo_prints_the_confirmation_after_the_deletion(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -30,8 +30,8 @@ def test_migrate_says_how_to_protect_existing_zones() -> None:
 @pytest.mark.parametrize(
     ("zone", "status", "specs", "said"),
     [
-        (PUBLIC, 0, [PROTECTED["spec"]], "adoptions of team-a with: kubectl dns restore"),
-        (PROTECTED, 0, [], "adoptions of team-a with: kubectl dns restore"),
+        (PUBLIC, 0, [PROTECTED["spec"]], "adoptions of team-a with: kubectl dns take-over"),
+        (PROTECTED, 0, [], "adoptions of team-a with: kubectl dns take-over"),
         (changed(PUBLIC, metadata__labels={MANAGED_BY_LABEL: MANAGED_BY}), 2, [], "a pipeline manages"),
     ],
 )

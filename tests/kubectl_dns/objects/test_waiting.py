@@ -120,7 +120,8 @@ def test_export_names_a_waiting_record(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_a_waiting_record_needs_no_restore(monkeypatch: pytest.MonkeyPatch) -> None:
     cluster = MemoryCluster(monkeypatch, DELAYING, ledger())
-    assert (called("restore", "--yes", "--timeout=0").status, cluster.writes) == (0, [])
+    ended = called("restore", "--yes", "--timeout=0")
+    assert (ended.status, "no restore is unfinished" in ended.err, cluster.writes) == (2, True, [])
 
 
 @pytest.mark.parametrize(("fields", "action", "left"), [({}, "delete", 1), (OLD, "release", 0)])

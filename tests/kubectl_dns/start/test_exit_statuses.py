@@ -18,6 +18,7 @@ RUNNING = sorted(HELPS.keys() - {"", *GROUPS})
 """The commands that do more than name other commands."""
 FOLDERS = {
     "import": ["import_"],
+    "take-over": ["take_over"],
     "migrate external-dns": ["migrate/external_dns"],
     "migrate status": ["migrate/status", "migrate/progress"],
     "migrate remove-markers": ["migrate/remove_markers"],
@@ -26,6 +27,7 @@ FROM_ELSEWHERE = {
     "create": {ExitCode.NO, ExitCode.TIMEOUT},  # shared/edits
     "set": {ExitCode.TIMEOUT},  # shared/edits
     "confirm": {ExitCode.TIMEOUT},  # shared/deletions
+    "take-over": {ExitCode.TIMEOUT},  # shared/takeovers
     "release": {ExitCode.NO},  # core_controller/release.py
 }
 """The statuses that a command's own folder does not name."""

@@ -37,7 +37,7 @@ def test_the_callers_namespace_is_added_only_where_it_means_the_same() -> None:
         assert spell_dns("explain", "*.b.c") == "kubectl dns explain '*.b.c' --namespace a --context=prod"
         assert spell_dns("zones", namespace="b") == "kubectl dns zones --namespace b --context=prod"
         assert spell_dns("zones", all_namespaces=True) == "kubectl dns zones --all-namespaces --context=prod"
-        assert spell_dns("restore") == "kubectl dns restore --context=prod"
+        assert spell_dns("take-over") == "kubectl dns take-over --context=prod"
     assert spell_dns("zones") == "kubectl dns zones"
 
 
@@ -51,8 +51,8 @@ def test_an_identity_that_cannot_be_repeated_leaves_a_blank() -> None:
 def test_a_command_for_another_actor_keeps_the_cluster_and_drops_the_identity() -> None:
     with repeat_connection([*FLAGS[2:], "--token=secret", "--context=prod"], ""):
         with omit_identity(when=True):
-            assert spell_dns("restore") == "kubectl dns restore --context=prod"
-        assert "--as=alice" in spell_dns("restore")
+            assert spell_dns("take-over") == "kubectl dns take-over --context=prod"
+        assert "--as=alice" in spell_dns("take-over")
 
 
 def test_helm_gets_its_own_flags() -> None:
@@ -99,7 +99,7 @@ def follow(cluster: MemoryCluster, monkeypatch: pytest.MonkeyPatch, typed: str, 
     monkeypatch.setattr("sys.stdin.isatty", lambda: True)
     monkeypatch.setattr("click.confirm", lambda *_, **__: True)
     cluster.writes.clear()
-    called(*shlex.split(line), *["--timeout=0"] * (advised in {"keep", "restore"}))
+    called(*shlex.split(line), *["--timeout=0"] * (advised in {"keep", "take-over"}))
     assert connections == [FLAGS, FLAGS]
     assert "PATCH dns/public" in cluster.writes
 
@@ -109,8 +109,10 @@ def test_the_printed_resume_ends_the_pause(monkeypatch: pytest.MonkeyPatch) -> N
     assert PAUSED_ANNOTATION not in cluster.objects[ZONE]["metadata"]["annotations"]
 
 
-def test_the_printed_restore_takes_the_record_over(monkeypatch: pytest.MonkeyPatch) -> None:
-    follow(cluster := served(monkeypatch, offering()), monkeypatch, "restore -n dns --dry-run --timeout=0", "restore")
+def test_the_printed_takeover_takes_the_record_over(monkeypatch: pytest.MonkeyPatch) -> None:
+    follow(
+        cluster := served(monkeypatch, offering()), monkeypatch, "take-over -n dns --dry-run --timeout=0", "take-over"
+    )
     assert "adoptable" not in cluster.objects["zoneunits", "dns", "public"]["status"]["recordSets"][0]
 
 

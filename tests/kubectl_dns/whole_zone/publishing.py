@@ -63,8 +63,8 @@ class Publishing(Running):
         return called("plan", "-f", self._file, f"--namespace={self.tenant or ZONE.namespace}", *options)
 
     def take_over(self, message: str) -> None:
-        """Run the last `kubectl dns restore` that a message names, and confirm its list."""
-        words = shlex.split(re.findall(r"kubectl dns (restore[^`\n]*)", message)[-1])
+        """Run the last `kubectl dns take-over` that a message names, and confirm its list."""
+        words = shlex.split(re.findall(r"kubectl dns (take-over[^`\n]*)", message)[-1])
         (code,) = re.findall(r"--confirm (\w{12})", called(*words, "--dry-run").err)
         ended = called(*words, "--confirm", code)
         assert ended.status == 0, ended

@@ -51,12 +51,12 @@ def test_the_plan_of_an_import_adopts_and_changes_no_answer(publish: Publish) ->
 CASES = {
     "equal": (OWNER, OLD, {"adoption": ADOPTS}, "equal"),
     "unasked": (OWNER, OLD, {}, "add `adoption: {enabled: true}`"),
-    "unasked-other": (OWNER, NEW, {}, f"kubectl dns restore --namespace {OWNER}"),
+    "unasked-other": (OWNER, NEW, {}, f"kubectl dns take-over unasked-other.example.com --namespace {OWNER}"),
     "value": (OWNER, NEW, {"adoption": ADOPTS}, "It has other values"),
     "ttl": (OWNER, OLD, {"adoption": ADOPTS, "ttl": 3600}, "It has ttl 300, not 3600"),
     "overwritten": (OWNER, NEW, {"adoption": OVERWRITES}, "overwrites"),
     "team": ("team-a", OLD, {"adoption": ADOPTS}, f"kubectl annotate zone {ZONE.name} --namespace {OWNER}"),
-    "team-other": ("team-a", NEW, {"adoption": ADOPTS}, "kubectl dns restore"),
+    "team-other": ("team-a", NEW, {"adoption": ADOPTS}, "kubectl dns take-over"),
     "marked": (OWNER, OLD, {"adoption": BY_MARKER}, "Cannot tell whether a marker"),
     "gone": (OWNER, OLD, {"adoption": ADOPTS}, "no such record to adopt"),
     "gone-created": ("team-a", OLD, {"adoption": ADOPTS | {"whenMissing": "Create"}}, ""),
@@ -97,7 +97,7 @@ def test_a_team_is_advised_a_confirmation_before_a_permission(
     listed = called("records", "-A", "--problems", "-ojson").out
 
     for text in (planned, explained, listed):
-        assert "kubectl dns restore" in text.partition("allow-adoption")[0], text
+        assert "kubectl dns take-over" in text.partition("allow-adoption")[0], text
 
 
 def test_a_stored_record_set_is_refused_until_an_edit_adopts(publish: Publish) -> None:

@@ -58,8 +58,8 @@ def read_verdicts(planned: Ended) -> dict[tuple[str, str], str]:
 
 
 def list_rows(message: str) -> tuple[list[str], list[str], Ended]:
-    """Run the `restore` that a message names. Return its words, the codes of its new records, and its list."""
-    words = shlex.split(re.findall(r"kubectl dns (restore[^`\n]*)", message)[-1])
+    """Run the `take-over` that a message names. Return its words, the codes of its new records, and its list."""
+    words = shlex.split(re.findall(r"kubectl dns (take-over[^`\n]*)", message)[-1])
     listed = called(*words, "--dry-run")
     return words, re.findall(r"(\w{12})  new ", listed.out), listed
 
@@ -139,10 +139,12 @@ def test_all_commands_tell_of_the_wait_and_its_step_works(publish: Publish, host
         assert [ended.status for ended in asked] == [1, 1, 1, 0], asked
         texts += [ended.out + ended.err for ended in asked]
         if tenant:
-            own_list = called("restore", "--dry-run", f"--namespace={TEAM}").expect(0)
+            own_list = called("take-over", "--dry-run", f"--namespace={TEAM}").expect(2)
             assert not re.search(rf"secret|\*\.apps|{THEIRS}", " ".join([*texts, own_list.out, own_list.err]))
     for text in texts:
-        assert re.search(f"Zone's owner.* allow it.*kubectl dns restore --namespace {ZONE.namespace}", text), text
+        assert re.search(
+            f"Zone's owner.* allow it.*kubectl dns take-over {host}.example.com --namespace {ZONE.namespace}", text
+        ), text
         assert not WRONG_ADVICE.search(text), text
 
     words, (code,), listed = list_rows(warning)
@@ -159,7 +161,7 @@ def test_the_lasting_steps_end_the_wait_and_a_plan_knows_it(publish: Publish, st
     running = publish(WILDCARD, **allow(".*"))
     waiting = ask(TEAM, "pr-1.preview.apps")
     running.apply(waiting)
-    listed = called("restore", "--dry-run")
+    listed = called("take-over", "--dry-run")
     assert "To allow all names below preview.apps.example.com, give it an address, or spell it out" in listed.out
 
     change = ask(TEAM, "preview.apps") if step == "address" else edit_zone(running, allow(".*", r".+[.]preview[.]apps"))
@@ -188,11 +190,11 @@ def test_the_owner_allows_a_new_record_at_a_prompt(publish: Publish, monkeypatch
     running.apply(ask(TEAM, "eu", "NS"))
     questions = []
     monkeypatch.setattr(
-        "kubectl_dns.commands.restore.command.sys", SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True))
+        "kubectl_dns.commands.take_over.command.sys", SimpleNamespace(stdin=SimpleNamespace(isatty=lambda: True))
     )
     monkeypatch.setattr("click.confirm", lambda question, **_: questions.append(question) or True)
 
-    ended = called("restore")
+    ended = called("take-over")
 
     assert (ended.status, questions, set(running.answers("eu"))) == (0, ["Allow this new record?"], {"NS"})
     assert "it hides secret.eu.example.com A" in ended.out
@@ -245,7 +247,7 @@ def test_one_code_allows_both_addresses_of_a_name_and_no_other_name(publish: Pub
     running = publish(WILDCARD, MAIL, BELOW, stranger("old", "CNAME", "cdn.example.net."), **allow(".*"))
     running.apply(ask(TEAM, "mx.apps"), ask(TEAM, "mx.apps", "AAAA"), ask(TEAM, "eu", "NS"), ask(TEAM, "old"))
 
-    words, (of_addresses, _), listed = list_rows("kubectl dns restore")
+    words, (of_addresses, _), listed = list_rows("kubectl dns take-over")
     assert "mx.apps.example.com  A, AAAA" in listed.out
     confirmed = called(*words, "--confirm", of_addresses)
 
@@ -258,9 +260,9 @@ def test_the_code_of_a_whole_list_allows_no_new_record(publish: Publish) -> None
     hosts = [f"api.{name}.apps" for name in "abc"]
     running.apply(ask(TEAM, "www"), *(ask(TEAM, host) for host in hosts))
 
-    _, codes, listed = list_rows("kubectl dns restore")
+    _, codes, listed = list_rows("kubectl dns take-over")
     assert (len(codes), "1 to take over, 3 to allow" in listed.out) == (3, True)
-    running.take_over("kubectl dns restore")
+    running.take_over("kubectl dns take-over")
 
     assert [running.answers(name) for name in ("www", *hosts)] == [{"A": (OURS,)}, {}, {}, {}]
 

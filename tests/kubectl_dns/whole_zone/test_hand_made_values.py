@@ -1,5 +1,6 @@
 """Neither `set --add` nor a takeover silently loses the values of a hand-made record."""
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -27,11 +28,26 @@ def test_the_owner_adds_to_hand_made_values(publish: Publish) -> None:
     add("include:_spf.example.org")
     running.run()
     assert running.answers("mail") == {"TXT": HAND_MADE.values}
-    running.take_over(first.err.splitlines()[0])
+    assert first.status == 1
+    assert re.findall(r"kubectl .*", first.err) == [
+        f"kubectl dns take-over mail.example.com --namespace {ZONE.namespace}"
+    ]
+    running.take_over(first.err)
 
     merged = '"v=spf1 include:_spf.example.net include:_spf.example.org -all"'
     assert set(running.answers("mail")["TXT"]) == {'"site=abc"', merged, '"vendor=77"'}
     assert running.route53.records(running.zone_id)[HAND_MADE.key].ttl == 3600
+
+
+def test_without_waiting_the_takeover_is_the_only_step_too(publish: Publish) -> None:
+    running = publish(HAND_MADE)
+    running.writable = ["zones", "recordsets"]
+
+    done = add("vendor=77").expect(0)
+
+    assert (done.err.count("kubectl "), "adopt" in done.err) == (1, False)
+    running.take_over(done.err)
+    assert len(running.answers("mail")["TXT"]) == 3
 
 
 def test_a_team_that_cannot_see_the_values_keeps_no_record_set(publish: Publish) -> None:
@@ -42,7 +58,7 @@ def test_a_team_that_cannot_see_the_values_keeps_no_record_set(publish: Publish)
     done = add("vendor=77", namespace="team-a")
     running.run()
 
-    assert (done.status, " created" in done.out, "restore" in done.err) == (1, False, False)
+    assert (done.status, " created" in done.out, "take-over" in done.err) == (1, False, False)
     assert f"kubectl dns import --zone {ZONE}" in done.err
     assert (list(running.api.keys(RECORD_SETS)), running.answers("mail")) == ([], {"TXT": HAND_MADE.values})
 
@@ -79,7 +95,7 @@ def test_nothing_is_added_to_a_waiting_record_set_that_lacks_the_values(publish:
 
     done = add("vendor=77")
 
-    assert (done.status, "Nothing was changed." in done.err, "restore" in done.err) == (1, True, False)
+    assert (done.status, "Nothing was changed." in done.err, "take-over" in done.err) == (1, True, False)
 
 
 def test_a_takeover_and_its_plan_warn_of_lost_policies(publish: Publish) -> None:
@@ -99,7 +115,7 @@ def test_a_takeover_and_its_plan_warn_of_lost_policies(publish: Publish) -> None
     running.apply(new, record_set("team-a", "weak", "TXT", "v=spf1 -all"), record_set("team-a", "kept", "TXT", SPF))
     running.apply(*(record_set("team-a", name, "TXT", "a=1") for name in names))
 
-    listed = called("restore", "--dry-run").out
+    listed = called("take-over", "--dry-run").out
 
     assert (listed.count(f"Warning: {REMOVED}."), listed.count("Warning:")) == (4, 5)
     assert "Warning: the new SPF policy lacks include:_spf.example.net." in listed

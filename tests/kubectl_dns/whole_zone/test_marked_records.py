@@ -65,7 +65,7 @@ def test_a_plan_refuses_exactly_the_adoptions_that_wait_and_a_new_record_does_no
     assert [change["verdict"] == "accepted" for change in changes] == expected
     assert [states()[name] == "Live" for name in (*CASES, "new")] == expected
     assert "ExternalDNS has marked it in a-plain.example.com" in " ".join(changes[0]["notes"])
-    assert "kubectl dns restore" in " ".join(changes[0]["notes"])
+    assert "kubectl dns take-over" in " ".join(changes[0]["notes"])
 
 
 def test_a_team_learns_whom_to_ask_and_the_owner_takes_one_step(publish: Publish) -> None:
@@ -81,10 +81,10 @@ def test_a_team_learns_whom_to_ask_and_the_owner_takes_one_step(publish: Publish
         assert "with a marker of ExternalDNS, which may still write it. The Zone's owner can take it over" in text
     assert OLD not in waited.out + waited.err
 
-    listed = called("restore", f"--namespace={OWNER}", "--dry-run").out
+    listed = called("take-over", f"--namespace={OWNER}", "--dry-run").out
     assert "a marker of ExternalDNS names the owner 'prod'" in listed
     (code,) = re.findall(r"^  (\w{12})  ", listed, re.MULTILINE)
-    assert called("restore", f"--namespace={OWNER}", "--confirm", code).status == 0
+    assert called("take-over", f"--namespace={OWNER}", "--confirm", code).status == 0
     running.run()
     assert states() == {"app": "Live"}
 
@@ -202,12 +202,12 @@ def test_the_owner_can_give_a_record_to_another_namespace_than_the_markers(publi
     running = start_migration(publish, "ingressroute/former/app")
     running.put(ingress(TEAMS[0], "app", NEW))
 
-    listed = called("restore", "--dry-run", f"--namespace={OWNER}")
+    listed = called("take-over", "--dry-run", f"--namespace={OWNER}")
     assert running.answers("app") == {"A": (OLD,)}
     assert "Needs its own confirmation: a marker of ExternalDNS names the namespace 'former'." in listed.out
 
     (code,) = re.findall(r"(\w{12})  differs", listed.out)
-    called("restore", f"--namespace={OWNER}", "--confirm", code).expect(0)
+    called("take-over", f"--namespace={OWNER}", "--confirm", code).expect(0)
     assert running.answers("app") == {"A": (NEW,)}
 
 

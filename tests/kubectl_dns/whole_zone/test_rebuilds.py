@@ -50,12 +50,14 @@ def test_names_that_only_unmanaged_records_answer_are_counted_until_they_are_tak
     ("listed", "said"),
     [("true", f"gone.example.com A has no RecordSet here. It keeps {OLD}"), (None, "Not checked: which records")],
 )
-def test_restore_names_the_records_that_keep_the_lost_address(publish: Publish, listed: str | None, said: str) -> None:
+def test_take_over_names_the_records_that_keep_the_lost_address(
+    publish: Publish, listed: str | None, said: str
+) -> None:
     running = publish(stranger("www", "A", OLD), stranger("gone", "A", OLD), stranger("vpn", "A", "203.0.113.9"))
     running.annotate(LIST_UNMANAGED_ANNOTATION, listed)
     running.apply(record_set("team-a", "www", "A", NEW))
 
-    ended = called("restore", "--dry-run")
+    ended = called("take-over", "--dry-run")
 
     assert (ended.status, ended.err.count(said), "vpn" in ended.err) == (0, 1, False), ended
 
@@ -145,7 +147,7 @@ def test_left_overs_are_marked_and_counted(rebuilt: Publishing) -> None:
     assert count in table.err
     assert "If that cluster should still publish, activate it again, and delete nothing." in table.err
     assert count in called("records", "-A", "--problems").err.splitlines()[-1]
-    assert count in called("restore", "--dry-run").err
+    assert count in called("take-over", "--dry-run").err
     assert count in read_json("check", "--no-dns")["findings"][-1]["message"]
     assert "1 left over" in called("zones", "-A").out
     assert "the cluster that published before" in called("explain", "late.example.com", "--no-dns").err
@@ -233,7 +235,7 @@ def waiting(named: None, publish: Publish, monkeypatch: pytest.MonkeyPatch) -> P
     [
         ("records", "-A", "--problems"),
         ("explain", "www.example.com", "--no-dns"),
-        ("restore", "--dry-run"),
+        ("take-over", "--dry-run"),
         ("zones", "-A"),
         ("activate", "--dry-run"),
     ],

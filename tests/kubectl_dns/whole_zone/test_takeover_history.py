@@ -34,7 +34,7 @@ def show_history(running: Running, name: str) -> str:
 
 
 @pytest.mark.parametrize("text", [SHORT, LONG], ids=["short", "long"])
-@pytest.mark.parametrize("way", ["restore", "activate", "overwrite"])
+@pytest.mark.parametrize("way", ["take-over", "activate", "overwrite"])
 def test_an_overwritten_policy_is_shown_whole_and_comes_back(start: Start, way: str, text: str) -> None:
     running = start(policy(text), BLUE, activePassive={"group": "prod"}) if way == "activate" else start(policy(text))
     if way == "overwrite":

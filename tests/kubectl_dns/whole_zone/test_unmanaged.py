@@ -57,7 +57,7 @@ def test_a_zone_is_adopted_without_a_file_and_without_a_change_call(start: Start
 @pytest.mark.parametrize(
     ("manifest", "verdict", "note"),
     [
-        (("legacy", "A", "203.0.113.10"), "refused", "kubectl dns restore"),
+        (("legacy", "A", "203.0.113.10"), "refused", "kubectl dns take-over"),
         (("legacy", "CNAME", "example.net"), "refused", "A CNAME must be alone"),
         (("legacy", "TXT", "text"), "accepted", ""),
         (("www.lab", "A", "192.0.2.1"), "accepted", "an unmanaged record delegates lab.example.com"),

@@ -58,7 +58,7 @@ class ZoneOwner(Owner):
         site.judge.broken("It ends", f"{site.ledger} is not deleted")
 
     def restore(self) -> None:
-        """Confirm all takeovers, as with `kubectl dns restore`."""
+        """Confirm all takeovers, as with `kubectl dns take-over`."""
         self.list_takeovers(other_types=True)
         self.confirm_takeovers()
 

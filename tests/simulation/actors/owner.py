@@ -236,7 +236,7 @@ class Owner:
         self._world.annotate(ZONES, self._key, "keep-records", None)
 
     def list_takeovers(self, *, other_types: bool = False) -> list[str]:
-        """Look at what can be taken over, as `kubectl dns restore` does before it asks."""
+        """Look at what can be taken over, as `kubectl dns take-over` does before it asks."""
         world, self._takeovers = self._world, []
         for kind in (ZONE_UNITS, ZONE_UNIT_SLICES):
             for key in world.keys(kind):
@@ -250,7 +250,7 @@ class Owner:
         self._world.annotate(ZONES, self._key, "confirm-adoptions", ",".join(self._takeovers) or None)
 
     def end_confirmations(self) -> None:
-        """Wait for the result, as `kubectl dns restore` does, and then remove the tokens."""
+        """Wait for the result, as `kubectl dns take-over` does, and then remove the tokens."""
         world = self._world
         world.wait(60)
         while not world.network.worked(world.clock.monotonic() - 60, world.clock.monotonic()):

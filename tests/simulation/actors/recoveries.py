@@ -1,7 +1,9 @@
-"""A Zone's owner who runs the real `kubectl dns restore` or `activate`, and confirms all that it lists."""
+"""A Zone's owner who runs the real `kubectl dns restore`, `take-over` or `activate`, and confirms all that it lists."""
 
 import re
 from contextlib import suppress
+from functools import partial
+from unittest import mock
 
 from libdnsapi.api.dns.recordset import RECORD_SETS
 from tests.simulation.judge.objects import condition
@@ -43,9 +45,16 @@ class Recoveries:
                 _, codes = self._run(command, "--dry-run")
         self._world.judge.broken(PROMISE, f"{command} does not succeed:\n{self.output}")
 
-    def _run(self, *arguments: str) -> tuple[int, list[str]]:
-        ended = Terminal(self._world).run(*arguments, "--replace-other-types")
-        self.output += f"$ {' '.join(arguments)}\n{ended.out}{ended.err}"
+    def _run(self, command: str, *options: str) -> tuple[int, list[str]]:
+        terminal = Terminal(self._world)
+        run = terminal.recover if command == "restore" else partial(terminal.run, command)
+        # `take-over` has no --yes. If the dry run had no code, the owner runs it at a terminal, and agrees.
+        with (
+            mock.patch("sys.stdin.isatty", return_value=command == "restore"),
+            mock.patch("click.confirm", return_value=True),
+        ):
+            ended = run(*options, "--replace-other-types")
+        self.output += f"$ {command} {' '.join(options)}\n{ended.out}{ended.err}"
         return ended.status, _CODE_OF_LIST.findall(ended.err)[-1:]
 
     def _check_refused(self) -> None:

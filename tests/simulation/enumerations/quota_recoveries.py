@@ -1,4 +1,4 @@
-"""The quota is too low for the records that exist. The owner then runs the real `restore` or `activate`."""
+"""The quota is too low for the records that exist. The owner then runs `restore`, `take-over` or `activate`."""
 
 from collections.abc import Iterator
 from itertools import product

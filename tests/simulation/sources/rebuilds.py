@@ -54,12 +54,12 @@ class Operator:
 
     def read_list(self) -> None:
         theirs = {record.key.name for record in self._world.judge.strangers}
-        rows = _ROW.findall(self._terminal.run("restore", "--dry-run", "--all").out)
+        rows = _ROW.findall(self._terminal.recover("--dry-run", "--all").out)
         self._tokens = [token for token, name in rows if name not in theirs]
 
     def confirm(self) -> None:
         """Confirm what the last list showed, however old that is."""
-        self._terminal.run("restore", "--yes", *(f"--confirm={each}" for each in self._tokens))
+        self._terminal.recover("--yes", *(f"--confirm={each}" for each in self._tokens))
 
     def finish(self) -> None:
         """Repeat the command until its list has nothing of ours left."""

@@ -36,7 +36,7 @@ def keep(s: Simulation) -> None:
         s.time.wait(10)
 
 
-def restore(s: Simulation, *options: str) -> Ended:
+def take_over(s: Simulation, *options: str) -> Ended:
     with pytest.MonkeyPatch.context() as monkeypatch:
         Terminal(s.world).serve_commands(monkeypatch)
-        return called("restore", "--timeout=0", *options)
+        return called("take-over", "--timeout=0", *options)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from unittest import mock
 
 from kubectl_dns.inputs.options import ConnectionOptions
+from kubectl_dns.terminal.errors import ExitCode
 from tests.kubectl_dns.calls import Ended, called
 from tests.kubectl_dns.connection.connection import Connection
 from tests.kubectl_dns.connection.rights import ADMIN, Right
@@ -26,3 +27,10 @@ class Terminal(Connection):
             mock.patch("time.monotonic", self._world.clock.monotonic),
         ):
             return called(*arguments)
+
+    def recover(self, *options: str) -> Ended:
+        """Run `restore`, and follow its advice if there is nothing to restore. `take-over` has no --yes."""
+        ended = self.run("restore", *options)
+        if ended.status != ExitCode.UNKNOWN or "kubectl dns take-over" not in ended.err:
+            return ended
+        return self.run("take-over", *(option for option in options if option != "--yes"))

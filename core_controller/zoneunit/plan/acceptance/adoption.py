@@ -23,12 +23,12 @@ def adoption_verdict(snapshot: UnitSnapshot, facts: ClaimFacts, wanted: RecordSe
             f"Zone {snapshot.key} does not let other namespaces take over records with this marker of ExternalDNS. "
             "Its owner can add the pipeline's takeOver, or spec.adoption.marker, to the Zone's annotation "
             f"{ALLOW_MARKER_ADOPTION_ANNOTATION}. Or remove that field and whenDifferent; the owner can then confirm "
-            "a takeover with `kubectl dns restore`.",
+            "a takeover with `kubectl dns take-over`.",
         )
     return refused(
         Reason.NOT_ALLOWED_BY_ZONE,
         f"Zone {snapshot.key} does not let RecordSets of other namespaces take over records that differ. Remove "
-        "whenDifferent from spec.adoption. The Zone's owner can then confirm a takeover with `kubectl dns restore`. "
+        "whenDifferent from spec.adoption. The Zone's owner can then confirm a takeover with `kubectl dns take-over`. "
         f'Or the owner permits all of them with the annotation {ALLOW_ADOPTION_ANNOTATION}: "true".',
     )
 

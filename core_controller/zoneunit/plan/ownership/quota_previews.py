@@ -2,7 +2,7 @@
 
 The RecordSet stays refused, but gets a preview item, which publishes nothing and counts in no quota. The provider's
 controller compares it. The item becomes a real one if it would adopt the record, or if the Zone's owner confirms the
-takeover with `kubectl dns restore` or `activate`.
+takeover with `kubectl dns take-over` or `activate`.
 
 Only a name at which the provider has an unmanaged record gets a preview. So a flood of new names adds no item.
 """

@@ -61,7 +61,7 @@ def derive_group(owner_id: str) -> str:
 def _tell_of_loss(draft: Draft, *, has_option: bool) -> None:
     words = (
         "ExternalDNS takes its records back by itself. After the switch, they keep their old addresses until you run "
-        f"`{spell_dns('restore')}`"
+        f"`{spell_dns('take-over')}`"
     )
     if has_option:
         words += f". To need no command, add {OPTION} before you apply the preview"

@@ -198,7 +198,7 @@ def settings_hint(found: Comparison) -> str | None:
 
 
 def _unmarked(found: Comparison, *, everything: bool) -> Iterator[str]:
-    """Yield the list of `restore` for the records without a marker. Each may be somebody else's."""
+    """Yield the list of `take-over` for the records without a marker. Each may be somebody else's."""
     listed = [row.takeover for row in found.rows if row.takeover]
     records = f"{output.count(len(listed), 'record')} without a marker"
     if listed and found.is_preview:
@@ -220,10 +220,10 @@ def _spell_takeovers(listed: list[Takeover], codes: Codes, *, everything: bool) 
             continue
         for namespace in sorted({takeover.zone.namespace for takeover in group}):
             rows = [takeover for takeover in group if takeover.zone.namespace == namespace]
-            command = spell_dns("restore", namespace=namespace, confirm=codes.spell_group(rows))
+            command = spell_dns("take-over", namespace=namespace, confirm=codes.spell_group(rows))
             yield f"  {command}   # {_name_effect(rows[0])} {lines.name_group(rows)}"
     for takeover in [*single, *folded.others]:
-        command = spell_dns("restore", namespace=takeover.zone.namespace, confirm=takeover.code)
+        command = spell_dns("take-over", namespace=takeover.zone.namespace, confirm=takeover.code)
         yield f"  {command}   # {_name_effect(takeover)} {takeover.name} {takeover.title}"
 
 

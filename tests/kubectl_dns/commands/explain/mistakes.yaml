@@ -253,11 +253,11 @@ status:
     status: 'True', type: Accepted}
   - {message: 'Route 53 already has A (value not shown), which no RecordSet of this Zone owns. The Zone is protected: to
       adopt it, ask its owner for the annotation dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it
-      over for this RecordSet with `kubectl dns restore`.', observedGeneration: 1, reason: ProviderConflict, status: 'False',
+      over for this RecordSet with `kubectl dns take-over`.', observedGeneration: 1, reason: ProviderConflict, status: 'False',
     type: Programmed}
   - {message: 'Route 53 already has A (value not shown), which no RecordSet of this Zone owns. The Zone is protected: to
       adopt it, ask its owner for the annotation dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it
-      over for this RecordSet with `kubectl dns restore`.', observedGeneration: 1, reason: ProviderConflict, status: 'True',
+      over for this RecordSet with `kubectl dns take-over`.', observedGeneration: 1, reason: ProviderConflict, status: 'True',
     type: Stalled}
   fqdn: legacy.web.shop.test
   observedGeneration: 1
@@ -311,11 +311,11 @@ status:
     status: 'True', type: Accepted}
   - {message: 'Route 53 already has A (value not shown), which no RecordSet of this Zone owns. The Zone is protected: to
       adopt it, ask its owner for the annotation dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it
-      over for this RecordSet with `kubectl dns restore`.', observedGeneration: 1, reason: ProviderConflict, status: 'False',
+      over for this RecordSet with `kubectl dns take-over`.', observedGeneration: 1, reason: ProviderConflict, status: 'False',
     type: Programmed}
   - {message: 'Route 53 already has A (value not shown), which no RecordSet of this Zone owns. The Zone is protected: to
       adopt it, ask its owner for the annotation dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it
-      over for this RecordSet with `kubectl dns restore`.', observedGeneration: 1, reason: ProviderConflict, status: 'True',
+      over for this RecordSet with `kubectl dns take-over`.', observedGeneration: 1, reason: ProviderConflict, status: 'True',
     type: Stalled}
   fqdn: old.web.shop.test
   observedGeneration: 1
@@ -651,7 +651,7 @@ type: Warning
 reason: ProviderConflict
 message: 'RecordSet legacy.web.shop.test-a-f2d45fe1f086522b (A legacy.web) is not Programmed: Route 53 already has A (value
   not shown), which no RecordSet of this Zone owns. The Zone is protected: to adopt it, ask its owner for the annotation
-  dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it over for this RecordSet with `kubectl dns restore`.'
+  dns.appthrust.io/allow-adoption: "true". The Zone''s owner can take it over for this RecordSet with `kubectl dns take-over`.'
 involvedObject: {kind: Ingress, name: legacy, uid: legacy}
 ---
 apiVersion: v1

@@ -211,4 +211,4 @@ def test_no_takeover_is_advised_while_another_cluster_is_active(name: str, monke
     _, _, advice = explain(name).out.partition("Who can act: ")
 
     assert "Set spec.activePassive.group." in advice
-    assert "restore" not in advice
+    assert "take-over" not in advice

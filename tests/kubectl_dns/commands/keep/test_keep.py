@@ -253,8 +253,8 @@ DELEGATION = {"spec__type": "NS", "spec__a": None, "spec__ns": {"fromZone": {"na
     ("objects", "printed", "said"),
     [
         ([holding(1), deleted("a", metadata__labels=SOURCE)], [], "holds 1 deletion:"),
-        ([ENDING, deleted("a", metadata__labels=SOURCE)], ["public"], "kubectl dns restore --namespace dns"),
-        ([ENDING, deleted("a")], ["public", "a"], "kubectl dns restore --namespace dns"),
+        ([ENDING, deleted("a", metadata__labels=SOURCE)], ["public"], "kubectl dns take-over --namespace dns"),
+        ([ENDING, deleted("a")], ["public", "a"], "kubectl dns take-over --namespace dns"),
         ([holding(1), deleted("a", metadata__labels=SOURCE | {ORPHANED_LABEL: "true"})], ["a"], "holds 1 deletion:"),
         ([ENDING, deleted("a"), SHARED_CLASS], ["public", "a"], "allow-adoption=true"),
         ([ENDING, deleted("a")], ["public", "a"], "The Zone is being deleted"),

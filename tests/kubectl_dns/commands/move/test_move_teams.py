@@ -68,7 +68,7 @@ def test_export_names_the_record_sets_that_will_need_the_permission(
     said = called("export", "dns/public").err
 
     assert [line.split()[4] for line in said.splitlines() if "needs permission" in line] == named
-    assert ("kubectl dns restore --namespace dns" in said, ADOPTION in said) == (bool(named), False)
+    assert ("kubectl dns take-over --namespace dns" in said, ADOPTION in said) == (bool(named), False)
 
 
 def test_export_counts_the_rest_of_many_that_need_the_permission(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -34,7 +34,7 @@ def with_policy(policy: str) -> Document:
         ([IPV6], [WWW], 0, "It waits for the A record", "!"),
         ([WWW, IPV6], [WWW], 1, "belong to one namespace", "waits"),
         ([RENAMED, IPV6], [WWW, IPV6], 0, "without a write", "!"),
-        ([changed(WWW, spec__adoption={"enabled": True})], [], 0, "kubectl dns restore", "!"),
+        ([changed(WWW, spec__adoption={"enabled": True})], [], 0, "kubectl dns take-over", "!"),
         ([THEIRS, RENAMED], [WWW], 1, "belongs to RecordSet team-a/next", "waits"),
         ([member("spare", weight=0)], [WWW], 0, "It waits for the A record", "takes its place"),
         ([member("spare", weight=0), member("main", weight=1)], [WWW], 0, "takes its place", "waits"),

@@ -208,7 +208,7 @@ def test_nobody_is_told_to_restore_an_ingress_that_only_lost_its_host(cluster: I
     explained = explain(HOST)
 
     assert "ask for it again" in explained.out
-    assert "restore" not in explained.out + explained.err
+    assert "take-over" not in explained.out + explained.err
 
 
 def test_the_annotation_of_a_gateway_has_no_effect_and_a_route_publishes_the_name(cluster: Installation) -> None:

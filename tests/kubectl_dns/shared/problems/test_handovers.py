@@ -158,7 +158,7 @@ def test_only_the_next_in_line_is_promised_the_name(install: Install) -> None:
     assert cluster.answer(HOST) == [ADDRESS]
 
 
-def test_a_reserved_name_is_the_owners_matter_and_restore_names_who_waits(install: Install) -> None:
+def test_a_reserved_name_is_the_owners_matter_and_take_over_names_who_waits(install: Install) -> None:
     cluster = start(install, OPEN)
     kept = record_set(NEIGHBOUR, "app", "A", OLD_ADDRESS)
     cluster.put(kept)
@@ -166,9 +166,9 @@ def test_a_reserved_name_is_the_owners_matter_and_restore_names_who_waits(instal
     assert called("keep", str(ZONE), "--yes").status == 0
     cluster.put(ingress(HOST))
 
-    restored = called("restore", "--dry-run", "--timeout=0")
-    assert re.search(rf"{HOST}  A  team-a/\S+: The Zone's owner has kept this record", restored.out)
-    assert (restored.status, "not fully compared" in restored.err) == (0, False)
+    listed = called("take-over", "--dry-run", "--timeout=0")
+    assert re.search(rf"{HOST}  A  team-a/\S+: The Zone's owner has kept this record", listed.out)
+    assert (listed.status, "not fully compared" in listed.err) == (0, False)
 
     cluster.tenant = TEAM
     read_step(explain("ingress/app").out)
@@ -191,7 +191,7 @@ def test_a_team_sees_one_command_for_an_unmanaged_record_and_it_works(
 
     cluster.tenant = TEAM
     listed = called("records", "--problems", f"--namespace={TEAM}")
-    commands = [re.findall(r"kubectl dns (restore[^`\n]*)", text) for text in (explain(HOST).out, listed.err)]
+    commands = [re.findall(r"kubectl dns (take-over[^`\n]*)", text) for text in (explain(HOST).out, listed.err)]
     (command,) = set(commands[0])
     assert set(commands[1]) == {command}
 

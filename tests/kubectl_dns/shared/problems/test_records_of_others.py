@@ -80,8 +80,8 @@ def test_the_command_for_the_owner_lacks_the_identity_of_the_team(install: Insta
     cluster.put(ingress(HOST))
     cluster.tenant = TEAM
     explained = explain("ingress/app", "--no-dns", "--as=alice", "--context=prod")
-    (command,) = re.findall(r"kubectl dns restore[^`\n]*", explained.out)
-    assert command == "kubectl dns restore --namespace bench"
+    (command,) = re.findall(r"kubectl dns take-over[^`\n]*", explained.out)
+    assert command == f"kubectl dns take-over {HOST} --namespace bench"
     assert "Where a command above is for you" in explained.err
 
     cluster.tenant = ""

@@ -1,4 +1,4 @@
-"""The one dialogue of `restore` and `activate`: what is folded, and what an answer or a code covers."""
+"""The one dialogue of `take-over` and `activate`: what is folded, and what an answer or a code covers."""
 
 import re
 from collections.abc import Callable
@@ -45,7 +45,7 @@ class Owner:
 
     def have(self, *entries: Document) -> None:
         objects = group(*entries)
-        if self.command == "restore":
+        if self.command == "take-over":
             conflicts = [one | {"conditions": _as_conflict(one["conditions"]), "waitsFor": None} for one in entries]
             objects = group(*conflicts, role=ACTIVE)
         self.cluster.objects = _index(objects)
@@ -92,7 +92,7 @@ def _index(objects: list[Document]) -> dict:
     return {(f"{one['kind'].lower()}s", "dns", "public"): deepcopy(one) for one in objects}
 
 
-@pytest.fixture(params=["activate", "restore"])
+@pytest.fixture(params=["activate", "take-over"])
 def owner(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Owner:
     made = Owner(monkeypatch, request.param)
     made.have(*ROWS)
@@ -310,8 +310,8 @@ def test_the_waiting_ends_while_teams_keep_applying(owner: Owner) -> None:
     assert (ended.status, "--confirm" in ended.err) == (0, True)
 
 
-@pytest.mark.parametrize("owner", ["restore"], indirect=True)
-def test_restore_warns_before_it_takes_traffic_from_an_active_cluster(owner: Owner) -> None:
+@pytest.mark.parametrize("owner", ["take-over"], indirect=True)
+def test_take_over_warns_before_it_takes_traffic_from_an_active_cluster(owner: Owner) -> None:
     zone = owner.cluster.objects["zones", "dns", "public"]
     del zone["spec"]["activePassive"]
     zone["status"]["warnings"] = [{"reason": "OtherClusterActive", "message": "Cluster green is active."}]

@@ -100,7 +100,7 @@ def test_a_record_stays_exactly_if_undo_says_so_and_is_adopted_again(seed: int) 
         undone = people.undo("www.example.com")
         people.follow(undone)
         if would_stay:
-            assert "confirms that with `kubectl dns restore`" in " ".join(undone.err.split())
+            assert "confirms that with `kubectl dns take-over`" in " ".join(undone.err.split())
             s.owner.list_takeovers()
             s.owner.confirm_takeovers()
             s.time.wait(SETTLED)

@@ -1,4 +1,4 @@
-"""`restore` and `activate` take over existing records in a full quota, and a flood gains nothing from that."""
+"""`take-over` and `activate` take over existing records in a full quota, and a flood gains nothing from that."""
 
 from unittest.mock import patch
 
@@ -42,14 +42,14 @@ def list_items(cluster: Cluster) -> list[str]:
 @pytest.mark.parametrize(
     "provider", ["route53", *(pytest.param(name, marks=pytest.mark.repetition) for name in OTHERS)]
 )
-def test_restore_lists_and_takes_over_each_name_that_has_a_record(provider: str) -> None:
+def test_a_takeover_lists_and_takes_over_each_name_that_has_a_record(provider: str) -> None:
     with Simulation(provider, protected=True) as s:
         s.quotas.limit(each=1)
         leave_records(s, "api", "mail", "www")
         publish(s, "api", "mail", "shop", "www")
         writes = s.world.api.writes()
 
-        listed = Terminal(s.world).run("restore", "--dry-run")
+        listed = Terminal(s.world).run("take-over", "--dry-run")
 
         assert s.world.api.writes() == writes
         assert ("3 to take over" in listed.out, listed.out.count("quota is full")) == (True, 2)
@@ -74,7 +74,7 @@ def test_activate_takes_over_each_name_that_has_a_record() -> None:
             s.green.tenants.create("team-a", name, "A", series=2)
         s.time.wait(90)
 
-        assert Terminal(s.green.world).run("restore", "--dry-run").expect(0).out == ""
+        assert Terminal(s.green.world).run("take-over", "--dry-run").expect(0).out == ""
         s.green.recoveries.activate()
 
         assert "3 of 3 live" in s.green.recoveries.output
@@ -133,9 +133,9 @@ def test_an_owner_who_sees_no_record_sets_gets_the_same_list() -> None:
         publish(s, "www")
         terminal = Terminal(s.world, make_owner_rights("dns"))
 
-        code = terminal.run("restore", "--dry-run", "-n=dns").out.splitlines()[1].split()[0]
+        code = terminal.run("take-over", "--dry-run", "-n=dns").out.splitlines()[1].split()[0]
 
-        assert terminal.run("restore", f"--confirm={code}", "-n=dns").status == 0
+        assert terminal.run("take-over", f"--confirm={code}", "-n=dns").status == 0
         assert answers(s) == OURS
 
 
@@ -165,12 +165,12 @@ def test_a_record_that_two_refused_teams_want_needs_its_own_confirmation() -> No
         s.tenants.create("team-b", "www", "A", series=2)
         s.time.wait(30)
 
-        listed = Terminal(s.world).run("restore", "--dry-run")
+        listed = Terminal(s.world).run("take-over", "--dry-run")
 
         assert (listed.status, "also wanted by team-b/www-a" in listed.out) == (0, True)
 
 
-def test_a_restore_is_not_done_while_the_follower_has_the_old_record() -> None:
+def test_a_takeover_is_not_done_while_the_follower_has_the_old_record() -> None:
     with PairSimulation("route53", follower="rfc2136") as s:
         s.follower.follow()
         s.quotas.limit(each=0)
@@ -196,9 +196,9 @@ def test_each_member_that_has_a_record_is_taken_over() -> None:
         assert sorted(list_items(s)) == ["*", "@", "www", "www"]
         terminal = Terminal(s.world)
 
-        code = terminal.run("restore", "--dry-run").err.partition("--confirm ")[2].split()[0]
+        code = terminal.run("take-over", "--dry-run").err.partition("--confirm ")[2].split()[0]
 
-        assert "Took over 4 of 4" in terminal.run("restore", f"--confirm={code}").err
+        assert "Took over 4 of 4" in terminal.run("take-over", f"--confirm={code}").err
         assert list_refused(s) == ["www-a-red"]
 
 
@@ -212,6 +212,6 @@ def test_an_adoption_passes_with_a_providers_controller_that_reports_no_filter()
         publish(s, "api")
         assert status(s).startswith("Programmed")
 
-        done = Terminal(s.world).run("restore", "--yes", "--timeout=10s")
+        done = Terminal(s.world).run("take-over", "--dry-run", "--timeout=10s")
 
         assert (done.status, "not fully compared" in done.err) == (4, True)

@@ -1,6 +1,7 @@
 """A team's new record waits if it would change the answers of other people's names."""
 
 import re
+import shlex
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from unittest.mock import patch
@@ -19,7 +20,7 @@ from tests.simulation.helpers import answers, status
 from tests.simulation.judge.objects import Claim
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.commands import restore
+from tests.simulation.stories.commands import take_over
 
 CLOUDS_AND_SERVERS = ("route53", "cloudflare", "azure", "google", "rfc2136")
 MAIL = (("*.apps", "A"), ("@", "MX", "10 mx.apps.example.com"))
@@ -65,10 +66,10 @@ def waits(s: Simulation, claim: str) -> bool:
 
 def ask_owner(s: Simulation, claim: str) -> str:
     """Run the command that a RecordSet's message names, confirm the first row of its list, and return that list."""
-    (options,) = re.findall(r"Ask the Zone's owner.*`kubectl dns restore ([^`]*)`", status(s, claim))
-    listed = restore(s, *options.split(), "--dry-run").out
+    (options,) = re.findall(r"Ask the Zone's owner.*`kubectl dns take-over ([^`]*)`", status(s, claim))
+    listed = take_over(s, *shlex.split(options), "--dry-run").out
     code = re.findall(r"^  ([0-9a-f]{12})  ", listed, re.MULTILINE)[0]
-    restore(s, *options.split(), f"--confirm={code}")
+    take_over(s, *shlex.split(options), f"--confirm={code}")
     s.time.wait(90)
     return listed
 
@@ -286,7 +287,9 @@ def test_a_host_is_sent_after_the_address_of_its_parent() -> None:
     [("--owner team-a", "www.team-a"), ("--subdomains apps", "www.team-a.apps"), ("--all-namespaces", "blog")],
 )
 def test_the_rules_of_init_work_at_once_beside_an_unmanaged_wildcard(options: str, name: str) -> None:
-    printed = called("init", "example.com", "--provider", "route53", "--aws-account-id", "1" * 12, *options.split())
+    printed = called(
+        "init", "example.com", "--provider", "route53", "--aws-account-id", "1" * 12, *shlex.split(options)
+    )
     (zone,) = (document for document in yaml.safe_load_all(printed.out) if document["kind"] == "Zone")
     pattern = zone["spec"]["allowedRecordSets"][0]["records"][0]["name"]["pattern"]
     with zone_with(("*", "A"), pattern=pattern) as s:

@@ -11,7 +11,7 @@ from libdnsapi.api.dns.zone import ZONES
 from tests.simulation.actors.contents import key
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
-from tests.simulation.stories.commands import restore
+from tests.simulation.stories.commands import take_over
 from tests.simulation.stories.history.undo_steps import People
 from tests.simulation.world.providers import PROVIDERS
 
@@ -160,12 +160,12 @@ def test_another_type_comes_back_if_ours_is_refused(theirs: str, wanted: str, ba
 def test_the_command_lists_other_types_and_removes_them_only_with_its_flag() -> None:
     with contested("A AAAA", "A") as s:
         for options, left in (([], "A AAAA"), ([FLAG], "A")):
-            listed = restore(s, "--dry-run", *options)
+            listed = take_over(s, "--dry-run", *options)
             assert (listed.status, "2001:db8::9:1" in listed.out) == (0 if options else 1, True)
-            restore(s, *re.findall(r"kubectl dns restore (.*--confirm .*)", listed.err)[0].split())
+            take_over(s, *re.findall(r"kubectl dns take-over (.*--confirm .*)", listed.err)[0].split())
             s.time.wait(30)
             assert list_types(s) == left
-        assert (restore(s, "--yes").status, status(s, WWW).startswith("Programmed")) == (0, True)
+        assert (take_over(s, "--dry-run").status, status(s, WWW).startswith("Programmed")) == (0, True)
 
 
 def test_the_command_removes_no_type_that_the_zone_does_not_grant() -> None:
@@ -174,7 +174,7 @@ def test_the_command_removes_no_type_that_the_zone_does_not_grant() -> None:
         narrow = [rule | {"records": [{"name": {"pattern": "www"}, "types": ["A"]}]} for rule in rules]
         s.world.patch(ZONES, s.world.key, {"spec": {"allowedRecordSets": narrow}})
         s.time.wait(10)
-        listed = restore(s, "--dry-run", FLAG)
+        listed = take_over(s, "--dry-run", FLAG)
         assert (listed.status, "--confirm" in listed.err) == (1, False)
         assert "does not grant team-a the type CNAME" in listed.out
 
@@ -185,7 +185,7 @@ def test_an_equal_record_is_taken_over_while_the_other_family_goes(provider: str
         s.stranger.imitate(WWW)
         s.owner.ask_for_comparison()
         s.time.wait(30)
-        assert all(word in restore(s, "--dry-run").err for word in ("another cluster", "deletion-policy=Retain"))
+        assert all(word in take_over(s, "--dry-run").err for word in ("another cluster", "deletion-policy=Retain"))
         confirm(s)
         assert (list_types(s), status(s).startswith("Programmed")) == ("A", True)
 

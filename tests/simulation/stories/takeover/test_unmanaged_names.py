@@ -1,6 +1,7 @@
 """In a protected Zone, a team's record waits if it would change the answers of a stranger's record of another type."""
 
 import re
+import shlex
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 
@@ -11,7 +12,7 @@ from tests.simulation.actors import contents
 from tests.simulation.helpers import WWW, answers, status
 from tests.simulation.simulation import Simulation
 from tests.simulation.sources.simulation import SourcesSimulation
-from tests.simulation.stories.commands import restore
+from tests.simulation.stories.commands import take_over
 from tests.simulation.world.providers import PROVIDERS
 
 SIX, CNAME, HTTPS = "team-a/www-aaaa", "team-a/www-cname", "team-a/www-https"
@@ -55,10 +56,10 @@ def read_warnings(s: Simulation, claim: str) -> str:
 
 
 def take_step(s: Simulation, message: str) -> None:
-    """Run the `restore` that a message names, and confirm its list."""
-    (options,) = re.findall(r"`kubectl dns restore ([^`]*)`", message)
-    listed = restore(s, *options.split(), "--dry-run")
-    restore(s, *re.findall(r"kubectl dns restore (.*--confirm .*)", listed.err)[0].split())
+    """Run the `take-over` that a message names, and confirm its list."""
+    (options,) = re.findall(r"`kubectl dns take-over ([^`]*)`", message)
+    listed = take_over(s, *shlex.split(options), "--dry-run")
+    take_over(s, *re.findall(r"kubectl dns take-over (.*--confirm .*)", listed.err)[0].split())
     s.time.wait(120)
 
 
@@ -69,7 +70,7 @@ def test_both_families_wait_until_the_owner_takes_the_name_over(provider: str) -
         want(s, "A AAAA")
         assert (list_types(s), read_status(s, SIX)["waitsFor"]["cause"]) == ("A", "UnmanagedAddress")
         assert "192.0.9.1" not in status(s, SIX)
-        assert "no confirmation solves this" not in restore(s, "--dry-run").expect(0).out
+        assert "no confirmation solves this" not in take_over(s, "--dry-run").expect(0).out
         take_step(s, status(s, SIX))
         assert (answers(s), answers(s, "www", "AAAA")) == (["192.0.1.1"], ["2001:db8::1:1"])
 

@@ -16,7 +16,7 @@ THEIRS = "192.0.9.1"
 
 
 def confirm_takeovers(s: Simulation) -> None:
-    """Do what the Zone's owner does with `kubectl dns restore`."""
+    """Do what the Zone's owner does with `kubectl dns take-over`."""
     assert s.owner.list_takeovers()
     s.owner.confirm_takeovers()
     s.owner.end_confirmations()
@@ -73,7 +73,7 @@ def test_the_owner_gives_an_unmanaged_record_to_a_team(protected: bool) -> None:
         s.stranger.write("put", "www", "A")
         s.tenants.adopt("team-a", "www", "A")
         s.time.wait(60)
-        assert "kubectl dns restore" in status(s)
+        assert "kubectl dns take-over" in status(s)
         confirm_takeovers(s)
         check_owned(s, WWW)
 

@@ -180,7 +180,7 @@ def test_each_takeover_in_a_shared_zone_needs_a_new_confirmation() -> None:
             loser.owner.ask_for_comparison()
             s.time.wait(90)
             assert answers(s) == expected
-        assert "kubectl dns restore" in status(s.green)
+        assert "kubectl dns take-over" in status(s.green)
         assert "allow-adoption" not in status(s.green)
 
 

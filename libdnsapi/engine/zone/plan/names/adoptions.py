@@ -27,7 +27,7 @@ from libdnsapi.engine.zone.plan.names.confirmations import (
     find_marked_namespace,
     may_adopt_if_shared,
     offered,
-    spell_command,
+    spell_takeover,
     unless_confirmed,
 )
 from libdnsapi.engine.zone.plan.names.refusals import leave_to_other_cluster
@@ -185,7 +185,8 @@ def _refuse_shared_record(state: RecordState, observed: RecordSet, context: Zone
         if state.item.adopts:
             message += f" To adopt it, {permission}."
         else:
-            message += f" Before its owner can take it over with `{spell_command('restore', context)}`, {permission}."
+            command = spell_takeover(state.item.name, context)
+            message += f" Before its owner can take it over with `{command}`, {permission}."
     return Refuse(Reason.PROVIDER_CONFLICT, message, cause=WaitCause.SHARED_ZONE)
 
 

@@ -3,6 +3,7 @@
 The refusal describes both sides and has a token. The takeover happens only while the same facts give the same token.
 """
 
+import shlex
 from dataclasses import replace
 from hashlib import sha256
 
@@ -46,7 +47,7 @@ def offered(refusal: Refuse, state: RecordState, context: ZoneContext, *, same: 
         values_digest=_digest_values(observed, desired, dialect, same=same),
     )
     who = "After the preview, the Zone's owner" if item.preview else "The Zone's owner"
-    advice = f"{who} can take it over for this RecordSet with `{spell_command('restore', context)}`."
+    advice = f"{who} can take it over for this RecordSet with `{spell_takeover(item.name, context)}`."
     return replace(refusal, message=f"{refusal.message} {advice}", adoptable=adoptable)
 
 
@@ -89,8 +90,18 @@ def _digest_values(observed: RecordSet, desired: RecordSet, dialect: Dialect, *,
     return sha256(repr(sides).encode()).hexdigest()[:DIGEST_DIGITS]
 
 
-def spell_command(command: str, context: ZoneContext) -> str:
-    """Return a command for the Zone's owner. Without --namespace, it needs the right to read all Zones."""
+def spell_takeover(name: str, context: ZoneContext) -> str:
+    """Return the command with which the Zone's owner takes a name over. A shell would expand a wildcard."""
+    return _spell_command(f"take-over {shlex.quote(name)}", context)
+
+
+def spell_confirmation(item: Item, context: ZoneContext) -> str:
+    """Return the command that confirms an item's offer. In a passive Zone, only the switch does."""
+    return _spell_command("activate", context) if item.passive else spell_takeover(item.name, context)
+
+
+def _spell_command(command: str, context: ZoneContext) -> str:
+    """Without --namespace, the Zone's owner would need the right to read all Zones."""
     namespace = context.adoption.zone_namespace
     return f"kubectl dns {command} --namespace {namespace}" if namespace else f"kubectl dns {command}"
 

@@ -11,7 +11,7 @@ from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.record_sets import blocked_by
 from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
-from libdnsapi.engine.zone.plan.names.confirmations import describe_scope, spell_command
+from libdnsapi.engine.zone.plan.names.confirmations import describe_scope, spell_confirmation
 from libdnsapi.engine.zone.plan.names.draft import NameDraft
 from libdnsapi.engine.zone.plan.names.other_types import find_other_types
 from libdnsapi.rules.ownership.dependent_names import (
@@ -76,7 +76,7 @@ def _as_record(item: Item) -> Record:
 
 
 def _refuse(item: Item, harm: Harm, offer: Adoptable, context: ZoneContext) -> Refuse:
-    command = spell_command("activate" if item.passive else "restore", context)
+    command = spell_confirmation(item, context)
     when = " after the preview" if item.preview and not item.passive else ""
     message = f"{describe_wait(_as_record(item), harm)} Ask the Zone's owner, who can allow it{when} with `{command}`."
     return Refuse(Reason.PROVIDER_CONFLICT, message, cause=WaitCause.UNMANAGED_NAME, adoptable=offer)

@@ -33,14 +33,14 @@ from libdnsapi.engine.zone.plan.names.confirmations import (
     find_marked_namespace,
     has_receipt,
     may_adopt_if_shared,
-    spell_command,
+    spell_confirmation,
 )
 from libdnsapi.engine.zone.plan.names.draft import NameDraft
 from libdnsapi.engine.zone.plan.names.refusals import in_the_way, rejected, repeated
 from libdnsapi.engine.zone.plan.names.unmanaged_names import list_harmed
 from libdnsapi.rules.ownership.adoption import is_removable_type
 
-ADVICE = " The Zone's owner can remove the other types at this name with `{} --replace-other-types`."
+_ADVICE_START = " The Zone's owner can remove the other types at this name with "
 _FAMILIES = frozenset({"A", "AAAA"})
 _ON_COURSE = {Reason.PROGRAMMED, Reason.PROVIDER_CHANGE_PENDING, Reason.PROVIDER_CHANGE_DEFERRED, Reason.WOULD_CREATE}
 
@@ -179,10 +179,11 @@ def _update_offer(
     namespace = find_marked_namespace(state.item, next(iter(others)), context)
     offer = takeover or Adoptable(token="-", found="", marker_namespace=namespace or None)  # noqa: S106 — no secret
     offer = offer.model_copy(update={"other_types": tuple(others.values())})
-    advice = ""
+    message = programmed.message
     if programmed.reason not in _ON_COURSE:
-        advice = ADVICE.format(spell_command("activate" if state.item.passive else "restore", context))
-    message = programmed.message.removesuffix(advice) + advice
+        # A stored message has the advice already, perhaps with another command.
+        cause, _, _ = message.partition(_ADVICE_START)
+        message = f"{cause}{_ADVICE_START}`{spell_confirmation(state.item, context)} --replace-other-types`."
     return replace(result, programmed=replace(programmed, message=message), adoptable=offer)
 
 

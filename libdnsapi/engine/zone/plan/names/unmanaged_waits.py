@@ -11,7 +11,7 @@ from libdnsapi.engine.zone.model.outcomes import is_final
 from libdnsapi.engine.zone.model.record_sets import blocked_by
 from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
-from libdnsapi.engine.zone.plan.names.confirmations import spell_command
+from libdnsapi.engine.zone.plan.names.confirmations import spell_confirmation
 from libdnsapi.engine.zone.plan.names.draft import NameDraft
 from libdnsapi.engine.zone.plan.names.other_types import find_other_types
 from libdnsapi.engine.zone.plan.names.unmanaged_names import list_harmed
@@ -105,5 +105,5 @@ def advise_takeover(state: RecordState, other: RecordSet, context: ZoneContext) 
         return f"To get the name, also ask for its {type_} record, which the Zone's owner can then take over."
     if not context.adoption.allowed:
         return f"The status of the RecordSet that asks for the {type_} record has the next step."
-    command = spell_command("activate" if state.item.passive else "restore", context)
+    command = spell_confirmation(state.item, context)
     return f"The Zone's owner can take the {type_} record over with `{command}`."

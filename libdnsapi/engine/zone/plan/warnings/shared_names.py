@@ -10,7 +10,7 @@ from libdnsapi.engine.zone.model.items import Item
 from libdnsapi.engine.zone.model.outcomes import RecordOutcome
 from libdnsapi.engine.zone.plan.evidence.context import ZoneContext
 from libdnsapi.engine.zone.plan.evidence.record import RecordState
-from libdnsapi.engine.zone.plan.names.confirmations import spell_command
+from libdnsapi.engine.zone.plan.names.confirmations import spell_takeover
 from libdnsapi.engine.zone.plan.names.other_types import find_other_types
 from libdnsapi.engine.zone.plan.names.unmanaged_names import list_rival_addresses
 from libdnsapi.engine.zone.plan.names.unmanaged_waits import advise_takeover
@@ -50,5 +50,5 @@ def _is_changing(rival: RecordSet, results: Results, context: ZoneContext) -> bo
 def _advise(state: RecordState, rival: RecordSet, context: ZoneContext) -> str:
     if rival not in find_other_types(state, context):
         return advise_takeover(state, rival, context)
-    command = f"{spell_command('restore', context)} --replace-other-types"
+    command = f"{spell_takeover(state.item.name, context)} --replace-other-types"
     return f"If nobody needs that record, the Zone's owner can delete it with `{command}`."

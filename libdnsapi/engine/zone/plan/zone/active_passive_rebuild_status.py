@@ -67,7 +67,7 @@ def _report_unfit(snapshot: ZoneSnapshot) -> str | None:
     return (
         f"This cluster found receipts that did not fit any record ({count:,}), so it does not take those records over. "
         "They have changed, or this cluster has another address or key name for the DNS server. Run "
-        "`kubectl dns restore` to confirm the takeovers."
+        "`kubectl dns take-over` to confirm the takeovers."
     )
 
 

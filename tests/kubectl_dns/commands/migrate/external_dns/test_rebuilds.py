@@ -81,7 +81,7 @@ def test_the_default_owner_id_gets_a_warning(owner: tuple[str, ...]) -> None:
     assert "WARNING: external-dns could publish less than ExternalDNS: see spec.activePassive.group" in done.report
 
 
-def test_the_bridge_is_told_to_restore() -> None:
+def test_the_bridge_is_told_to_take_over() -> None:
     plain = translated(deployment(*WEBHOOK), options=WITNESS)
     assert LOSS in plain.report
     assert "--rebuildable" not in plain.report

@@ -454,7 +454,7 @@ def test_a_record_without_any_marker_is_named_with_its_step_and_the_switch_is_no
     ended, row = migrate("status"), json.loads(migrate("status", "-o", "json").out)["items"][0]
 
     assert (row["result"], ended.status) == (result, status)
-    assert (f"restore --namespace dns --confirm {row.get('code')} " in ended.err) == bool(status)
+    assert (f"take-over --namespace dns --confirm {row.get('code')} " in ended.err) == bool(status)
 
 
 def test_each_fold_without_markers_has_a_code_that_covers_no_row_of_another_pipeline(world: World) -> None:

@@ -1,14 +1,16 @@
-"""The part of a restore that takes over what no backup proves."""
+"""Lists and takes over zones and records: all of `take-over`, and in a restore what the backup does not prove."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 
 from kubectl_dns.client.patience import with_patience
-from kubectl_dns.commands.restore import old_values
+from kubectl_dns.objects import active_passive, reading
+from kubectl_dns.objects.models import Zone
 from kubectl_dns.shared.diagnosis.view import read_view
-from kubectl_dns.shared.takeovers import confirming, folding, over_quota, survey
+from kubectl_dns.shared.takeovers import confirming, folding, old_values, over_quota, survey
 from kubectl_dns.shared.takeovers.dialogue import Dialogue, Outcome
 from kubectl_dns.shared.takeovers.folding import Note
+from kubectl_dns.shared.takeovers.scope import EVERYTHING, Scope
 from kubectl_dns.shared.takeovers.survey import Survey
 from kubectl_dns.shared.takeovers.takeovers import Takeover
 from kubectl_dns.terminal import output
@@ -24,19 +26,60 @@ STILL_OWNED = (
 
 
 @dataclass
-class RestoreDialogue(Dialogue):
+class TakeoverDialogue(Dialogue):
     """Takes over zones and records. The records of a zone can be listed only after the zone is taken over."""
 
-    options: dict[str, bool] = field(default_factory=dict)
-    """Further options of the printed command."""
+    scope: Scope = EVERYTHING
     has_warned: bool = False
     told: set[Note] = field(default_factory=set)
     """The warnings about old values that were printed."""
 
-    def spell_command(self, code: str = "") -> str:
-        """Return the running command, with this --confirm."""
-        options = self.options | {"replace_other_types": self.replaces}
-        return spell_dns("restore", namespace=self.namespace, confirm=code, **options)
+    def compare_refusals(self) -> ExitCode:
+        """Have the Zones read again whose quotas refuse RecordSets."""
+        patient = with_patience(self.cluster, self.patience)
+        return over_quota.compare_zones_with_refusals(patient, self.namespace, self.scope, self.patience)
+
+    def confirm_codes(self, codes: Collection[str]) -> ExitCode:
+        """Show and take over what the codes stand for."""
+        surveyed = self.look(codes)
+        coverage = self.make_codes(surveyed.listed).cover(codes)
+        self.show(coverage.rows)
+        self.warn_of_old_owner(surveyed, is_list=coverage.has_list_code)
+        over_quota.tell_of_refusals(surveyed.quotas, is_fresh=True)
+        if coverage.rows and not coverage.has_list_code:
+            # Who names single rows does not ask for the other names.
+            code = self.show_staying(surveyed.keep_staying_at(coverage.rows))
+        elif surveyed.quotas.pending or surveyed.quotas.blocked:
+            code = self.show_obstacles(surveyed)
+        else:
+            code = self.show_staying(surveyed)
+        return max(code, self.confirm(codes, surveyed.listed))
+
+    def show_survey(
+        self, surveyed: Survey, listed: Sequence[Takeover], known: Collection[ObjectKey] = (), *, is_fresh: bool
+    ) -> ExitCode:
+        """Print these rows of a survey, its warnings, and its obstacles except those of the `known` Zones."""
+        self.show(listed)
+        self.warn_of_old_owner(surveyed)
+        over_quota.tell_of_refusals(surveyed.quotas, is_fresh=is_fresh)
+        return self.show_obstacles(surveyed, known)
+
+    def advise_on_roles(self) -> None:
+        """Name the left-over records of a rebuild, and the Zones that another cluster publishes."""
+        listed = reading.list_objects(self.cluster, Zone, self.namespace)
+        zones = [zone for zone in listed if self.scope.has_zone(zone.key)]
+        if left_over := active_passive.describe_left_overs(active_passive.count_left_overs(zones)):
+            output.say(left_over)
+
+        roles = []
+        for zone in zones:
+            if active_passive.is_activating_itself(zone):
+                output.say(active_passive.explain_passive(zone))
+            else:
+                roles.append(zone.status.active_passive)
+        if any(role is not None and role.token is not None for role in roles):
+            activate = spell_dns("activate", namespace=self.namespace)
+            output.say(f"Some Zones are not active here. To publish them from this cluster, run: {activate}")
 
     def show(self, listed: Sequence[Takeover]) -> None:
         """Print a list, and warn once of each record that keeps a value which the list replaces."""
@@ -55,7 +98,9 @@ class RestoreDialogue(Dialogue):
         def has_all(found: Survey) -> bool:
             return bool(typed) and not found.quotas.pending and self.make_codes(found.listed).cover(typed).is_exact
 
-        return survey.await_survey(self.cluster, self.namespace, self.patience, has_all, replaces=self.replaces)
+        return survey.await_survey(
+            self.cluster, self.namespace, self.patience, has_all, replaces=self.replaces, scope=self.scope
+        )
 
     def carry_out(self, chosen: Sequence[Takeover], *, was_asked: bool) -> Outcome:
         """Take over those rows that are still as shown. A prompt may have been open for hours."""

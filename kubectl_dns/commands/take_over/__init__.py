@@ -1,0 +1,1 @@
+"""The parts of `kubectl dns take-over`."""
