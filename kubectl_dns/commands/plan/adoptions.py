@@ -89,7 +89,7 @@ class ZoneTerms:
             return self.advise_permission()
         namespace = self.zone.metadata.namespace
         wanted = change.new_record_set
-        names = [fqdn(wanted.name, self.zone.spec.domain_name)] if wanted else []
+        names = [fqdn(wanted.spec.name, self.zone.spec.domain_name)] if wanted else []
         command = spell_dns("take-over", *names, namespace=namespace, replace_other_types=replaces_other_types)
         who = "The Zone's owner" if change.action is PlannedAction.NONE else "Apply it anyway. Then the Zone's owner"
         return f"{who} can take the name over: {command}"
