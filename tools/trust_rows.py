@@ -87,7 +87,7 @@ _OF_RECORD_SETS = (
         Form.FIELD,
         ("spec.adoption",),
         Writer.TEAM,
-        "The Zone [must allow a team's adoption](../how-to/take-over.md#when-the-zone-must-allow-it).",
+        "The Zone [must allow a team's adoption](../reference/ownership.md#when-the-zone-must-allow-it).",
     ),
     TrustRow(
         _RECORD_SET,
