@@ -22,7 +22,8 @@ class Keyboard(io.StringIO):
 
 
 def normalise(text: str) -> str:
-    """Use the Zone of the test, and leave out codes and padding."""
+    """Use the Zone of the test, and leave out codes, padding and the controllers' log."""
+    text = re.sub(r"^\d{4}-\d\d-\d\d .*$", "", text, flags=re.MULTILINE)
     return " ".join(re.sub(r"\b[0-9a-f]{12}\b", "", text).replace("dns-platform/example.com", str(ZONE)).split())
 
 
