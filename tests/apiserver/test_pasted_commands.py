@@ -47,11 +47,16 @@ ON_THE_STACK = frozenset(
         *pasted(HOW_TO / "replace-a-cluster.md"),
         *commands(HOW_TO / "zones.md", "Delete a Zone and keep all its records"),
         *commands(HOW_TO / "zones.md", "If the Zone's namespace is deleted"),
+        *commands(HOW_TO / "zones.md", "Use a zone from two clusters"),
+        *pasted(HOW_TO / "sources.md", "Add an inside view"),
+        *commands(HOW_TO / "sources.md", "Fail over many routes in one edit"),
     ]
 )
 """The end-to-end suite types these, or the tests of the tutorial, many teams or two clusters."""
 AT_ONCE = commands(HOW_TO / "deletions.md", "Delete at once")
 """These need a record that waits for its deletion, and so a controller."""
+BEFORE_UPGRADE = pasted(HOW_TO / "upgrade.md", "Find the records that will change")
+"""These are for the last release and its plugin. `tests/docs/test_upgrade_steps.py` runs their filters."""
 WITH_FOLLOWERS = {HOW_TO / "followers.md", HOW_TO / "change-providers.md"}
 """These pages need controllers. `e2e/followers/test_guides.py` types them, and compares the output."""
 NAMED_FILE = re.compile(r"```yaml\n(# (\S+\.yaml)\n.*?)```", re.DOTALL)
@@ -61,7 +66,7 @@ LISTED["ResourceRecordSets"][0]["ResourceRecords"] = [{"Value": '"x"'}]
 
 def runnable(page: Path) -> list[str]:
     """Return the commands of a page that can be run here."""
-    left_out = {*ON_THE_STACK, *AT_ONCE, *FIRST_INGRESS, FIRST_PLAN, *WITHOUT_HELM, REFUSED_NAME}
+    left_out = {*ON_THE_STACK, *AT_ONCE, *BEFORE_UPGRADE, *FIRST_INGRESS, FIRST_PLAN, *WITHOUT_HELM, REFUSED_NAME}
     lines = (line for line in dict.fromkeys(pasted(page)) if line not in left_out)
     mine = [line for line in lines if words(line)[0] in SHOWN and not NOT_HERE.search(line)]
     return [line for line in mine if words(line)[0] == "jq" or not runs_on_an_api_server(line) or "www" in line]
