@@ -130,15 +130,20 @@ def test_confirm_lists_a_restored_deletion_that_has_no_record_set(monkeypatch: p
 
 
 @pytest.mark.parametrize(
-    ("ledger", "argument"), [(IN_CONFLICT, "ledger.json"), (unit(), "ledger.json"), (IN_CONFLICT, "--in-cluster")]
+    ("ledger", "argument", "step"),
+    [
+        (IN_CONFLICT, "ledger.json", "take-over"),
+        (unit(), "ledger.json", "restore"),
+        (IN_CONFLICT, "--in-cluster", "restore"),
+    ],
 )
 def test_the_next_step_is_the_one_of_the_manual(
-    ledger: dict, argument: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    ledger: dict, argument: str, step: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     MemoryCluster(monkeypatch, PUBLIC, ledger, WWW)
     (tmp_path / "ledger.json").write_text(BACKUP)
     monkeypatch.chdir(tmp_path)
-    assert "then run: kubectl dns restore\n" in called("restore", argument).err
+    assert f"then run: kubectl dns {step}\n" in called("restore", argument).err
 
 
 @pytest.mark.parametrize(

@@ -116,7 +116,7 @@ CASES = {
     "a forgotten label": Case([APP], "the label dns=public", add_label, pipeline={"labelFilter": "dns=public"}),
     "a name that the Zone refuses": Case([APP], "to allow A", allow_name, zone={"allowedRecordSets": ONLY_WWW}),
     "a hand-made record": Case(
-        [APP], "take-over --dry-run", take_over, unmanaged="192.0.2.99", zone={"protection": {}}
+        [APP], f"take-over {HOST} --dry-run", take_over, unmanaged="192.0.2.99", zone={"protection": {}}
     ),
     "the team's own RecordSet": Case([record_set(TEAM, "app", "A", "192.0.2.99"), APP], "delete", delete_record_set),
     "another team's host": Case(
