@@ -87,7 +87,7 @@ class ServiceError(Exception):
     failed step in a chain of credentials, None for any other call. `advice` says what to do and follows the message
     after a semicolon. None selects the general advice for this kind of failure, and "" means no advice.
     `reason` likewise replaces the general reason in conditions, which tells people who must act.
-    `wrote_nothing`: no part of this refused change was applied, so the history leaves it out.
+    `wrote_nothing`: no part of this refused change was applied, so no record at its name can be its result.
     `wrote_a_part`: earlier calls of this change were applied, so its name is read again, whatever the failure is.
     `parent_has_ds`: signing was not stopped, because the provider finds a DS. The engine's wait begins again.
     `zone_is_full`: with `LIMIT_EXCEEDED`, the zone has no room for this batch. All new records then wait.

@@ -190,7 +190,7 @@ class Submission:
         try:
             change_id = await service.submit(self.action.zone_id, [group.change for group in batch])
         except ServiceError as error:
-            if consequence_of(error).maybe_applied or (self._may_be_partly_applied(error) and not error.wrote_nothing):
+            if consequence_of(error).maybe_applied or self._may_be_partly_applied(error):
                 self.calls.append(Call(began, batch, confirmed=False))
             return not self._note_full_zone(batch, error, state) and self._failed(batch, error, queue)
         self.calls.append(Call(began, batch, confirmed=True))
@@ -203,11 +203,12 @@ class Submission:
         if not (growing and error.zone_is_full and error.failure is Failure.LIMIT_EXCEEDED):
             return False
         self.memory.attempts.note_full_zone(self.clock.now(), was_trial=len(growing) == 1)
-        if not error.wrote_nothing:
-            self._note_partly(batch, error)
+        self._note_partly(batch, error)
         return True
 
     def _may_be_partly_applied(self, error: ServiceError) -> bool:
+        if error.wrote_nothing:
+            return False  # Or else a stranger's equal record, for which the call was refused, would count as ours.
         traits = self.dialect.traits
         is_refusal = error.failure in _REFUSALS and not is_denied(error)
         has_begun = traits.bulk or error.wrote_a_part
@@ -261,8 +262,7 @@ class Submission:
     def _bulk_failed(self, batch: Batch, error: ServiceError) -> None:
         """Note which record sets may have failed a batch. The next round reads the result and sends the rest."""
         now, names = self.clock.now(), {group.name for group in batch}
-        if not error.wrote_nothing:
-            self._note_partly(batch, error)
+        self._note_partly(batch, error)
         if consequence_of(error).maybe_applied:  # slow lists may have made the call much later than its intent
             self.memory.polling.answer_missing(intent(batch, self.now).ref, now + self.settings.unconfirmed_wait)
         named = [refusal for refusal in error.refusals if refusal.name in names]
