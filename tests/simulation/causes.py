@@ -78,6 +78,12 @@ STALLED_MOVE = Cause(
     (r"appthrust\.io/shared", r'stranger\.write_member\("edit"', r"tenants\.hand_over"),
     "still says .*setIdentifier=.*(stays until RecordSet|moves traffic in its group)",
 )
+UNSEEN_VIEW = Cause(
+    "A public Zone leaves its pipeline, and who cannot read a route's Gateway takes the route for a private one",
+    "Every report is true",
+    (r"Route/", r"troubles\.relabel_zone"),
+    r"with a RecordSet only in the other view, for the (owner|team): \w+Route/",
+)
 CAUSES = (
     LOST_DELEGATION,
     UNREADABLE_KEYS,
@@ -88,4 +94,5 @@ CAUSES = (
     UNSEEN_RECORD,
     GUARDED_COPIES,
     STALLED_MOVE,
+    UNSEEN_VIEW,
 )

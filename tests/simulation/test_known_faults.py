@@ -13,6 +13,7 @@ from tests.simulation.causes import (
     STALLED_MOVE,
     UNREADABLE_KEYS,
     UNSEEN_RECORD,
+    UNSEEN_VIEW,
     Cause,
 )
 from tests.simulation.dnssec.provider import PLAIN
@@ -150,6 +151,17 @@ STORIES = {
             step("tenants.delete", "dns/www-cname-blue"),
             step("tenants.hand_over", "dns/www-cname-green", "team-a"),
             step("stranger.write_member", "edit", "www", "CNAME", "green", series=9),
+        ],
+    ),
+    UNSEEN_VIEW: Story(
+        "route53",
+        {"pipeline": "cluster", "inside": True, "reports": "all"},
+        [
+            step("platform.gateway", "west", "both"),
+            step("reports.watch", 60),
+            step("troubles.relabel_zone"),
+            step("teams.apply", "HTTPRoute/team-a/web", gateway="west"),
+            step("reports.watch", 60),
         ],
     ),
 }

@@ -67,10 +67,10 @@ class Limits:
 
     def find(self, ask: Ask, heard: Heard, user: User, lasted: float) -> Limit | None:
         """Return why a user need not be told of a wrong name. It has been so for at least `lasted` seconds."""
+        is_hidden = user is not User.ADMIN and (ask.namespace, ask.host) in self._of_earlier_namespace
+        if is_hidden and heard.truth in {Truth.UNASKED, Truth.SURPLUS}:
+            return Limit.UNLISTED_DELETION
         if heard.truth is Truth.UNASKED:
-            is_hidden = user is not User.ADMIN and (ask.namespace, ask.host) in self._of_earlier_namespace
-            if is_hidden:
-                return Limit.UNLISTED_DELETION
             # A route leaves one view when its Gateway has only addresses of the other.
             is_moved = any(other[:4] == ask[:4] for other in self._askers.list_asks())
             is_unseen = is_moved and self._hides_gateway(ask, user, lasted, GRACE + REACTION)
