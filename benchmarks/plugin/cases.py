@@ -57,6 +57,7 @@ CASES = {
     "keep": Case("dns keep bench/example.com --dry-run", _GET_ZONE, (OWNER,)),
     "move": Case("dns move shop/r1 --to team-0 --dry-run", "get recordset r1 -o yaml", (OWNER,)),
     "activate": Case("dns activate bench/spare.example --dry-run", _GET_ZONE, (OWNER,)),
+    "take-over": Case("dns take-over -n bench --dry-run", _GET_ALL, (OWNER,)),
     "restore": Case("dns restore --in-cluster --dry-run", _GET_ALL, (OWNER,)),
     "release": Case("dns release -A --dry-run", _GET_ALL, (OWNER,)),
     "migrate-external-dns": Case(f"dns migrate external-dns -f external-dns.json {_ACCOUNT}", "get zones -A", (OWNER,)),
